@@ -2105,7 +2105,7 @@ paths:
       description: |
         Contains the timeline, the medals with evidence, the earliest symptoms, and the effect of each
         operator action, measured by replaying the drill without it. `Accept` selects HTML, Markdown or
-        JSON. Available to the trainer at any time, and to trainees after the drill ends.
+        JSON, or only the timeline as JSON Lines. Available to the trainer at any time, and to trainees after the drill ends.
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200":
@@ -2117,6 +2117,8 @@ paths:
               schema: { type: string }
             application/json:
               schema: { $ref: "#/components/schemas/Score" }
+            application/x-ndjson:
+              schema: { type: string }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "429": { $ref: "#/components/responses/TooMany" }
@@ -5814,6 +5816,10 @@ components:
       type: object
       required: [medal, faults, calm, dataLoss, claims, hints]
       properties:
+        scenario: { type: string, description: "The name of the scenario. Scores stored by version 1.0.0 or earlier lack it, and the next three fields." }
+        seed: { type: integer, format: int64 }
+        traceHash: { type: string }
+        assumptions: { type: array, items: { type: string }, description: The assumptions of the scenario. Absent if it has none. }
         medal: { $ref: "#/components/schemas/Medal" }
         faults:
           type: array

@@ -2,13 +2,12 @@ package dev.skew.training;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
-import dev.skew.kernel.text.JsonText;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.drill.DrillOutcome;
 import dev.skew.rehearse.drill.Grade;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Score;
-import dev.skew.rehearse.drill.ScoreJson;
+import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Responder;
 import java.util.ArrayList;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param seed null if the play is still running, or its process was killed
  * @param cause the name of the cause that the seed selected, or else the classes of the faults
  * @param reasons why the result is not gold, and whether the alerts missed the incident
- * @param score as {@link ScoreJson} writes it; null unless the play earned a medal or failed
+ * @param score as {@link DrillReport} writes it; null unless the play earned a medal or failed
  */
 public record Play(
     String drill,
@@ -52,16 +51,18 @@ public record Play(
   }
 
   /** Plays a script. An internal error is a result, so that it does not end the other plays. */
-  public static Play of(Assignment assignment, Responder responder) {
+  static Play of(Assignment assignment, Responder responder) {
     try {
-      Responder.Response response = assignment.drill().play(responder, assignment.seed());
-      return response.hasRun() ? scored(assignment, response.drill().score()) : noPage(assignment);
+      DrillReport report =
+          DrillJob.run(DrillRequest.of(assignment), new Player.OnCall(responder), RunListener.NONE);
+      return report.hasResponse() ? scored(assignment, report) : noPage(assignment);
     } catch (RuntimeException | AssertionError | StackOverflowError e) {
       return crashed(assignment, e);
     }
   }
 
-  public static Play scored(Assignment assignment, Score score) {
+  public static Play scored(Assignment assignment, DrillReport report) {
+    Score score = report.score();
     List<String> reasons = new ArrayList<>();
     for (Score.CategoryGrade each : score.earned()) {
       Grade mark = each.mark();
@@ -85,7 +86,7 @@ public record Play(
         assignment.cause().orElse(classes),
         Result.valueOf(score.medal().name()),
         reasons,
-        JsonText.object(json -> ScoreJson.write(json, score)));
+        report.json());
   }
 
   public static Play noPage(Assignment assignment) {

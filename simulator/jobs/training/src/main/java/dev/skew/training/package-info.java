@@ -1,4 +1,8 @@
-/** Plays and scores drills for the command line, the HTTP API and agents. */
+/**
+ * The entry points of training. {@link dev.skew.training.DrillJob} plays one drill for the command
+ * line, the HTTP API or an agent, and {@link dev.skew.training.ScoreJob} plays many with one
+ * script.
+ */
 @NullMarked
 package dev.skew.training;
 

@@ -3,8 +3,9 @@ package dev.skew.serve.agent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.skew.rehearse.drill.Remark;
-import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.training.DrillReport;
+import dev.skew.training.DrillRequest;
 import dev.skew.training.Play;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.exam.Exam;
@@ -16,7 +17,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,21 +32,15 @@ public final class AgentTools implements AutoCloseable {
   private static final String ENDED = "The drill has ended. Call finish for the score.";
 
   private final Exam exam;
-  private final BiFunction<Assignment, Score, String> debrief;
   private @Nullable Assignment assignment;
   private @Nullable SteppedDrill drill;
 
   /** What {@code finish} answers once the latest drill has ended. */
   private @Nullable String result;
 
-  /**
-   * Creates the tools for one agent.
-   *
-   * @param debrief formats the result of a play
-   */
-  public AgentTools(Exam exam, BiFunction<Assignment, Score, String> debrief) {
+  /** Creates the tools for one agent. */
+  public AgentTools(Exam exam) {
     this.exam = exam;
-    this.debrief = debrief;
   }
 
   /**
@@ -120,7 +114,7 @@ public final class AgentTools implements AutoCloseable {
     }
     Assignment next = exam.begin(name);
     assignment = next;
-    SteppedDrill started = new SteppedDrill(next);
+    SteppedDrill started = new SteppedDrill(DrillRequest.of(next));
     drill = started;
     if (!started.awaitPage()) {
       String message = "Nothing paged, so this play has no score. Call start_drill for the next.";
@@ -174,9 +168,9 @@ public final class AgentTools implements AutoCloseable {
 
   private String finish() throws Refusal {
     if (drill != null || result == null) {
-      Score score = running().finish();
+      DrillReport report = running().finish();
       Assignment played = Objects.requireNonNull(assignment);
-      end(Play.scored(played, score), limited(debrief.apply(played, score)));
+      end(Play.scored(played, report), limited(report.textForAgent()));
     }
     return Objects.requireNonNull(result);
   }

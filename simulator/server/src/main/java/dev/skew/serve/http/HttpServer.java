@@ -28,6 +28,7 @@ import dev.skew.serve.http.sandbox.ApplicableFaultEndpoints;
 import dev.skew.serve.http.sandbox.Attempts;
 import dev.skew.serve.http.sandbox.CommandRateLimiter;
 import dev.skew.serve.http.sandbox.CourseEndpoints;
+import dev.skew.serve.http.sandbox.DebriefEndpoints;
 import dev.skew.serve.http.sandbox.DrillEndpoints;
 import dev.skew.serve.http.sandbox.DrillPacer;
 import dev.skew.serve.http.sandbox.FinalScores;
@@ -121,7 +122,7 @@ public final class HttpServer {
     Database database = new Database(journal(system));
     Jobs jobs = new Jobs(system, database);
     Sweeps sweeps = new Sweeps(system, jobs, Runtime.getRuntime().availableProcessors());
-    var drill = new DrillEndpoints(sandboxes, new FinalScores(archiver), runner, blocking);
+    FinalScores scores = new FinalScores(archiver);
     SqlQueue sql = new SqlQueue(blocking);
     DrillPacer pacer = new DrillPacer(sandboxes, system);
     PersonalData personal = personalData(archiver, database);
@@ -144,12 +145,13 @@ public final class HttpServer {
                 new SceneEndpoints(sandboxes, runner, blocking).all(),
                 new GrafanaDashboardEndpoints(Catalog.bundled()).all(),
                 new RunbookEndpoints(sandboxes).all(),
-                new ShellEndpoints(pacer, drill, sql, probe).all(streams),
+                new ShellEndpoints(pacer, scores, sql, probe).all(streams),
                 new HistoryEndpoints(sandboxes, factory, runner, version, blocking).all(),
                 new IncidentEndpoints(system, jobs, database, scenarios, factory, blocking).all(),
                 new TeamEndpoints(archiver.team(), scenarios).all(),
                 new ForkEndpoints(sandboxes, factory, runner, blocking).all(),
-                drill.all(pacer))
+                new DrillEndpoints(sandboxes, blocking).all(pacer),
+                new DebriefEndpoints(sandboxes, scores, runner, blocking).all())
             .flatMap(List::stream)
             .toList();
     this.router = router(sandboxes, peers, metrics, personal.people());

@@ -16,7 +16,6 @@ import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.team.Team;
 import dev.skew.serve.team.TeamAssessment;
 import dev.skew.training.maturity.Answers;
-import dev.skew.training.maturity.MaturityJson;
 import dev.skew.training.maturity.PastRun;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
@@ -45,14 +44,7 @@ record TeamEndpoints(Team team, ScenarioDirectory scenarios) {
   }
 
   private static HttpResponse json(TeamAssessment standing) {
-    return Bodies.json(
-        json -> {
-          MaturityJson.write(json, standing.maturity());
-          json.putObjects(
-              "history",
-              standing.history(),
-              (out, each) -> out.put("day", each.day().toString()).put("points", each.points()));
-        });
+    return Bodies.json(standing.report()::writeTo);
   }
 
   private CompletionStage<HttpResponse> updateAnswers(Call call) {

@@ -2,6 +2,7 @@ package dev.skew.serve.team;
 
 import dev.skew.serve.journal.Stored;
 import dev.skew.training.maturity.Answers;
+import dev.skew.training.maturity.MaturityReport;
 import dev.skew.training.maturity.PastRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.List;
  * @param runs ordered by end time
  * @param history the score, with one point for each day on which it changed
  */
-record Memory(List<PastRun> runs, Answers answers, List<TeamAssessment.Point> history)
+record Memory(List<PastRun> runs, Answers answers, List<MaturityReport.Point> history)
     implements Stored {
 
   /** Older runs are dropped to keep a snapshot below 1 MB. */
@@ -39,8 +40,8 @@ record Memory(List<PastRun> runs, Answers answers, List<TeamAssessment.Point> hi
     if (event instanceof TeamLog.Answered answered) {
       return new Memory(runs, answered.answers(), history);
     }
-    TeamAssessment.Point point = ((TeamLog.Scored) event).point();
-    List<TeamAssessment.Point> before =
+    MaturityReport.Point point = ((TeamLog.Scored) event).point();
+    List<MaturityReport.Point> before =
         history.stream().filter(each -> !each.day().equals(point.day())).toList();
     return new Memory(runs, answers, appendBounded(MAX_POINTS, before, point));
   }

@@ -2,7 +2,8 @@ package dev.skew.serve.team;
 
 import dev.skew.serve.sandbox.PeerMessage;
 import dev.skew.training.maturity.Maturity;
-import java.time.LocalDate;
+import dev.skew.training.maturity.MaturityReport;
+import dev.skew.training.maturity.MaturityReport.Point;
 import java.util.List;
 
 /**
@@ -12,10 +13,11 @@ import java.util.List;
  */
 public record TeamAssessment(Maturity maturity, List<Point> history) implements PeerMessage {
 
-  /** The score on one day (UTC). */
-  public record Point(LocalDate day, int points) {}
-
   public TeamAssessment {
     history = List.copyOf(history);
+  }
+
+  public MaturityReport report() {
+    return new MaturityReport(maturity, history);
   }
 }

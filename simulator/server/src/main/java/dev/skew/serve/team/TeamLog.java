@@ -2,9 +2,9 @@ package dev.skew.serve.team;
 
 import dev.skew.serve.journal.Stored;
 import dev.skew.serve.sandbox.PeerMessage;
-import dev.skew.serve.team.TeamAssessment.Point;
 import dev.skew.training.maturity.Answers;
 import dev.skew.training.maturity.Maturity;
+import dev.skew.training.maturity.MaturityReport.Point;
 import dev.skew.training.maturity.PastRun;
 import java.time.Clock;
 import java.time.Duration;

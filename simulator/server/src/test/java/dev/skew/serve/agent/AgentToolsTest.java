@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.text.JsonText;
-import dev.skew.training.Play;
-import dev.skew.training.Scoreboard;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.training.DrillJob;
+import dev.skew.training.DrillReport;
+import dev.skew.training.DrillRequest;
+import dev.skew.training.PlaySelection;
+import dev.skew.training.Player;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
@@ -20,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class AgentToolsTest {
   private static final CourseDrill DRILL = Course.standard().find("member-down").orElseThrow();
 
-  private final Exam exam = new Exam(List.of(DRILL), List.of(1L, 2L), List.of(), board -> {});
+  private final Exam exam =
+      new Exam(new PlaySelection(List.of(DRILL), List.of(1L, 2L)), List.of(), board -> {});
 
   private static String call(AgentTools tools, String name, Map<String, Object> arguments)
       throws Refusal {
@@ -33,7 +38,7 @@ class AgentToolsTest {
 
   @Test
   void timePassesOnlyAtThePriceOfCommandsAndArgumentsStayText() throws Refusal {
-    try (AgentTools tools = new AgentTools(exam, (played, score) -> "")) {
+    try (AgentTools tools = new AgentTools(exam)) {
       call(tools, "start_drill", Map.of());
       run(tools, "start=$SECONDS", 1);
       call(tools, "get_briefing", Map.of());
@@ -60,42 +65,19 @@ class AgentToolsTest {
   @Test
   @Tag("soak")
   void anAgentEarnsTheScoreOfAScriptWithTheSameCommands() throws Refusal {
-    try (AgentTools tools = new AgentTools(exam, (played, score) -> "")) {
+    try (AgentTools tools = new AgentTools(exam)) {
       call(tools, "start_drill", Map.of());
       run(tools, DRILL.responder(), 3600);
       call(tools, "finish", Map.of());
     }
 
-    Play script =
-        Play.of(new Assignment(DRILL, 1), new Responder(DRILL.responder(), Responder.HUMAN_PACE));
+    DrillReport script =
+        DrillJob.run(
+            DrillRequest.of(new Assignment(DRILL, 1)),
+            new Player.OnCall(new Responder(DRILL.responder(), Responder.HUMAN_PACE)),
+            RunListener.NONE);
+
     assertThat(exam.scoreboard().plays().get(0).score())
-        .isEqualTo(String.valueOf(script.score()).replace("responder", "agent"));
-  }
-
-  @Test
-  void playsThatWereNotStartedOrNotScoredLowerTheShareOfGold() {
-    Assignment assignment = new Assignment(DRILL, 1);
-    Play gold = new Play("a", 2L, "b", Play.Result.GOLD, List.of(), "{}");
-    Play crashed = Play.crashed(assignment, new IllegalStateException("broken"));
-
-    Scoreboard board = new Scoreboard("x", 4, List.of(gold, crashed, Play.noPage(assignment)));
-
-    assertThat(board.lines())
-        .contains("    internal error: java.lang.IllegalStateException: broken")
-        .endsWith(
-            "x: gold in 25.0% of 4 plays (1 gold, 0 silver, 0 bronze, 0 fail, 1 no-page, 1 crashed, 1 not-started)");
-    assertThat(board.passes()).isFalse();
-  }
-
-  @Test
-  void anExamContinuesOnlyWithItsOwnPlays() throws Refusal {
-    List<Play> earlier = List.of(Play.abandoned(new Assignment(DRILL, 1)));
-
-    Exam continued = new Exam(List.of(DRILL), List.of(1L, 2L), earlier, board -> {});
-
-    assertThat(continued.begin(null).seed()).isEqualTo(2);
-    assertThatThrownBy(() -> continued.begin(null)).hasMessageContaining("nothing left");
-    assertThatThrownBy(() -> new Exam(List.of(DRILL), List.of(5L), earlier, board -> {}))
-        .hasMessageContaining("other drills or seeds");
+        .isEqualTo(script.json().replace("responder", "agent"));
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.testkit.Poll;
+import dev.skew.training.PlaySelection;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.exam.Exam;
@@ -39,8 +40,8 @@ class PingTest {
 
   private boolean serve(String text) throws InterruptedException {
     CourseDrill drill = Course.standard().find("member-down").orElseThrow();
-    Exam exam = new Exam(List.of(drill), List.of(1L), List.of(), board -> {});
-    try (AgentTools tools = new AgentTools(exam, (played, score) -> "")) {
+    Exam exam = new Exam(new PlaySelection(List.of(drill), List.of(1L)), List.of(), board -> {});
+    try (AgentTools tools = new AgentTools(exam)) {
       return new DrillServer(tools).serve(input(text), out, "test");
     }
   }

@@ -15,10 +15,12 @@ import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.training.DrillJob;
+import dev.skew.training.DrillRequest;
 import dev.skew.training.Play;
+import dev.skew.training.Player;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.CourseDrill;
-import dev.skew.training.course.Responder;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.nemesis.PlannedEntry;
 import java.time.Duration;
@@ -143,11 +145,11 @@ public record CauseCheck(
   }
 
   private void reference(Assignment assignment, PlayedDrill idle) {
-    CourseDrill drill = assignment.drill();
+    DrillRequest request = DrillRequest.of(assignment);
     PlayedDrill played =
-        drill.play(new Responder(drill.responder(), Responder.HUMAN_PACE), seed).drill();
+        new Player.OnCall(request.reference().orElseThrow()).play(request, RunListener.NONE);
     played.monitor().reuseUnattendedRunOf(idle.monitor());
-    Play play = Play.scored(assignment, played.score());
+    Play play = Play.scored(assignment, DrillJob.score(request, played));
     if (play.result() == Play.Result.GOLD) {
       results.add("the reference responder wins gold");
     } else {

@@ -32,6 +32,9 @@ public record Responder(String script, Duration pace) {
   /** The pace of a person who reads the output and types the next command. */
   public static final Duration HUMAN_PACE = Duration.ofSeconds(15);
 
+  /** Does nothing when it is paged. */
+  public static final Responder IDLE = new Responder("true", Duration.ZERO);
+
   /** The participant's name in claims and debriefs. */
   static final String NAME = "responder";
 
@@ -45,11 +48,6 @@ public record Responder(String script, Duration pace) {
 
     public Response {
       pages = List.copyOf(pages);
-    }
-
-    /** Whether a page or a call from support started the script. */
-    public boolean hasRun() {
-      return !drill.answers().isEmpty();
     }
   }
 
@@ -83,6 +81,11 @@ public record Responder(String script, Duration pace) {
         .filter(drill -> drill.scenario().timeline().equals(scenario.timeline()))
         .map(drill -> drill.reference(request.seed()))
         .orElse(List.of());
+  }
+
+  /** The responder of a stored script, where an empty text means that there is none. */
+  public static Optional<Responder> ifPresent(String script) {
+    return script.isEmpty() ? Optional.empty() : Optional.of(new Responder(script, HUMAN_PACE));
   }
 
   /** Plays a drill with the built-in rules and routing. */

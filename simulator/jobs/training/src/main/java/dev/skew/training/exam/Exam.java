@@ -3,6 +3,7 @@ package dev.skew.training.exam;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.shell.Columns;
 import dev.skew.training.Play;
+import dev.skew.training.PlaySelection;
 import dev.skew.training.Scoreboard;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.CourseDrill;
@@ -28,15 +29,14 @@ public final class Exam {
   /**
    * Starts or continues an exam.
    *
-   * @param seeds each drill is played once with each; if empty, any number of times with fresh ones
+   * @param selection if it has no seeds, a drill can be played any number of times with fresh ones
    * @param earlier the plays of earlier sessions
    * @param store receives the results after each change
    * @throws IllegalArgumentException if an earlier play does not belong to these drills and seeds
    */
-  public Exam(
-      List<CourseDrill> drills, List<Long> seeds, List<Play> earlier, Consumer<Scoreboard> store) {
-    this.drills = List.copyOf(drills);
-    this.seeds = List.copyOf(seeds);
+  public Exam(PlaySelection selection, List<Play> earlier, Consumer<Scoreboard> store) {
+    this.drills = selection.drills();
+    this.seeds = selection.seeds();
     this.plays = new ArrayList<>();
     this.store = store;
     for (Play play : earlier) {

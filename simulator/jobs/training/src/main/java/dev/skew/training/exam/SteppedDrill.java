@@ -3,17 +3,16 @@ package dev.skew.training.exam;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.DrillSession;
-import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Shell;
-import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.runs.result.DisplayText;
-import dev.skew.training.course.Assignment;
-import dev.skew.training.course.CourseDrill;
+import dev.skew.training.DrillJob;
+import dev.skew.training.DrillReport;
+import dev.skew.training.DrillRequest;
+import dev.skew.training.OpenDrill;
 import dev.skew.training.course.Responder;
 import dev.skew.training.progress.DrillTool;
 import dev.skew.training.progress.Notice;
-import dev.skew.training.progress.NoticeWatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,25 +26,23 @@ public final class SteppedDrill implements AutoCloseable {
   /** Builtins take no time, so the end of the drill does not limit the number of lines. */
   private static final int MAX_LINES = 1_000;
 
-  private final CourseDrill drill;
-  private final NoticeWatch notices;
+  private final DrillRequest request;
+  private final OpenDrill drill;
   private final DrillSession session;
   private final Shell shell;
   private int lines;
 
-  public SteppedDrill(Assignment assignment) {
-    this.drill = assignment.drill();
-    this.notices = new NoticeWatch(drill.scenario(), drill.alerting());
-    RunRequest request = RunRequest.of(drill.scenario(), assignment.seed());
-    this.session = new DrillSession(request, drill.alerting(), drill.runbooks(), notices);
+  public SteppedDrill(DrillRequest request) {
+    this.request = request;
+    this.drill = DrillJob.open(request);
+    this.session = drill.session();
     this.shell = session.shellOf(NAME);
-    notices.follow(session);
-    session.bastion().monitoring().addBackdrop();
   }
 
   /** Runs to the moment at which a responder script would start; false if there is none. */
   public boolean awaitPage() {
-    Optional<String> variables = Responder.awaitPage(session, drill.scenario(), drill.alerting());
+    Optional<String> variables =
+        Responder.awaitPage(session, request.scenario(), request.alerting());
     variables.ifPresent(line -> session.type(NAME, line));
     shell.beforeTool(call -> DrillSession.pauseBefore(call, Responder.HUMAN_PACE));
     return variables.isPresent();
@@ -84,12 +81,12 @@ public final class SteppedDrill implements AutoCloseable {
   }
 
   public List<Notice> allNotices() {
-    return notices.all(session.bastion().alerts(session.nowNanos()), false);
+    return drill.allNotices();
   }
 
   /** The notices since the previous call. */
   public List<Notice> takeNotices() {
-    return notices.take(session.bastion().alerts(session.nowNanos()), false);
+    return drill.takeNotices(/* announcesEnd= */ false);
   }
 
   /** The time and the shell's prompt, which shows the current host. */
@@ -102,12 +99,12 @@ public final class SteppedDrill implements AutoCloseable {
   }
 
   /** Runs to the end. Must be called only once. */
-  public Score finish() {
-    return session.finish().score();
+  public DrillReport finish() {
+    return drill.finish();
   }
 
   @Override
   public void close() {
-    session.close();
+    drill.close();
   }
 }

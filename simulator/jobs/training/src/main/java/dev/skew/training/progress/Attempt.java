@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -119,6 +120,11 @@ public record Attempt(
       throw new IllegalArgumentException("a time must be a number of seconds, got " + value);
     }
     return value.isNumber() ? value.asDouble() : null;
+  }
+
+  /** An ID for an attempt that has no sandbox. */
+  public static String freshId() {
+    return UUID.randomUUID().toString();
   }
 
   /** An unpredictable seed that is short enough to type and exact in JavaScript. */

@@ -99,6 +99,11 @@ public record Progress(String trainee, List<Result> results) {
         .orElseThrow();
   }
 
+  /** The causes of all attempts. */
+  public Set<String> causesSeen() {
+    return results.stream().flatMap(each -> each.causes().stream()).collect(Collectors.toSet());
+  }
+
   public Optional<Result> of(String drill) {
     return results.stream().filter(each -> each.best().drill().equals(drill)).findFirst();
   }
@@ -124,7 +129,7 @@ public record Progress(String trainee, List<Result> results) {
   }
 
   /** The drill to play: the named one, a surprise, or else the next. */
-  public CourseDrill choose(Course course, @Nullable String name, boolean isSurprise) {
+  CourseDrill choose(Course course, @Nullable String name, boolean isSurprise) {
     return isSurprise
         ? course.surprise(passed(), Attempt.freshSeed())
         : course.find(name == null ? next(Syllabus.of(course)) : name).orElseThrow();

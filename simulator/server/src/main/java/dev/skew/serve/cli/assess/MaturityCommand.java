@@ -9,11 +9,8 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.training.maturity.Answers;
-import dev.skew.training.maturity.Maturity;
-import dev.skew.training.maturity.MaturityJson;
+import dev.skew.training.maturity.MaturityReport;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,7 +60,6 @@ public final class MaturityCommand extends CliCommand {
     Answers read = Answers.read(file.toString(), text);
     return remote.isSpecified()
         ? remote.openServer(console).put("/api/maturity/answers", text)
-        : JsonText.tree(
-            json -> MaturityJson.write(json, Maturity.of(List.of(), read, Instant.EPOCH)));
+        : JsonText.tree(MaturityReport.of(read)::writeTo);
   }
 }

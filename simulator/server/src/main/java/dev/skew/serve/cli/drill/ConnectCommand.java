@@ -6,20 +6,23 @@ import dev.skew.serve.cli.connect.ToolFiles;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
-import dev.skew.serve.cli.drill.Training.Debrief;
-import dev.skew.serve.cli.drill.Training.DrillRequest;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.server.PrivateServer;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.server.RemoteSandbox;
+import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
-import dev.skew.training.course.CourseDrill;
 import dev.skew.training.input.CourseReader;
 import dev.skew.training.input.IncidentSource;
-import dev.skew.training.progress.Progress;
+import dev.skew.training.live.LocalTraining;
+import dev.skew.training.live.Training;
+import dev.skew.training.live.Training.Debrief;
+import dev.skew.training.progress.AttemptRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -79,7 +82,8 @@ public final class ConnectCommand extends CliCommand {
   @Option(
       names = "--report",
       paramLabel = "FILE",
-      description = "Write the debrief to a .html or .md file.")
+      description =
+          "Write the debrief to a .html, .md or .json file, or its timeline to a .jsonl file.")
   private @Nullable Path report;
 
   @Mixin private TraineeOptions trainee = new TraineeOptions();
@@ -94,11 +98,13 @@ public final class ConnectCommand extends CliCommand {
       target = null;
     }
     validate();
+    Optional<DebriefFile> debriefFile = Optional.ofNullable(report).map(DebriefFile::of);
     Path chosen = directory == null ? TraineeOptions.dataFile("connect") : directory;
     try (ToolFiles files = ToolFiles.reserve(chosen)) {
       console.live("Starting...");
       Connection connection =
-          new Connection(console, format.isJson(), files, LoopbackCertificate.create(), report);
+          new Connection(
+              console, format.isJson(), files, LoopbackCertificate.create(), debriefFile);
       if (remote.hasSandbox()) {
         return connection.join(remote.open(console));
       }
@@ -123,9 +129,6 @@ public final class ConnectCommand extends CliCommand {
     }
     remote.requireServerForToken();
     trainee.validate(remote.isSpecified());
-    if (report != null) {
-      RemoteDrill.requireReportType(report);
-    }
   }
 
   private @Nullable Debrief playOnServer(Connection connection) throws IOException {
@@ -148,28 +151,26 @@ public final class ConnectCommand extends CliCommand {
     }
     LocalTraining local =
         new LocalTraining(played, trainee.progressFile(), console, services.wallNanos());
-    DrillRequest request = request(local);
-    if (seed == null && !isSurprise) {
-      Progress progress = local.progress(request.trainee());
-      CourseDrill drill = progress.choose(played, request.drill(), false);
-      long fresh = progress.freshSeed(drill.scenario());
-      request = new DrillRequest(request.trainee(), drill.name(), false, fresh);
-    }
-    try (PrivateServer server = new PrivateServer(played, services.version())) {
+    AttemptRequest request = request(local);
+    Assignment assignment = local.assign(request);
+    // The private server does not know the trainee's progress, so it gets only the chosen drill.
+    Course onlyChosen = new Course(played.name(), played.title(), List.of(assignment.drill()));
+    AttemptRequest hosted =
+        new AttemptRequest(request.trainee(), null, isSurprise, assignment.seed());
+    try (PrivateServer server = new PrivateServer(onlyChosen, services.version())) {
       RemoteSandbox sandbox =
-          new RemoteTraining(server.client(), false, step).start(request).sandbox();
+          new RemoteTraining(server.client(), false, step).start(hosted).sandbox();
       Debrief debrief = connection.play(sandbox, "", step, LocalTraining.ABANDONED);
-      if (debrief != null && seed == null) {
-        CourseDrill drill = played.find(debrief.drill().name()).orElseThrow();
-        local.record(request.trainee(), drill, debrief.seed(), debrief.score());
+      if (debrief != null) {
+        local.record(request, assignment, debrief.score());
       }
       return debrief;
     }
   }
 
-  private DrillRequest request(Training training) {
+  private AttemptRequest request(Training training) {
     monitoring.requireAbsent("a course has its own rules, routing and profile");
-    DrillRequest given = new DrillRequest(trainee.name(training), target, isSurprise, seed);
+    AttemptRequest given = new AttemptRequest(trainee.name(training), target, isSurprise, seed);
     return TrainCommand.select(given, training.syllabus(), services.program() + " train");
   }
 

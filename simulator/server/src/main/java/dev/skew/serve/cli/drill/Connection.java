@@ -2,7 +2,6 @@ package dev.skew.serve.cli.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
-import dev.skew.rehearse.drill.ScoreJson;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.result.DisplayText;
@@ -11,14 +10,14 @@ import dev.skew.serve.cli.connect.LoopbackCertificate;
 import dev.skew.serve.cli.connect.ToolFiles;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.drill.Training.Debrief;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.cli.terminal.LineEditor;
+import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Notice;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
@@ -35,7 +34,7 @@ record Connection(
     boolean isJson,
     ToolFiles files,
     LoopbackCertificate certificate,
-    @Nullable Path report) {
+    Optional<DebriefFile> report) {
 
   private static final Duration POLL = Duration.ofMillis(250);
   private static final String CLAIM =
@@ -200,24 +199,18 @@ record Connection(
     Debrief debrief = RemoteTraining.debrief(sandbox);
     console.clearLive();
     if (isJson) {
-      event(
-          "score",
-          json ->
-              ScoreJson.write(
-                  json.put("debrief", debrief.explanation()).putObject("score"), debrief.score()));
+      String score = sandbox.text("/drill/score").strip();
+      event("score", json -> json.put("debrief", debrief.explanation()).putRaw("score", score));
     } else {
       console.println();
-      new DrillText(console).write(debrief.score());
-      new DrillText(console).debrief(debrief.explanation(), debrief.path(), debrief.reference());
+      new ScorePrinter(console).print(debrief);
       if (!debrief.drill().name().isEmpty()) {
         console.paragraph(
             "To repeat this incident, use %s --seed %d"
                 .formatted(Console.printable(debrief.drill().name()), debrief.seed()));
       }
     }
-    if (report != null) {
-      RemoteDrill.write(sandbox, report);
-    }
+    report.ifPresent(file -> file.download(sandbox));
     return debrief;
   }
 

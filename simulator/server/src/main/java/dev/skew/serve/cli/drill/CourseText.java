@@ -5,8 +5,8 @@ import dev.skew.rehearse.meter.Sentences;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
-import dev.skew.serve.cli.drill.Training.Debrief;
 import dev.skew.training.course.Level;
+import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.DrillTool;
@@ -36,9 +36,7 @@ record CourseText(Console console, Syllabus course) {
   void debrief(Debrief debrief, String repeat) {
     console.paragraph(
         console.paint(Paint.STRONG, "Score: " + Console.printable(debrief.drill().title())));
-    new DrillText(console).write(debrief.score());
-
-    new DrillText(console).debrief(debrief.explanation(), debrief.path(), debrief.reference());
+    new ScorePrinter(console).print(debrief);
     console.paragraph("Repeat this incident: " + repeat);
   }
 
@@ -77,7 +75,7 @@ record CourseText(Console console, Syllabus course) {
   private String result(Progress.Result result) {
     Attempt best = result.best();
     Double seconds = best.timeToResolve();
-    return new DrillText(console).painted(best.medal())
+    return console.paint(best.passes() ? Paint.GOOD : Paint.BAD, best.medal())
         + (seconds == null
             ? ""
             : " in " + DisplayText.shortClock((long) Math.ceil(seconds) * SimTime.SECOND))

@@ -1,22 +1,10 @@
 package dev.skew.serve.cli.drill;
 
 import dev.skew.rehearse.drill.DrillScript;
-import dev.skew.rehearse.drill.DrillSyntaxException;
 import dev.skew.rehearse.drill.Drills;
-import dev.skew.rehearse.drill.Medal;
-import dev.skew.rehearse.drill.PlayedDrill;
-import dev.skew.rehearse.drill.Score;
-import dev.skew.rehearse.drill.ScoreJson;
-import dev.skew.rehearse.incident.TimelineJson;
-import dev.skew.rehearse.runbook.Runbook;
-import dev.skew.rehearse.runbook.RunbookPack;
-import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.AlertingConfig;
-import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
@@ -26,18 +14,19 @@ import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RecordingFile;
+import dev.skew.training.DrillJob;
+import dev.skew.training.DrillReport;
+import dev.skew.training.DrillRequest;
+import dev.skew.training.Player;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.CourseDrill;
-import dev.skew.training.course.Responder;
 import dev.skew.training.input.CourseReader;
 import dev.skew.training.input.IncidentSource;
-import dev.skew.training.review.Review;
-import dev.skew.training.review.ReviewJson;
-import dev.skew.training.review.ReviewMarkdown;
-import dev.skew.training.review.ReviewPage;
+import dev.skew.training.input.ScriptFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -123,11 +112,7 @@ public final class DrillCommand extends CliCommand {
 
   @Override
   public Integer call() {
-    Path reviewFile = review;
-    if (reviewFile != null && !reviewFile.toString().matches(".*\\.(html|md|jsonl?)")) {
-      throw new BadInputException(
-          "--report must end in .html, .md, .json or .jsonl, got " + reviewFile);
-    }
+    Optional<DebriefFile> reviewFile = Optional.ofNullable(review).map(DebriefFile::of);
     if (fault != null && !generates) {
       throw new BadInputException("--fault requires --generate");
     }
@@ -143,7 +128,7 @@ public final class DrillCommand extends CliCommand {
         throw new BadInputException("--responder cannot be used with a live drill");
       }
       if (scenario != null) {
-        return remote.start(console, scenario, seed == null ? 1 : seed, model.value(), options);
+        return remote.start(console, scenario, seedOrDefault(), model.value(), options);
       }
       model.requireAbsent();
       options.requireAbsentForSandbox();
@@ -152,144 +137,105 @@ public final class DrillCommand extends CliCommand {
     return playLocally(reviewFile);
   }
 
-  private int playLocally(@Nullable Path reviewFile) {
-    List<String> historyWarnings = options.deferHistoryWarnings();
-    ScenarioFile file = scenarioFile();
-    CourseDrill own = file == null ? null : generates ? generated() : ownDrill(file);
-    if (own != null) {
-      options.overrides().lookbackWarning(own).ifPresent(historyWarnings::add);
-    }
-    InputRun input =
-        options.apply(
-            file == null ? recorded() : run(own == null ? file.scenario() : own.scenario()),
-            console);
-    AlertingConfig alerting = own == null ? options.alerting(input, console) : own.alerting();
-    PlayedDrill drill =
-        play(input, alerting, own == null ? RunbookPack.standard() : own.runbooks());
-    List<DrillScript.ShellLine> reference =
-        format.isJson() && reviewFile == null ? List.of() : reference(drill.request(), own);
-    console.clearLive();
-    historyWarnings.forEach(console::warn);
-    boolean diverged = input.reportDivergence(services, console);
-    Report report = drill.report();
-    Score score = drill.score();
-    if (format.isJson()) {
-      console.printJson(
-          json -> {
-            json.put("scenario", report.scenario())
-                .put("seed", report.seed())
-                .put("traceHash", report.traceHash())
-                .putUnlessEmpty("assumptions", report.assumptions());
-            ScoreJson.write(json, score);
-          });
-    } else {
-      new DrillText(console).write(drill, score, reference);
-    }
-    if (reviewFile != null) {
-      write(drill, alerting, reference, reviewFile);
-    } else if (options.customizesAlerting(input)) {
-      console.note("alerts and notifications are listed in the debrief; add --report FILE");
-    }
-    return diverged || score.medal() == Medal.FAIL ? ExitCode.FAILED : ExitCode.MET;
-  }
-
-  /** The incident has a seed of its own, which replaces that of the option. */
-  private CourseDrill generated() {
-    IncidentSource source =
-        IncidentSource.read(
-            Objects.requireNonNull(scenario), model.value(), options.overrides(), console);
-    Assignment incident =
-        TrainCommand.generate(source, seed == null ? 1 : seed, Set.of(), fault, console);
-    seed = incident.seed();
-    return incident.drill();
-  }
-
-  /** The drill with its team's files; null for a built-in name or another kind of scenario. */
-  private @Nullable CourseDrill ownDrill(ScenarioFile file) {
-    return file.file().equals(scenario)
-            && CourseReader.playsInCourse(file, options.overrides(), console)
-        ? CourseReader.drill(file, options.overrides(), console)
-        : null;
-  }
-
-  private static List<DrillScript.ShellLine> reference(
-      RunRequest request, @Nullable CourseDrill own) {
-    return own == null || own.responder().isEmpty()
-        ? Responder.reference(request)
-        : own.reference(request.seed());
-  }
-
-  private PlayedDrill play(InputRun input, AlertingConfig alerting, List<Runbook> runbooks) {
-    RunRequest base = input.request();
-    RunRequest request = Drills.request(base);
-    RunProgress progress =
-        new RunProgress(
-            console, request.untilNanos().orElse(input.endNanos()), services.wallNanos());
-    if (responder != null) {
-      if (script != null) {
-        throw new BadInputException("specify either --script or --responder, not both");
-      }
-      Responder.Response response =
-          readResponder(responder).play(base, alerting, runbooks, progress);
-      if (response.pages().isEmpty()) {
-        console.clearLive();
-        console.note("nothing paged, so the responder did not run");
-      }
-      return response.drill();
-    }
-    DrillScript playbook = playbook(base.scenario());
-    boolean isReplay = playbook.typed().isEmpty() && request.equals(base);
-    return PlayedDrill.of(
-        base,
-        playbook,
-        alerting,
-        runbooks,
-        isReplay ? input.withComparison(base, progress) : progress);
-  }
-
-  static Responder readResponder(Path file) {
-    try {
-      return Responder.read(file.toString(), InputFiles.scriptText(file));
-    } catch (IllegalArgumentException e) {
-      throw new BadInputException(String.valueOf(e.getMessage()));
-    }
-  }
-
-  private void write(
-      PlayedDrill drill,
-      AlertingConfig alerting,
-      List<DrillScript.ShellLine> reference,
-      Path file) {
-    boolean includesImpact = !file.toString().endsWith(".jsonl");
-    Review written =
-        Review.of(services.runner(), drill.request(), drill.log(), alerting, includesImpact)
-            .withReference(reference);
-    OutputFile.replace(file, text(file, written));
-    if (!format.isJson()) {
-      console.println("report written to " + file);
-    }
-  }
-
-  private static String text(Path file, Review written) {
-    String name = file.toString();
-    if (name.endsWith(".jsonl")) {
-      return TimelineJson.of(written);
-    }
-    if (name.endsWith(".json")) {
-      return ReviewJson.of(written);
-    }
-    return name.endsWith(".html") ? ReviewPage.of(written) : ReviewMarkdown.of(written);
-  }
-
-  private @Nullable ScenarioFile scenarioFile() {
+  private int playLocally(Optional<DebriefFile> reviewFile) {
     if ((scenario == null) == (recording == null)) {
       throw new BadInputException("specify either SCENARIO or --recording FILE");
     }
-    return scenario == null ? null : ScenarioFile.read(scenario, model.value());
+    if (responder != null && script != null) {
+      throw new BadInputException("specify either --script or --responder, not both");
+    }
+    List<String> historyWarnings = options.deferHistoryWarnings();
+    Input input = scenario == null ? withOptions(recorded()) : read(scenario, historyWarnings);
+    DrillReport report = play(input);
+    // The text plays the reference responder, during which the progress line stays.
+    List<String> text =
+        format.isJson() ? List.of() : report.lines(new ScorePrinter(console)::paint);
+    console.clearLive();
+
+    if (responder != null && !report.hasResponse()) {
+      console.note("nothing paged, so the responder did not run");
+    }
+    historyWarnings.forEach(console::warn);
+    boolean diverged = input.run().reportDivergence(services, console);
+    if (format.isJson()) {
+      console.printJson(report::writeTo);
+    } else {
+      text.forEach(console::println);
+    }
+    if (reviewFile.isPresent()) {
+      write(report, reviewFile.get());
+    } else if (options.customizesAlerting(input.run())) {
+      console.note("alerts and notifications are listed in the debrief; add --report FILE");
+    }
+    return report.passes() && !diverged ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private InputRun run(Scenario played) {
-    return new InputRun(RunRequest.of(played, seed == null ? 1 : seed));
+  /** A request, with the run that compares it to its recording if it has one. */
+  private record Input(DrillRequest request, InputRun run) {}
+
+  private Input read(Path argument, List<String> historyWarnings) {
+    if (generates) {
+      return withOptions(generate(argument), historyWarnings);
+    }
+    ScenarioFile file = ScenarioFile.read(argument, model.value());
+    boolean isBuiltIn = !file.file().equals(argument);
+    if (isBuiltIn || !CourseReader.playsInCourse(file, options.overrides(), console)) {
+      return withOptions(new InputRun(RunRequest.of(file.scenario(), seedOrDefault())));
+    }
+    CourseDrill drill = CourseReader.drill(file, options.overrides(), console);
+    return withOptions(new Assignment(drill, seedOrDefault()), historyWarnings);
+  }
+
+  private long seedOrDefault() {
+    return seed == null ? 1 : seed;
+  }
+
+  private Assignment generate(Path argument) {
+    IncidentSource source =
+        IncidentSource.read(argument, model.value(), options.overrides(), console);
+    console.live("Preparing an incident...");
+    try {
+      return source.generate(seedOrDefault(), Set.of(), fault);
+    } finally {
+      console.clearLive();
+    }
+  }
+
+  private Input withOptions(InputRun given) {
+    InputRun run = options.apply(given, console);
+    return new Input(DrillRequest.of(run.request(), options.alerting(run, console)), run);
+  }
+
+  /** A course drill already has the rules and routing of the options, but not their history. */
+  private Input withOptions(Assignment assignment, List<String> historyWarnings) {
+    options.overrides().lookbackWarning(assignment.drill()).ifPresent(historyWarnings::add);
+    DrillRequest request = DrillRequest.of(assignment);
+    InputRun run = options.apply(new InputRun(request.run()), console);
+    return new Input(request.withRun(run.request()), run);
+  }
+
+  private DrillReport play(Input input) {
+    DrillRequest request = input.request();
+    RunRequest asDrill = Drills.request(request.run());
+    RunListener progress =
+        new RunProgress(
+            console, asDrill.untilNanos().orElse(input.run().endNanos()), services.wallNanos());
+    if (responder != null) {
+      return DrillJob.run(request, new Player.OnCall(ScriptFiles.responder(responder)), progress);
+    }
+    DrillScript timed =
+        script == null ? DrillScript.IDLE : ScriptFiles.timed(script, request.scenario());
+    // Shell lines can change the run, which then cannot be compared with its recording.
+    RunListener listener =
+        timed.typed().isEmpty() ? input.run().withComparison(asDrill, progress) : progress;
+    return DrillJob.run(request, new Player.Timed(timed), listener);
+  }
+
+  private void write(DrillReport report, DebriefFile file) {
+    file.write(report, services.runner());
+    if (!format.isJson()) {
+      console.println("report written to " + file.path());
+    }
   }
 
   private InputRun recorded() {
@@ -299,17 +245,5 @@ public final class DrillCommand extends CliCommand {
     }
     model.requireAbsent();
     return RecordingFile.read(Objects.requireNonNull(recording)).open(services, console);
-  }
-
-  private DrillScript playbook(Scenario target) {
-    Path file = script;
-    if (file == null) {
-      return DrillScript.IDLE;
-    }
-    try {
-      return DrillScript.read(file.toString(), InputFiles.scriptText(file), target);
-    } catch (DrillSyntaxException e) {
-      throw new BadInputException(e.problems());
-    }
   }
 }

@@ -1,11 +1,9 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.kernel.text.Suggestions;
-import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.SeedRange;
+import dev.skew.training.PlaySelection;
 import dev.skew.training.course.Course;
-import dev.skew.training.course.CourseDrill;
 import dev.skew.training.input.CourseReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +14,6 @@ import picocli.CommandLine.Option;
 
 /** The options that select the drills of a course. */
 final class DrillSelection {
-  private static final int MAX_PLAYS = 10_000;
 
   @Option(
       names = "--course",
@@ -35,29 +32,13 @@ final class DrillSelection {
     return course != null || !names.isEmpty();
   }
 
-  /** The selected drills, in the order of the course. */
-  List<CourseDrill> drills(Console console) {
-    List<CourseDrill> all =
-        (course == null ? Course.standard() : CourseReader.course(course, null, console)).drills();
-    List<String> known = all.stream().map(CourseDrill::name).toList();
-    for (String name : names) {
-      if (!known.contains(name)) {
-        throw new BadInputException(
-            "--drills: unknown drill '%s'%s\nThe course has: %s"
-                .formatted(name, Suggestions.hint(name, known), String.join(", ", known)));
-      }
-    }
-    return all.stream().filter(each -> names.isEmpty() || names.contains(each.name())).toList();
-  }
-
-  /** The seeds of a range, if these drills can be played with so many. */
-  static List<Long> seeds(SeedRange range, List<CourseDrill> drills) {
-    long count = drills.size() * range.count();
-    if (count > MAX_PLAYS) {
-      throw new BadInputException(
-          "%d plays are more than the limit of %d; select fewer --seeds or --drills"
-              .formatted(count, MAX_PLAYS));
-    }
-    return LongStream.rangeClosed(range.first(), range.last()).boxed().toList();
+  /** The selected drills, with the seeds of a range if one was given. */
+  PlaySelection read(@Nullable SeedRange range, List<Long> defaultSeeds, Console console) {
+    return PlaySelection.of(
+        course == null ? Course.standard() : CourseReader.course(course, null, console),
+        names,
+        range == null
+            ? defaultSeeds
+            : LongStream.rangeClosed(range.first(), range.last()).boxed().toList());
   }
 }

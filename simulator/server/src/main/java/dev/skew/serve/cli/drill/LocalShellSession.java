@@ -4,7 +4,7 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Completion;
 import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.serve.cli.terminal.LineEditor;
-import dev.skew.serve.cli.terminal.Session;
+import dev.skew.training.live.Session;
 import dev.skew.training.progress.Notice;
 import dev.skew.training.progress.NoticeWatch;
 import java.util.List;

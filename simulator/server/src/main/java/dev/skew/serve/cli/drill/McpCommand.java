@@ -1,8 +1,5 @@
 package dev.skew.serve.cli.drill;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.skew.rehearse.drill.Score;
 import dev.skew.runs.file.OutputException;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
@@ -13,13 +10,10 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Threads;
-import dev.skew.training.course.Assignment;
-import dev.skew.training.course.CourseDrill;
+import dev.skew.training.PlaySelection;
 import dev.skew.training.exam.Exam;
 import dev.skew.training.exam.ResultsFile;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,16 +51,15 @@ public final class McpCommand extends CliCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    List<CourseDrill> drills = selection.drills(console);
-    List<Long> assigned = seeds == null ? List.of() : DrillSelection.seeds(seeds, drills);
+    PlaySelection plays = selection.read(seeds, List.of(), console);
     if (file == null) {
-      return serve(new Exam(drills, assigned, List.of(), board -> {}));
+      return serve(new Exam(plays, List.of(), board -> {}));
     }
     String remedy = "; choose another file with --results";
     try (ResultsFile results = new ResultsFile(file)) {
       Exam exam;
       try {
-        exam = new Exam(drills, assigned, results.read(), results::write);
+        exam = new Exam(plays, results.read(), results::write);
       } catch (IllegalArgumentException e) {
         throw new BadInputException(file + ": " + e.getMessage() + remedy);
       }
@@ -93,7 +86,7 @@ public final class McpCommand extends CliCommand {
     PrintStream standard = System.out;
     System.setOut(console.err()); // what a library prints must not reach the client
     Runtime.getRuntime().addShutdownHook(report);
-    try (AgentTools tools = new AgentTools(exam, McpCommand::debrief)) {
+    try (AgentTools tools = new AgentTools(exam)) {
       if (!new DrillServer(tools).serve(console.in(), console.out(), services.version())) {
         throw new BadInputException(
             "standard input must have one JSON-RPC message of up to 1 MiB on each line;"
@@ -107,17 +100,5 @@ public final class McpCommand extends CliCommand {
       report.join();
       System.setOut(standard);
     }
-  }
-
-  /** Omits the reference responder's commands, which would solve the agent's later plays. */
-  private static String debrief(Assignment played, Score score) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    PrintStream out = new PrintStream(bytes, true, UTF_8);
-    DrillText text =
-        new DrillText(new Console(InputStream.nullInputStream(), out, out, false, false, false, 0));
-    out.println("Result: " + score.medal().label() + "\n");
-    text.scorecard(score);
-    text.debrief(played.drill().debrief(played.seed()), List.of(), List.of());
-    return bytes.toString(UTF_8);
   }
 }

@@ -3,7 +3,6 @@ package dev.skew.serve.cli.drill;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.drill.ScoreReader;
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.result.DisplayText;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -121,7 +121,7 @@ final class RemoteDrill {
    *
    * @param report where to write the debrief
    */
-  int participate(Console console, boolean isJson, @Nullable Path report) {
+  int participate(Console console, boolean isJson, Optional<DebriefFile> report) {
     RemoteSandbox sandbox = remote.open(console);
     String user = System.getenv().getOrDefault("USER", "");
     JsonNode response;
@@ -140,33 +140,18 @@ final class RemoteDrill {
   }
 
   private static int score(
-      Console console, boolean isJson, RemoteSandbox sandbox, @Nullable Path report) {
+      Console console, boolean isJson, RemoteSandbox sandbox, Optional<DebriefFile> report) {
     JsonNode score = sandbox.get("/drill/score");
     if (isJson) {
       console.println(score);
     } else {
-      new DrillText(console).write(ScoreReader.read(score.toString()));
+      new ScorePrinter(console).print(ScoreReader.read(score.toString()));
     }
-    if (report != null) {
-      write(sandbox, report);
-    }
+    report.ifPresent(file -> file.download(sandbox));
     return score.path("medal").asText().equals("fail") ? ExitCode.FAILED : ExitCode.MET;
   }
 
   private static String clock(JsonNode seconds) {
     return DisplayText.clock(Math.round(seconds.asDouble() * 1e9));
-  }
-
-  static void requireReportType(Path file) {
-    if (!file.toString().matches(".*\\.(html|md)")) {
-      throw new BadInputException(
-          "--report must end in .html or .md for a live drill, got " + file);
-    }
-  }
-
-  static void write(RemoteSandbox sandbox, Path file) {
-    requireReportType(file);
-    String type = file.toString().endsWith(".md") ? "text/markdown" : "text/html";
-    OutputFile.replace(file, sandbox.text("/drill/report", type));
   }
 }

@@ -5,7 +5,7 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Completion;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.server.RemoteSandbox;
-import dev.skew.serve.cli.terminal.Session;
+import dev.skew.training.live.Session;
 import dev.skew.training.progress.Notice;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,6 +7,9 @@ import dev.skew.rehearse.drill.ScoreReader;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.people.People;
+import dev.skew.training.live.Training;
+import dev.skew.training.live.Training.Debrief;
+import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.Syllabus;
@@ -50,7 +53,7 @@ record RemoteTraining(RemoteSandbox server, boolean mayAbandon, @Nullable String
   }
 
   @Override
-  public Hosted start(DrillRequest request) {
+  public Hosted start(AttemptRequest request) {
     boolean isOwn = person().filter(request.trainee()::equals).isPresent();
     if (isOwn && !mayAbandon) {
       requireNoUnfinishedAttempt(request.trainee());

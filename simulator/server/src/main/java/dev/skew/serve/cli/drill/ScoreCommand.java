@@ -10,18 +10,16 @@ import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.training.Play;
+import dev.skew.training.PlaySelection;
+import dev.skew.training.ScoreJob;
+import dev.skew.training.ScoreRequest;
 import dev.skew.training.Scoreboard;
-import dev.skew.training.course.Assignment;
-import dev.skew.training.course.CourseDrill;
-import dev.skew.training.course.Responder;
+import dev.skew.training.input.ScriptFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -101,36 +99,23 @@ public final class ScoreCommand extends CliCommand {
   }
 
   private Scoreboard playAll() {
-    Responder given =
-        script == null ? new Responder("true", Duration.ZERO) : DrillCommand.readResponder(script);
-    List<CourseDrill> drills = selection.drills(console);
-    List<Long> all = DrillSelection.seeds(seeds == null ? new SeedRange(1, 3) : seeds, drills);
+    ScoreRequest request = request();
     BatchProgress progress =
-        new BatchProgress(console, drills.size() * all.size(), "play", services.wallNanos());
-    List<Supplier<Play>> plays = new ArrayList<>();
-    for (CourseDrill drill : drills) {
-      if (isReference && drill.responder().isEmpty()) {
-        throw new BadInputException(
-            drill.name() + " has no reference responder; add one, or select others with --drills");
-      }
-      all.forEach(seed -> plays.add(() -> play(new Assignment(drill, seed), given, progress)));
-    }
-    String name = script != null ? script.toString() : isReference ? "reference" : "no response";
+        new BatchProgress(
+            console, request.plays().assignments().size(), "play", services.wallNanos());
     try (Threads threads = new Threads(Threads.count(jobs))) {
       progress.show();
-      return new Scoreboard(name, plays.size(), threads.runAll(plays));
+      return ScoreJob.run(request, threads::runAll, play -> progress.onDone(play.drill()));
     } finally {
       console.clearLive();
     }
   }
 
-  private Play play(Assignment assignment, Responder given, BatchProgress progress) {
-    CourseDrill drill = assignment.drill();
-    Play play =
-        Play.of(
-            assignment,
-            isReference ? new Responder(drill.responder(), Responder.HUMAN_PACE) : given);
-    progress.onDone(drill.name());
-    return play;
+  private ScoreRequest request() {
+    PlaySelection plays = selection.read(seeds, ScoreRequest.DEFAULT_SEEDS, console);
+    if (script != null) {
+      return new ScoreRequest(plays, script.toString(), Optional.of(ScriptFiles.responder(script)));
+    }
+    return isReference ? ScoreRequest.ofReference(plays) : ScoreRequest.ofNoResponse(plays);
   }
 }

@@ -23,7 +23,7 @@ import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RunSource;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.terminal.LineEditor;
-import dev.skew.serve.cli.terminal.Session;
+import dev.skew.training.live.Session;
 import dev.skew.training.progress.NoticeWatch;
 import dev.skew.world.fault.Quantities;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.skew.serve.cli.drill;
 
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Completion;
-import dev.skew.serve.cli.terminal.Session;
+import dev.skew.training.live.Session;
 import dev.skew.training.progress.DrillTool;
 import dev.skew.training.progress.Notice;
 import java.util.List;

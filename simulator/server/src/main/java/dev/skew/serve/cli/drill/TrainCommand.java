@@ -1,12 +1,10 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.kernel.text.Suggestions;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.drill.Training.Debrief;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.server.RemoteOptions;
@@ -16,7 +14,11 @@ import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.input.CourseReader;
 import dev.skew.training.input.IncidentSource;
+import dev.skew.training.live.LocalTraining;
+import dev.skew.training.live.Training;
+import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.progress.Attempt;
+import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Syllabus;
 import java.io.IOException;
 import java.net.URI;
@@ -138,9 +140,8 @@ public final class TrainCommand extends CliCommand {
             + " train"
             + (source == null ? "" : " " + DisplayText.quoted(source.toString()))
             + (server == null ? "" : " --server " + DisplayText.quoted(server.toString()));
-    Training.DrillRequest request =
-        select(
-            new Training.DrillRequest(traineeName, name, isSurprise, seed), text.course(), command);
+    AttemptRequest request =
+        select(new AttemptRequest(traineeName, name, isSurprise, seed), text.course(), command);
     Optional<Debrief> debrief = play(training.start(request), text);
     debrief.ifPresent(
         each -> {
@@ -163,16 +164,7 @@ public final class TrainCommand extends CliCommand {
     if (fault != null && seed == null) {
       seed = Attempt.freshSeed(); // the trainee knows the cause, so it is practice
     }
-    Assignment incident =
-        seed == null
-            ? generate(
-                incidents,
-                Attempt.freshSeed(),
-                LocalTraining.causesSeen(
-                    trainee.progressFile(), traineeName, incidents.course(), console),
-                null,
-                console)
-            : generate(incidents, seed, Set.of(), fault, console);
+    Assignment incident = nextIncident(incidents, traineeName);
     String options = monitoring.arguments() + " --seed " + incident.seed();
     if (saves) {
       IncidentSource.Saved files = incidents.save(incident.drill());
@@ -187,10 +179,8 @@ public final class TrainCommand extends CliCommand {
     CourseText text = new CourseText(console, training.syllabus());
     Optional<Debrief> debrief =
         play(
-            training.start(
-                new Training.DrillRequest(traineeName, drill.name(), false, seed),
-                drill,
-                incident.seed()),
+            training.startAssigned(
+                new AttemptRequest(traineeName, drill.name(), false, seed), incident),
             text);
     String repeat =
         services.program()
@@ -202,6 +192,20 @@ public final class TrainCommand extends CliCommand {
     debrief.ifPresent(each -> text.debrief(each, repeat));
     incidents.overrides().lookbackWarning(drill).ifPresent(console::warn);
     return exitCode(debrief);
+  }
+
+  private Assignment nextIncident(IncidentSource incidents, String traineeName) {
+    Set<String> seen =
+        seed == null
+            ? LocalTraining.causesSeen(
+                trainee.progressFile(), traineeName, incidents.course(), console)
+            : Set.of();
+    console.live("Preparing an incident...");
+    try {
+      return incidents.generate(seed == null ? Attempt.freshSeed() : seed, seen, fault);
+    } finally {
+      console.clearLive();
+    }
   }
 
   private static int exitCode(Optional<Debrief> debrief) {
@@ -250,14 +254,14 @@ public final class TrainCommand extends CliCommand {
   }
 
   /** Checks the name of a drill. A seed without one selects the only drill of a course. */
-  static Training.DrillRequest select(
-      Training.DrillRequest given, Syllabus course, String command) {
+  static AttemptRequest select(AttemptRequest given, Syllabus course, String command) {
     List<String> names = course.names();
     String name = given.drill();
-    if (name != null && !names.contains(name)) {
+    try {
+      given.requireDrillIn(course);
+    } catch (BadInputException e) {
       throw new BadInputException(
-          "unknown drill '%s'%s\nList the drills with: %s --list"
-              .formatted(name, Suggestions.hint(name, names), command));
+          e.getMessage() + "\nList the drills with: " + command + " --list");
     }
     if (given.seed() == null || name != null) {
       return given;
@@ -265,7 +269,7 @@ public final class TrainCommand extends CliCommand {
     if (names.size() > 1 || given.isSurprise()) {
       throw new BadInputException("--seed requires the name of a drill");
     }
-    return new Training.DrillRequest(given.trainee(), names.get(0), false, given.seed());
+    return new AttemptRequest(given.trainee(), names.get(0), false, given.seed());
   }
 
   private void play(SoloSession session) throws IOException {
@@ -303,15 +307,5 @@ public final class TrainCommand extends CliCommand {
 
   private LocalTraining local(Course course) {
     return new LocalTraining(course, trainee.progressFile(), console, services.wallNanos());
-  }
-
-  static Assignment generate(
-      IncidentSource source, long seed, Set<String> seen, @Nullable String fault, Console console) {
-    console.live("Preparing an incident...");
-    try {
-      return source.generate(seed, seen, fault);
-    } finally {
-      console.clearLive();
-    }
   }
 }

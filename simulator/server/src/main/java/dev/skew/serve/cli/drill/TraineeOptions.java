@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.drill;
 
 import dev.skew.runs.input.BadInputException;
+import dev.skew.training.live.Training;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.ProgressFile;
 import java.nio.file.Path;

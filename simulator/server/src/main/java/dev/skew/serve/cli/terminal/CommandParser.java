@@ -2,6 +2,7 @@ package dev.skew.serve.cli.terminal;
 
 import dev.skew.rehearse.shell.interpreter.Completion;
 import dev.skew.rehearse.shell.interpreter.Shell;
+import dev.skew.training.live.Session;
 import java.util.ArrayList;
 import java.util.List;
 import org.jline.reader.Candidate;

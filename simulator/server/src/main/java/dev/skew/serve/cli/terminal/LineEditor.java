@@ -3,6 +3,7 @@ package dev.skew.serve.cli.terminal;
 import dev.skew.rehearse.shell.Foreground;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.training.live.Session;
 import dev.skew.training.progress.Notice;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

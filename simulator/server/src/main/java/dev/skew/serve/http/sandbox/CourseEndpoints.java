@@ -3,9 +3,9 @@ package dev.skew.serve.http.sandbox;
 import com.typesafe.config.ConfigException;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
@@ -19,8 +19,10 @@ import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SelfPacedSettings;
+import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
+import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.Syllabus;
@@ -35,7 +37,7 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
   public List<Endpoint> all() {
     return List.of(
         Access.PERSON.get("/api/course", this::levels),
-        Access.PERSON.post("/api/course/attempts", AttemptRequest.class, this::start),
+        Access.PERSON.post("/api/course/attempts", AttemptBody.class, this::start),
         Access.PERSON.get("/api/course/trainees", this::trainees),
         Access.PERSON.get("/api/course/trainees/{trainee}", this::trainee));
   }
@@ -81,26 +83,39 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
    * @param seed fresh by default; a drill with a known seed does not count toward progress
    * @param step the virtual time that a command costs; real time by default
    */
-  record AttemptRequest(
+  record AttemptBody(
       @Nullable String trainee,
       @Nullable String drill,
       boolean surprise,
       @Nullable Long seed,
       @Nullable String step) {}
 
-  private CompletionStage<HttpResponse> start(Call call, AttemptRequest request) {
+  private CompletionStage<HttpResponse> start(Call call, AttemptBody request) {
     String trainee = request.trainee() == null ? call.name() : name(call, request.trainee());
-    return progress(trainee).thenCompose(progress -> open(call, request, progress));
+    return progress(trainee).thenCompose(progress -> assign(call, request, progress));
   }
 
-  private CompletionStage<HttpResponse> open(Call call, AttemptRequest request, Progress progress) {
-    CourseDrill drill = choose(request, progress);
+  private CompletionStage<HttpResponse> assign(Call call, AttemptBody body, Progress progress) {
+    try {
+      AttemptRequest request =
+          new AttemptRequest(progress.trainee(), body.drill(), body.surprise(), body.seed());
+      Assignment assignment = request.assign(course, progress);
+      long stepNanos = body.step() == null ? 0 : SandboxEndpoints.stepNanos(body.step());
+      return open(call, request, assignment, stepNanos);
+    } catch (BadInputException e) {
+      throw HttpProblem.badRequest(e);
+    }
+  }
+
+  private CompletionStage<HttpResponse> open(
+      Call call, AttemptRequest request, Assignment assignment, long stepNanos) {
+    CourseDrill drill = assignment.drill();
     SelfPacedSettings training =
         new SelfPacedSettings(
             drill.name(),
-            request.seed() == null ? progress.trainee() : "",
-            request.surprise(),
-            request.step() == null ? 0 : SandboxEndpoints.stepNanos(request.step()),
+            request.countsTowardProgress() ? request.trainee() : "",
+            request.isSurprise(),
+            stepNanos,
             course.name(),
             course.name().isEmpty() ? "" : drill.responder());
     Scenario scenario = drill.scenario();
@@ -109,7 +124,7 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
         new SandboxFactory.SandboxSpec(
             (course.name().isEmpty() ? "course" : course.name()) + "/" + drill.name(),
             drill.text(),
-            request.seed() == null ? progress.freshSeed(scenario) : request.seed(),
+            assignment.seed(),
             MonitoringFiles.of(drill.files()),
             SandboxDefinition.Omission.NONE,
             true,
@@ -119,7 +134,7 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
             training);
 
     Attempts attempts = new Attempts(archiver, factory.limits());
-    String player = progress.trainee().equals(call.name()) ? call.name() : "";
+    String player = request.trainee().equals(call.name()) ? call.name() : "";
     return attempts
         .abandonEarlier(player, 0)
         .thenCompose(abandoned -> attempts.makeRoomFor(call.name()))
@@ -128,19 +143,7 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
         // Of several concurrent starts, only the last one continues.
         .thenCompose(
             created -> attempts.abandonEarlier(player, 1).handle((done, failure) -> created))
-        .thenApply(created -> started(created, Briefing.of(drill, request.surprise())));
-  }
-
-  private CourseDrill choose(AttemptRequest request, Progress progress) {
-    String name = request.drill();
-    if (name != null && request.surprise()) {
-      throw HttpProblem.badRequest("drill and surprise cannot be used together");
-    }
-    if (name != null && course.find(name).isEmpty()) {
-      throw HttpProblem.badRequest(
-          "unknown drill '" + name + "'" + Suggestions.hint(name, Syllabus.of(course).names()));
-    }
-    return progress.choose(course, name, request.surprise());
+        .thenApply(created -> started(created, Briefing.of(drill, request.isSurprise())));
   }
 
   /**

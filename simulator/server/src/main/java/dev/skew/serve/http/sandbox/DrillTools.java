@@ -25,8 +25,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param who the name under which claims, hints and command lines are stored
  */
-record DrillTools(
-    Sandboxes sandboxes, ShellJournal journal, DrillEndpoints drill, Call call, String who) {
+record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String who) {
 
   void addTo(Shell shell) {
     SelfPacedSettings training = call.sandbox().plan().training();
@@ -105,6 +104,7 @@ record DrillTools(
   }
 
   CompletionStage<ShellAnswer> execute(Turn.Request request) {
+    DrillActions drill = new DrillActions(sandboxes);
     String tool = request.call().tool();
     DrillTool command = DrillTool.named(tool).orElse(null);
     List<String> words = request.call().words();
@@ -145,7 +145,7 @@ record DrillTools(
 
   private ShellAnswer briefing(SandboxRun run) {
     return Optional.ofNullable(call.sandbox().plan().training())
-        .flatMap(training -> DrillEndpoints.briefing(training, run, false))
+        .flatMap(training -> DrillStatus.briefing(training, run, false))
         .map(each -> ShellAnswer.of(each.plainText()))
         .orElseGet(() -> ShellAnswer.failure(1, "briefing: only course drills have a briefing"));
   }

@@ -2,10 +2,8 @@ package dev.skew.serve.http.sandbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.drill.DrillLog;
-import dev.skew.rehearse.drill.DrillMonitor;
+import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.drill.Score;
-import dev.skew.rehearse.drill.ScoreJson;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxException;
@@ -15,7 +13,11 @@ import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.serve.team.Team;
+import dev.skew.training.DrillJob;
+import dev.skew.training.DrillReport;
+import dev.skew.training.DrillRequest;
 import dev.skew.training.progress.Attempt;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,8 +40,8 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
     if (stored != null) {
       return CompletableFuture.completedFuture(Optional.of(stored));
     }
-    return score(id, sandbox)
-        .thenApply(score -> score.map(FinalScores::json))
+    return report(id, sandbox)
+        .thenApply(report -> report.map(DrillReport::json))
         .thenCompose(
             score ->
                 score.isPresent()
@@ -77,32 +79,32 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
                     : CompletableFuture.failedFuture(failure));
   }
 
-  private record EndedDrill(DrillMonitor watch, Report report, DrillLog log) {
-
-    /** The watch caches the unattended run for later calls. */
-    Score score() {
-      synchronized (watch) {
-        return Score.of(watch, report, log);
-      }
-    }
+  /** The score, computed from the run; empty while the run continues. */
+  CompletionStage<Optional<Score>> score(String id, Description sandbox) {
+    return report(id, sandbox).thenApply(report -> report.map(DrillReport::score));
   }
 
   /** Scoring can simulate the drill without its responders, which must not block the sandbox. */
-  CompletionStage<Optional<Score>> score(String id, Description sandbox) {
+  private CompletionStage<Optional<DrillReport>> report(String id, Description sandbox) {
     return sandboxes
-        .query(
-            id,
-            run ->
-                run.report().map(report -> new EndedDrill(run.drill(), report, log(sandbox, run))))
+        .query(id, run -> run.report().map(report -> EndedDrill.of(sandbox, run, report)))
         .thenApplyAsync(ended -> ended.map(EndedDrill::score), blocking);
   }
 
-  private static DrillLog log(Description sandbox, SandboxRun run) {
-    return DrillEndpoints.log(
-        DrillEndpoints.RunInputs.of(run), sandbox.activity(), sandbox.plan().hintLevels());
-  }
+  private record EndedDrill(DrillRequest request, PlayedDrill played) {
 
-  private static String json(Score score) {
-    return JsonText.object(json -> ScoreJson.write(json, score));
+    static EndedDrill of(Description sandbox, SandboxRun run, Report report) {
+      SandboxDrill drill = SandboxDrill.of(run, sandbox.plan(), sandbox.activity());
+      return new EndedDrill(
+          drill.request(),
+          new PlayedDrill(run.request(), run.drill(), drill.log(), report, List.of()));
+    }
+
+    /** The monitor caches the unattended run, so only one thread may score with it at a time. */
+    DrillReport score() {
+      synchronized (played.monitor()) {
+        return DrillJob.score(request, played);
+      }
+    }
   }
 }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Endpoints of the on-call shell over HTTP and WebSocket, with completion and notices. */
 public record ShellEndpoints(
-    DrillPacer pacer, DrillEndpoints drill, SqlQueue sql, JournalProbe probe) {
+    DrillPacer pacer, FinalScores scores, SqlQueue sql, JournalProbe probe) {
 
   /** Above the shell's own limit, so that the shell reports an overlong line. */
   private static final long MAX_LINE_LENGTH = 100_000;
@@ -191,8 +191,7 @@ public record ShellEndpoints(
             () -> probe.check().thenApply(JournalProbe.Result::isWritable),
             call.id());
     DrillTools tools =
-        new DrillTools(
-            pacer.sandboxes(), journal, drill, call, DrillEndpoints.responderName(call, who));
+        new DrillTools(pacer.sandboxes(), journal, call, DrillEndpoints.responderName(call, who));
     return new ShellSession(pacer, tools, sql, id, isInteractive);
   }
 
@@ -201,7 +200,7 @@ public record ShellEndpoints(
       Call call, ShellReply output, boolean isInteractive) {
     CompletionStage<Optional<String>> score =
         output.isOver() && !isInteractive && call.sandbox().plan().training() != null
-            ? drill.scores().of(call.id())
+            ? scores.of(call.id())
             : CompletableFuture.completedFuture(Optional.empty());
     return score.thenApply(
         stored ->

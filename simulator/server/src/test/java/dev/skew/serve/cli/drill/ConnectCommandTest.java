@@ -79,6 +79,16 @@ class ConnectCommandTest {
   }
 
   @Test
+  void anUnwritableProgressFileIsRefusedBeforeADrillStarts() throws IOException {
+    Path progress = Files.createFile(directory.resolve("file")).resolve("progress.jsonl");
+
+    Terminal.Answer refused = connect("exit\n", "--surprise", "--progress=" + progress);
+
+    assertThat(refused.err()).contains("cannot write the progress file");
+    assertThat(kubeconfig).doesNotExist();
+  }
+
+  @Test
   void aLinkJoinsADrillAndLeavingDoesNotEndIt() throws IOException {
     try (PrivateServer server = new PrivateServer(Course.standard(), "test")) {
       RemoteSandbox admin = server.client();

@@ -18,16 +18,6 @@ class ScoreCommandTest {
   }
 
   @Test
-  void theReferenceResponderWinsGold() {
-    Terminal.Answer answer = score("--reference --drills member-down --seeds 1..1");
-
-    assertThat(answer.out())
-        .containsPattern("member-down +1 +frozen +gold\n")
-        .contains("reference: gold in 100.0% of 1 play (1 gold, 0 silver, 0 bronze, 0 fail)");
-    assertThat(answer.exitCode()).isZero();
-  }
-
-  @Test
   @Tag("soak")
   void failuresHaveReasonsThatDoNotDependOnParallelism() {
     String arguments = "--no-response --drills member-down --seeds 1..3 --format json --jobs ";

@@ -2,20 +2,15 @@ package dev.skew.serve.cli.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.input.ExampleCourse;
-import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.MemberDown;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,45 +77,6 @@ class TrainCommandTest {
     assertThat(train("", "--overview").out()).contains("No trainee");
     assertThat(train("", course, "--overview").out()).containsPattern("ada +1/1");
     assertThat(train("", course, "orders-fial").err()).contains("did you mean orders-fail");
-  }
-
-  @Test
-  void virtualTimeFollowsTheClockAndAnInterruptEndsOnlyTheCommand() {
-    AtomicLong wallNanos = new AtomicLong(5);
-    StringBuilder screen = new StringBuilder();
-    try (LiveDrill drill = new LiveDrill(DRILL, 1, "ada", Briefing.SURPRISE, wallNanos::get)) {
-      drill.run("a=$(date +%s)", output -> {}, () -> false);
-      for (int second = 0; second < 10; second++) {
-        wallNanos.addAndGet(1_000_000_000);
-        drill.poll();
-      }
-
-      int exitCode =
-          drill.run("echo begun; sleep 600; echo no", append(screen), () -> !screen.isEmpty());
-      drill.run("echo $(( $(date +%s) - a ))", append(screen), () -> false);
-
-      assertThat(exitCode).isEqualTo(130);
-      assertThat(screen).hasToString("begun\n10\n");
-      assertThat(drill.hasEnded()).isFalse();
-    }
-  }
-
-  @Test
-  @Tag("soak")
-  void aSilencedAlertDoesNotPage() {
-    try (LiveDrill drill = new LiveDrill(DRILL, 1, "ada", Briefing.SURPRISE, () -> 0)) {
-      drill.run("amtool silence add severity=page --comment planned", output -> {}, () -> false);
-      StringBuilder screen = new StringBuilder();
-
-      drill.run("wait", append(screen), () -> false);
-
-      assertThat(screen).contains("nothing new so far");
-      assertThat(drill.poll()).isEmpty();
-    }
-  }
-
-  private static Consumer<ShellAnswer> append(StringBuilder screen) {
-    return output -> screen.append(output.text());
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Completion;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.testkit.Poll;
+import dev.skew.training.live.Session;
 import dev.skew.training.progress.Notice;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

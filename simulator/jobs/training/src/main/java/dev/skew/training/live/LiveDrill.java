@@ -1,20 +1,18 @@
-package dev.skew.serve.cli.drill;
+package dev.skew.training.live;
 
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.DrillSession;
-import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.interpreter.Completion;
 import dev.skew.rehearse.shell.interpreter.Shell;
-import dev.skew.rehearse.simulation.AlertHistory;
-import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.serve.cli.terminal.Session;
-import dev.skew.training.course.CourseDrill;
+import dev.skew.training.DrillJob;
+import dev.skew.training.DrillReport;
+import dev.skew.training.DrillRequest;
+import dev.skew.training.OpenDrill;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.DrillTool;
 import dev.skew.training.progress.Notice;
-import dev.skew.training.progress.NoticeWatch;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -30,7 +28,7 @@ final class LiveDrill implements Session, AutoCloseable {
 
   private final String trainee;
   private final LongSupplier wallNanos;
-  private final NoticeWatch notices;
+  private final OpenDrill drill;
   private final DrillSession session;
   private final Shell shell;
 
@@ -40,16 +38,11 @@ final class LiveDrill implements Session, AutoCloseable {
   private boolean isSkipping;
   private @Nullable ShellAnswer answer;
 
-  LiveDrill(
-      CourseDrill drill, long seed, String trainee, Briefing briefing, LongSupplier wallNanos) {
+  LiveDrill(DrillRequest request, String trainee, Briefing briefing, LongSupplier wallNanos) {
     this.trainee = trainee;
     this.wallNanos = wallNanos;
-    this.notices = new NoticeWatch(drill.scenario(), drill.alerting());
-    this.session =
-        new DrillSession(
-            RunRequest.of(drill.scenario(), seed), drill.alerting(), drill.runbooks(), notices);
-    notices.follow(session);
-    session.bastion().monitoring().addBackdrop();
+    this.drill = DrillJob.open(request);
+    this.session = drill.session();
     this.shell = session.shellOf(trainee);
     install(DrillTool.BRIEFING, () -> Turn.print(briefing.plainText()));
     install(DrillTool.FINISH, () -> skipUntil(() -> false, Long.MAX_VALUE));
@@ -66,9 +59,9 @@ final class LiveDrill implements Session, AutoCloseable {
   }
 
   private Turn waitForNotice() {
-    int known = notices.all(alerts(), false).size();
+    int known = drill.allNotices().size();
     return skipUntil(
-        () -> notices.all(alerts(), false).size() > known,
+        () -> drill.allNotices().size() > known,
         session.nowNanos() + DrillTool.maxWait(known).toNanos());
   }
 
@@ -162,19 +155,15 @@ final class LiveDrill implements Session, AutoCloseable {
   @Override
   public synchronized List<Notice> poll() {
     advance();
-    return notices.take(alerts(), session.isFinished());
+    return drill.takeNotices(/* announcesEnd= */ true);
   }
 
-  private AlertHistory alerts() {
-    return session.bastion().alerts(session.nowNanos());
-  }
-
-  synchronized PlayedDrill result() {
-    return session.finish();
+  synchronized DrillReport finish() {
+    return drill.finish();
   }
 
   @Override
   public synchronized void close() {
-    session.close();
+    drill.close();
   }
 }

@@ -1,15 +1,18 @@
-package dev.skew.serve.cli.drill;
+package dev.skew.training.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreJson;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.runs.input.InputMessages;
+import dev.skew.training.DrillReport;
+import dev.skew.training.DrillRequest;
+import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
-import dev.skew.training.course.CourseDrill;
+import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.progress.Attempt;
+import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.ProgressFile;
@@ -20,28 +23,26 @@ import java.nio.file.FileSystemException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 
 /** Runs drills in this process and keeps progress in a file. */
-final class LocalTraining implements Training {
+public final class LocalTraining implements Training {
 
-  static final String ABANDONED = "The drill was abandoned and is not recorded.";
+  public static final String ABANDONED = "The drill was abandoned and is not recorded.";
 
   private final Course course;
   private final ProgressFile file;
-  private final Console console;
+  private final InputMessages messages;
   private final LongSupplier wallNanos;
   private final Set<String> warnings = new HashSet<>();
 
-  LocalTraining(Course course, ProgressFile file, Console console, LongSupplier wallNanos) {
+  public LocalTraining(
+      Course course, ProgressFile file, InputMessages messages, LongSupplier wallNanos) {
     this.course = course;
     this.file = file;
-    this.console = console;
+    this.messages = messages;
     this.wallNanos = wallNanos;
   }
 
@@ -65,7 +66,7 @@ final class LocalTraining implements Training {
         file,
         warning -> {
           if (warnings.add(warning)) {
-            console.warn(warning);
+            messages.warn(warning);
           }
         });
   }
@@ -88,64 +89,79 @@ final class LocalTraining implements Training {
   }
 
   @Override
-  public Drill start(DrillRequest order) {
-    if (order.seed() != null) {
-      return start(
-          order, course.find(Objects.requireNonNull(order.drill())).orElseThrow(), order.seed());
-    }
-    Progress progress = progress(order.trainee());
-    CourseDrill drill = progress.choose(course, order.drill(), order.isSurprise());
-    return start(order, drill, progress.freshSeed(drill.scenario()));
+  public Drill start(AttemptRequest request) {
+    return new Started(request, assign(request));
   }
 
-  /** Starts an incident that has been chosen. It is recorded unless the request has a seed. */
-  Drill start(DrillRequest order, CourseDrill drill, long seed) {
+  /** Chooses the incident of an attempt, and checks that its result can be recorded. */
+  public Assignment assign(AttemptRequest request) {
+    // Repeating a known incident works without a readable progress file.
+    boolean isKnownIncident = request.drill() != null && request.seed() != null;
+    Progress progress =
+        isKnownIncident ? Progress.none(request.trainee()) : progress(request.trainee());
+    requireRecordable(request);
+    return request.assign(course, progress);
+  }
+
+  /** Starts an incident that was chosen by other means, such as a generated one. */
+  public Drill startAssigned(AttemptRequest request, Assignment assignment) {
+    requireRecordable(request);
+    return new Started(request, assignment);
+  }
+
+  private void requireRecordable(AttemptRequest request) {
     try {
-      if (order.seed() == null) {
+      if (request.countsTowardProgress()) {
         file.requireWritable();
       }
     } catch (IOException e) {
       throw new BadInputException(problem(file, "write", e));
     }
-    return new Started(order, drill, seed);
   }
 
-  /** A failed write must not prevent the debrief. */
-  void record(String trainee, CourseDrill drill, long seed, Score score) {
+  /** Records an attempt if it counts. A failed write only warns, so that the debrief follows. */
+  public void record(AttemptRequest request, Assignment played, Score score) {
+    if (!request.countsTowardProgress()) {
+      return;
+    }
     try {
       JsonNode json = JsonText.tree(out -> ScoreJson.write(out, score));
-      String id = UUID.randomUUID().toString();
-      file.add(Attempt.of(id, trainee, course.name(), drill.scenario(), seed, json));
+      String id = Attempt.freshId();
+      file.add(
+          Attempt.of(
+              id,
+              request.trainee(),
+              course.name(),
+              played.drill().scenario(),
+              played.seed(),
+              json));
     } catch (IOException e) {
-      console.warn(problem(file, "write", e));
+      messages.warn(problem(file, "write", e));
     }
   }
 
   /** The causes of a trainee's attempts in a course. */
-  static Set<String> causesSeen(ProgressFile file, String trainee, String course, Console console) {
-    return read(file, console::warn)
+  public static Set<String> causesSeen(
+      ProgressFile file, String trainee, String course, InputMessages messages) {
+    return read(file, messages::warn)
         .getOrDefault(trainee, Progress.none(trainee))
         .in(course)
-        .results()
-        .stream()
-        .flatMap(each -> each.causes().stream())
-        .collect(Collectors.toSet());
+        .causesSeen();
   }
 
   private final class Started implements Drill {
 
-    private final DrillRequest order;
-    private final CourseDrill drill;
-    private final long seed;
+    private final AttemptRequest request;
+    private final Assignment assignment;
     private final Briefing briefing;
     private final LiveDrill live;
 
-    Started(DrillRequest order, CourseDrill drill, long seed) {
-      this.order = order;
-      this.drill = drill;
-      this.seed = seed;
-      this.briefing = Briefing.of(drill, order.isSurprise());
-      this.live = new LiveDrill(drill, seed, order.trainee(), briefing, wallNanos);
+    Started(AttemptRequest request, Assignment assignment) {
+      this.request = request;
+      this.assignment = assignment;
+      this.briefing = Briefing.of(assignment.drill(), request.isSurprise());
+      this.live =
+          new LiveDrill(DrillRequest.of(assignment), request.trainee(), briefing, wallNanos);
     }
 
     @Override
@@ -165,18 +181,15 @@ final class LocalTraining implements Training {
 
     @Override
     public Debrief debrief() {
-      PlayedDrill played = live.result();
-      Score score = played.score();
-      if (order.seed() == null) {
-        record(order.trainee(), drill, seed, score);
-      }
+      DrillReport report = live.finish();
+      record(request, assignment, report.score());
       return new Debrief(
-          Briefing.of(drill, false),
-          seed,
-          score,
-          drill.debrief(seed),
-          played.path(),
-          drill.reference(seed));
+          Briefing.of(assignment.drill(), false),
+          assignment.seed(),
+          report.score(),
+          report.explanation(),
+          report.played().path(),
+          report.referencePath());
     }
 
     @Override

@@ -1,27 +1,17 @@
-package dev.skew.serve.cli.drill;
+package dev.skew.training.live;
 
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Score;
-import dev.skew.serve.cli.terminal.Session;
+import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.Syllabus;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Runs course drills and stores progress, in this process or on a server. */
-interface Training {
-
-  /**
-   * Selects the drill to play.
-   *
-   * @param drill null for the next one or a surprise
-   * @param seed null for a fresh one
-   */
-  record DrillRequest(
-      String trainee, @Nullable String drill, boolean isSurprise, @Nullable Long seed) {}
+public interface Training {
 
   /** A drill that has started. */
   interface Drill extends AutoCloseable {
@@ -51,7 +41,7 @@ interface Training {
 
   List<Progress> trainees();
 
-  Drill start(DrillRequest request);
+  Drill start(AttemptRequest request);
 
   /**
    * The result of a course drill.
@@ -68,7 +58,7 @@ interface Training {
       List<DrillScript.ShellLine> path,
       List<DrillScript.ShellLine> reference) {
 
-    boolean passes() {
+    public boolean passes() {
       return score.medal() != Medal.FAIL;
     }
   }

@@ -1,4 +1,4 @@
-package dev.skew.serve.cli.terminal;
+package dev.skew.training.live;
 
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Completion;

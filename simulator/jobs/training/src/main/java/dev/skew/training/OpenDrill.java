@@ -1,0 +1,55 @@
+package dev.skew.training;
+
+import dev.skew.rehearse.drill.DrillSession;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.training.progress.Notice;
+import dev.skew.training.progress.NoticeWatch;
+import java.util.List;
+
+/** A drill in progress, with the notices that its responders receive. Not thread-safe. */
+public final class OpenDrill implements AutoCloseable {
+  private final DrillRequest request;
+  private final NoticeWatch notices;
+  private final DrillSession session;
+
+  OpenDrill(DrillRequest request) {
+    this.request = request;
+    this.notices = new NoticeWatch(request.scenario(), request.alerting());
+    this.session = new DrillSession(request.run(), request.alerting(), request.runbooks(), notices);
+    notices.follow(session);
+    session.bastion().monitoring().addBackdrop();
+  }
+
+  /** The shells and the clock. */
+  public DrillSession session() {
+    return session;
+  }
+
+  /** The pages, calls and replies so far. */
+  public List<Notice> allNotices() {
+    return notices.all(alerts(), false);
+  }
+
+  /**
+   * The notices since the previous call.
+   *
+   * @param announcesEnd whether the end of the drill is a notice too
+   */
+  public List<Notice> takeNotices(boolean announcesEnd) {
+    return notices.take(alerts(), announcesEnd && session.isFinished());
+  }
+
+  private AlertHistory alerts() {
+    return session.bastion().alerts(session.nowNanos());
+  }
+
+  /** Runs to the end of the drill and scores it. Must be called only once. */
+  public DrillReport finish() {
+    return DrillJob.score(request, session.finish());
+  }
+
+  @Override
+  public void close() {
+    session.close();
+  }
+}

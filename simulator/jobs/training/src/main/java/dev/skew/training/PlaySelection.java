@@ -1,0 +1,52 @@
+package dev.skew.training;
+
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.training.course.Assignment;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
+import java.util.List;
+
+/**
+ * Drills that are each played once with each seed.
+ *
+ * @param drills in the order of their course
+ */
+public record PlaySelection(List<CourseDrill> drills, List<Long> seeds) {
+
+  private static final int MAX_PLAYS = 10_000;
+
+  public PlaySelection {
+    long count = (long) drills.size() * seeds.size();
+    if (count > MAX_PLAYS) {
+      throw new BadInputException(
+          "%d plays are more than the limit of %d; select fewer --seeds or --drills"
+              .formatted(count, MAX_PLAYS));
+    }
+    drills = List.copyOf(drills);
+    seeds = List.copyOf(seeds);
+  }
+
+  /** Selects drills by their names, or all drills if there are no names. */
+  public static PlaySelection of(Course course, List<String> names, List<Long> seeds) {
+    List<String> known = course.drills().stream().map(CourseDrill::name).toList();
+    for (String name : names) {
+      if (!known.contains(name)) {
+        throw new BadInputException(
+            "--drills: unknown drill '%s'%s\nThe course has: %s"
+                .formatted(name, Suggestions.hint(name, known), String.join(", ", known)));
+      }
+    }
+    return new PlaySelection(
+        course.drills().stream()
+            .filter(each -> names.isEmpty() || names.contains(each.name()))
+            .toList(),
+        seeds);
+  }
+
+  public List<Assignment> assignments() {
+    return drills.stream()
+        .flatMap(drill -> seeds.stream().map(seed -> new Assignment(drill, seed)))
+        .toList();
+  }
+}

@@ -1,0 +1,48 @@
+package dev.skew.training;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.training.course.Assignment;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.input.ExampleCourse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+class ScoreJobTest {
+  private static final Course COURSE = ExampleCourse.read();
+  private static final CourseDrill DRILL = COURSE.drills().get(0);
+
+  @Test
+  void theReferenceResponderWinsGold() {
+    ScoreRequest request =
+        ScoreRequest.ofReference(PlaySelection.of(COURSE, List.of("orders-fail"), List.of(1L)));
+    List<Play> reported = new ArrayList<>();
+
+    Scoreboard board =
+        ScoreJob.run(request, plays -> plays.stream().map(Supplier::get).toList(), reported::add);
+
+    assertThat(String.join("\n", board.lines()))
+        .containsPattern("orders-fail +1 +pricing +gold\n")
+        .contains("reference: gold in 100.0% of 1 play (1 gold, 0 silver, 0 bronze, 0 fail)");
+    assertThat(board.passes()).isTrue();
+    assertThat(reported).isEqualTo(board.plays());
+  }
+
+  @Test
+  void playsThatWereNotStartedOrNotScoredLowerTheShareOfGold() {
+    Assignment assignment = new Assignment(DRILL, 1);
+    Play gold = new Play("a", 2L, "b", Play.Result.GOLD, List.of(), "{}");
+    Play crashed = Play.crashed(assignment, new IllegalStateException("broken"));
+
+    Scoreboard board = new Scoreboard("x", 4, List.of(gold, crashed, Play.noPage(assignment)));
+
+    assertThat(board.lines())
+        .contains("    internal error: java.lang.IllegalStateException: broken")
+        .endsWith(
+            "x: gold in 25.0% of 4 plays (1 gold, 0 silver, 0 bronze, 0 fail, 1 no-page, 1 crashed, 1 not-started)");
+    assertThat(board.passes()).isFalse();
+  }
+}

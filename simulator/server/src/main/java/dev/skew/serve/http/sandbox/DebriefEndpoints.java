@@ -1,0 +1,88 @@
+package dev.skew.serve.http.sandbox;
+
+import dev.skew.rehearse.drill.ScoreReader;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Quotas;
+import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.sandbox.BudgetedRunner;
+import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.training.DrillJob;
+import dev.skew.training.Player;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+
+/**
+ * Endpoints for the score, the reference response and the debrief of a drill. They reveal the
+ * faults, so only the trainer gets them before the end.
+ *
+ * @param blocking runs replays
+ */
+public record DebriefEndpoints(
+    Sandboxes sandboxes, FinalScores scores, BudgetedRunner runner, Executor blocking) {
+
+  public List<Endpoint> all() {
+    String drill = "/api/sandboxes/{id}/drill";
+    return List.of(
+        Access.ON_CALL.get(drill + "/score", this::score),
+        Quotas.Kind.REPLAYS.limit(Access.ON_CALL.get(drill + "/reference", this::reference)),
+        Quotas.Kind.REPLAYS.limit(Access.ON_CALL.get(drill + "/report", this::report)));
+  }
+
+  private CompletionStage<HttpResponse> score(Call call) {
+    return scores
+        .of(call.id())
+        .thenCompose(
+            stored ->
+                stored.isPresent()
+                    ? Responses.text("application/json", stored.get())
+                    : scoreSoFar(call));
+  }
+
+  private CompletionStage<HttpResponse> scoreSoFar(Call call) {
+    return revealedDrill(call)
+        .thenApplyAsync(
+            drill ->
+                DrillJob.run(
+                    drill.request(), new Player.Replay(drill.log(), runner), RunListener.NONE),
+            blocking)
+        .thenApply(report -> Bodies.json(report::writeTo));
+  }
+
+  private CompletionStage<HttpResponse> reference(Call call) {
+    return revealedDrill(call)
+        .thenApplyAsync(drill -> DrillJob.referencePath(drill.request()), blocking)
+        .thenApply(
+            path -> Bodies.json(json -> json.putObjects("path", path, DrillStatus::writeCommand)));
+  }
+
+  private CompletionStage<HttpResponse> report(Call call) {
+    DebriefFormat format = DebriefFormat.accepted(call.header("Accept").orElse(""));
+    String stored = call.sandbox().score();
+    return revealedDrill(call)
+        .thenApplyAsync(
+            drill -> DrillJob.review(drill.request(), drill.log(), format.depth(), runner),
+            blocking)
+        .thenApply(review -> stored == null ? review : review.withScore(ScoreReader.read(stored)))
+        .thenCompose(review -> Responses.text(format.contentType(), format.render(review)));
+  }
+
+  private CompletionStage<SandboxDrill> revealedDrill(Call call) {
+    return sandboxes.query(
+        call.id(),
+        run -> {
+          if (!call.isTrainer() && !run.isOver()) {
+            throw new HttpProblem(
+                StatusCodes.FORBIDDEN, "the score is not available until the drill ends");
+          }
+          return SandboxDrill.of(run, call.sandbox().plan(), call.sandbox().activity());
+        });
+  }
+}

@@ -1,0 +1,59 @@
+package dev.skew.serve.http.sandbox;
+
+import dev.skew.rehearse.incident.TimelineJson;
+import dev.skew.training.ReviewDepth;
+import dev.skew.training.review.Review;
+import dev.skew.training.review.ReviewJson;
+import dev.skew.training.review.ReviewMarkdown;
+import dev.skew.training.review.ReviewPage;
+import java.util.stream.Stream;
+
+/** The formats of a debrief. If a client accepts several, it gets the first. */
+public enum DebriefFormat {
+  JSON(".json", "application/json"),
+  MARKDOWN(".md", "text/markdown"),
+  HTML(".html", "text/html"),
+  /** Only the timeline, in the form that {@code skew import} reads. */
+  TIMELINE(".jsonl", "application/x-ndjson");
+
+  private final String extension;
+  private final String mediaType;
+
+  DebriefFormat(String extension, String mediaType) {
+    this.extension = extension;
+    this.mediaType = mediaType;
+  }
+
+  /** The format for an {@code Accept} header; HTML if it names none. */
+  static DebriefFormat accepted(String header) {
+    return Stream.of(values())
+        .filter(each -> header.contains(each.mediaType))
+        .findFirst()
+        .orElse(HTML);
+  }
+
+  public String extension() {
+    return extension;
+  }
+
+  public String mediaType() {
+    return mediaType;
+  }
+
+  String contentType() {
+    return mediaType.startsWith("text/") ? mediaType + "; charset=UTF-8" : mediaType;
+  }
+
+  public ReviewDepth depth() {
+    return this == TIMELINE ? ReviewDepth.TIMELINE : ReviewDepth.FULL;
+  }
+
+  public String render(Review review) {
+    return switch (this) {
+      case JSON -> ReviewJson.of(review);
+      case MARKDOWN -> ReviewMarkdown.of(review);
+      case HTML -> ReviewPage.of(review);
+      case TIMELINE -> TimelineJson.of(review);
+    };
+  }
+}

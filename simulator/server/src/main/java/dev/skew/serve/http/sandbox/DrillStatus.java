@@ -1,0 +1,98 @@
+package dev.skew.serve.http.sandbox;
+
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.drill.Claim;
+import dev.skew.rehearse.drill.Communication;
+import dev.skew.rehearse.drill.DrillLog;
+import dev.skew.rehearse.drill.DrillScript;
+import dev.skew.rehearse.drill.Drills;
+import dev.skew.rehearse.drill.Hints;
+import dev.skew.rehearse.drill.Hints.Hint;
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.SandboxDefinition;
+import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.SelfPacedSettings;
+import dev.skew.training.progress.Briefing;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What responders may know about their drill. It does not tell whether a claim is correct. */
+final class DrillStatus {
+
+  private DrillStatus() {}
+
+  static void write(
+      JsonObject json, SandboxRun run, SandboxDefinition plan, ResponderActivity activity) {
+    Scenario scenario = run.request().scenario();
+    DrillLog log = SandboxDrill.logOf(run, plan, activity);
+    writeCourse(json, plan, log, run);
+    new Communication(OptionalLong.empty(), log.remarks()).writeRemarks(json);
+    json.put("scoresJudgment", Drills.scoresJudgment(scenario))
+        .put("workloads", Placed.workloads(Names.of(scenario)))
+        .putObjects("claims", log.claims(), DrillStatus::writeClaim)
+        .putObjects("hints", new Hints(run.drill().faults(), log).given(), DrillStatus::writeHint);
+  }
+
+  private static void writeClaim(JsonObject json, Claim claim) {
+    json.putSeconds("at", claim.atNanos())
+        .put("who", claim.who())
+        .put("claim", claim.line().replaceFirst("^claim ", ""));
+  }
+
+  private static void writeHint(JsonObject json, Hint hint) {
+    json.putSeconds("at", hint.request().atNanos())
+        .put("who", hint.request().who())
+        .put("level", hint.level())
+        .put("hint", hint.text());
+  }
+
+  /**
+   * Describes a course drill, or another self-paced drill that has a title. What identifies the
+   * cause is added only after the end.
+   */
+  private static void writeCourse(
+      JsonObject json, SandboxDefinition plan, DrillLog log, SandboxRun run) {
+    SelfPacedSettings training = plan.training();
+    if (training == null) {
+      return;
+    }
+    boolean isOver = run.isOver();
+    Scenario scenario = run.request().scenario();
+    Optional<Briefing> briefing = briefing(training, run, isOver);
+    if (briefing.isEmpty()) {
+      return;
+    }
+    JsonObject course = json.putObject("course");
+    briefing.get().writeTo(course);
+    course.put("trainee", training.trainee());
+    if (isOver) {
+      course
+          .put("seed", plan.seed())
+          .put("debrief", scenario.debrief(plan.seed()))
+          .putObjects("path", log.typed(), DrillStatus::writeCommand);
+    }
+  }
+
+  /** From the stored scenario, because the course may have changed since the drill began. */
+  static Optional<Briefing> briefing(
+      SelfPacedSettings training, SandboxRun run, boolean revealsSurprise) {
+    Scenario scenario = run.request().scenario();
+    if (training.drill().isEmpty()) {
+      return scenario
+          .drill()
+          .filter(part -> !part.title().isEmpty())
+          .map(part -> Briefing.unnamed(part.title(), part.briefing()));
+    }
+    return Optional.of(
+        training.isSurprise() && !revealsSurprise
+            ? Briefing.SURPRISE
+            : Briefing.of(scenario, run.checklists().runbooks()));
+  }
+
+  static void writeCommand(JsonObject json, DrillScript.ShellLine typed) {
+    json.putSeconds("at", typed.atNanos()).put("who", typed.who()).put("line", typed.line());
+  }
+}

@@ -1,0 +1,51 @@
+package dev.skew.serve.http.sandbox;
+
+import dev.skew.rehearse.drill.DrillLog;
+import dev.skew.rehearse.drill.DrillLog.HintRequest;
+import dev.skew.rehearse.drill.DrillScript;
+import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.SandboxDefinition;
+import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.training.DrillRequest;
+import dev.skew.training.course.Responder;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The drill of a sandbox so far, as the training job takes it. It reveals the faults.
+ *
+ * @param request reproduces the run, with the actions of the responders
+ */
+record SandboxDrill(DrillRequest request, DrillLog log) {
+
+  static SandboxDrill of(SandboxRun run, SandboxDefinition plan, ResponderActivity activity) {
+    Optional<Responder> reference =
+        Optional.ofNullable(plan.training())
+            .flatMap(settings -> Responder.ifPresent(settings.responder()));
+    return new SandboxDrill(
+        new DrillRequest(
+            run.request(), run.setup().alerting(), run.checklists().runbooks(), reference),
+        logOf(run, plan, activity));
+  }
+
+  static DrillLog logOf(SandboxRun run, SandboxDefinition plan, ResponderActivity activity) {
+    List<HintRequest> hints =
+        activity.sayings().stream()
+            .filter(each -> each.claim().isEmpty())
+            .map(each -> new HintRequest(each.who(), each.atNanos()))
+            .toList();
+    List<DrillScript.ShellLine> typed =
+        activity.lines().stream()
+            .map(each -> new DrillScript.ShellLine(each.atNanos(), each.who(), each.text()))
+            .sorted(Comparator.comparingLong(DrillScript.ShellLine::atNanos))
+            .toList();
+    return new DrillLog(
+        activity.claims(run.request().scenario()),
+        hints,
+        run.injections(),
+        plan.hintLevels(),
+        typed,
+        activity.remarks());
+  }
+}
