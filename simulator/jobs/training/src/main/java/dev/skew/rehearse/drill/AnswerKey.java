@@ -10,9 +10,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The claims that are accepted for a fault. {@link HiddenFault} describes the components.
+ * The claims that are accepted for a fault.
  *
+ * @param causes the classes that are a complete diagnosis, the most exact one first
  * @param symptoms classes that are accepted in addition to those that the fault declares
+ * @param nodeSets the alternative places that a claim may name; empty if the fault has no place
+ * @param needsPlace whether a complete diagnosis must name a place
+ * @param acceptsGroup whether a claim may name the group of a faulty node
+ * @param lookbackNanos how long after its end the fault can still be claimed
  */
 record AnswerKey(
     List<FaultClass> causes,
@@ -29,7 +34,7 @@ record AnswerKey(
   /** A second name for a cause, whose description fits the same evidence. */
   private static final Map<String, String> SAME_CAUSE = Map.of("bad-release", "faulty-image");
 
-  /** What a class can look like, short of its cause. */
+  /** By fault class, another class with the same symptoms, which is a partial diagnosis. */
   private static final Map<String, String> LOOKS_LIKE =
       Map.of(
           "high-request", "resource-quota",

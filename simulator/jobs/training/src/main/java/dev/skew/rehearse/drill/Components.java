@@ -22,27 +22,48 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a claim can name in a system, and what can be wrong with each. It never reads the faults.
  */
 public final class Components {
 
-  private static final String LINKS =
-      "partition firewall qdisc delay message-loss duplicates reordering";
-  private static final String TRAFFIC = "overload retry-storm";
+  private static final List<String> LINKS =
+      List.of(
+          "partition", "firewall", "qdisc", "delay", "message-loss", "duplicates", "reordering");
+  private static final List<String> TRAFFIC = List.of("overload", "retry-storm");
   private static final String LOST_TELEMETRY = "lost-telemetry";
 
   /** The classes of the components that have no nodes. */
-  static final Map<String, String> SHARED =
-      Map.of("network", LINKS + " dns", "monitoring", LOST_TELEMETRY, "traffic", TRAFFIC);
+  static final Map<String, List<String>> SHARED =
+      Map.of(
+          "network",
+          union(LINKS, List.of("dns")),
+          "monitoring",
+          List.of(LOST_TELEMETRY),
+          "traffic",
+          TRAFFIC);
+
+  private static final List<String> OF_CLIENT = union(union(LINKS, TRAFFIC), List.of("clock-skew"));
 
   /** What can be seen of a service that another company runs. */
-  private static final String OF_PROVIDER =
-      "partition delay message-loss crash slow-service failing-service rate-limit dns";
+  private static final List<String> OF_PROVIDER =
+      List.of(
+          "partition",
+          "delay",
+          "message-loss",
+          "crash",
+          "slow-service",
+          "failing-service",
+          "rate-limit",
+          "dns");
 
-  /** The classes that a service has only as one kind of {@link IncidentTarget}. */
-  private static final Map<String, String> ONLY_AS =
+  /**
+   * By fault class, the kind of {@link IncidentTarget} that a service must be to have it. For
+   * example, only a queue can have a poison message.
+   */
+  private static final Map<String, String> REQUIRED_KIND =
       Map.of("poison-message", "queue", "cold-cache", "cache", "certificate", "tls");
 
   /** The groups of the list, in order. */
@@ -67,17 +88,7 @@ public final class Components {
         Plugins.of(TuningSupport.class).stream()
             .flatMap(each -> each.incidentTargets(names).stream())
             .toList();
-    for (Topology.Node node : system.topology().nodes()) {
-      String name = node.id().name();
-      Component group =
-          byName.computeIfAbsent(node.id().kind(), kind -> group(kind, node.roleName()));
-      if (system.topology().nodes().stream()
-              .filter(it -> it.id().kind().equals(group.name()))
-              .count()
-          > 1) {
-        byName.put(name, new Component(name, Kind.NODE, group.classes()));
-      }
-    }
+    addNodes(system.topology().nodes());
     Plugins.of(Placed.Host.class)
         .forEach(host -> host.workloads(names).forEach(each -> addWorkload(each, host.name())));
     new TreeMap<>(SHARED)
@@ -108,14 +119,31 @@ public final class Components {
                 .put("classes", each.classes().stream().map(FaultClass::label).toList()));
   }
 
+  /**
+   * Adds each group of nodes, such as the instances of a service, and its members if it has
+   * several.
+   */
+  private void addNodes(List<Topology.Node> nodes) {
+    for (Topology.Node node : nodes) {
+      String groupName = node.id().kind();
+      Component group = byName.computeIfAbsent(groupName, name -> group(name, node.roleName()));
+      long members = nodes.stream().filter(each -> each.id().kind().equals(groupName)).count();
+      if (members > 1) {
+        String name = node.id().name();
+        byName.put(name, new Component(name, Kind.NODE, group.classes()));
+      }
+    }
+  }
+
   private Component group(String name, String role) {
     if (role.equals(Topology.CLIENT)) {
-      return component(name, Kind.NODE, LINKS + " clock-skew " + TRAFFIC);
+      return component(name, Kind.NODE, OF_CLIENT);
     }
     if (isTarget(name, "external")) {
       return component(name, Kind.PROVIDER, OF_PROVIDER);
     }
     SystemSchema system = SystemSchema.of(role);
+    // Faults that belong to no system, such as a crash or a full disk, can hit any server.
     List<String> labels = declaredBy(each -> !(each instanceof SystemSchema));
     if (!(system instanceof ByzantineSystem)) {
       labels.remove(FaultClass.LIAR.label());
@@ -123,13 +151,17 @@ public final class Components {
     if (system instanceof Placed.Host) {
       return component(name, Kind.CLUSTER, labels);
     }
-    labels.addAll(
-        system.runsServices()
-            ? ofProgram(name, role)
-            : declaredBy(each -> each.name().equals(role)));
-    return component(name, system.runsServices() ? Kind.SERVICE : Kind.DATA_STORE, labels);
+    if (system.runsServices()) {
+      labels.addAll(ofProgram(name, role));
+      return component(name, Kind.SERVICE, labels);
+    }
+    labels.addAll(declaredBy(each -> each.name().equals(role)));
+    return component(name, Kind.DATA_STORE, labels);
   }
 
+  /**
+   * A workload has the fault classes of the system that hosts it, and of the programs that it runs.
+   */
   private void addWorkload(String name, String host) {
     List<String> labels = declaredBy(each -> each.name().equals(host));
     AnswerKey.SERVICE_SYMPTOMS.forEach(each -> labels.add(each.label()));
@@ -144,7 +176,8 @@ public final class Components {
 
   private List<String> ofProgram(String program, String role) {
     List<String> labels = declaredBy(each -> each.name().equals(role));
-    labels.removeIf(each -> ONLY_AS.containsKey(each) && !isTarget(program, ONLY_AS.get(each)));
+    labels.removeIf(
+        each -> REQUIRED_KIND.containsKey(each) && !isTarget(program, REQUIRED_KIND.get(each)));
     return labels;
   }
 
@@ -163,8 +196,8 @@ public final class Components {
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  private static Component component(String name, Kind kind, String labels) {
-    return component(name, kind, List.of(labels.split(" ")));
+  private static List<String> union(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   private static Component component(String name, Kind kind, List<String> labels) {

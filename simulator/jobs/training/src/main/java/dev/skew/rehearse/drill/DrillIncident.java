@@ -1,5 +1,7 @@
 package dev.skew.rehearse.drill;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.rehearse.scenario.DrillPart.Clue;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.fault.Fault;
@@ -14,7 +16,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** A fault and its aftereffects, from its start until recovery. */
+/**
+ * A fault and its aftereffects, from its start until recovery.
+ *
+ * <p>An incident starts with its first occurrence. It is active while an occurrence lasts, and a
+ * repeating fault makes it active again. All its events come from one timeline entry or command, in
+ * time order.
+ */
 final class DrillIncident {
 
   /** Callers can be made to tolerate these, so they need not end. */
@@ -33,12 +41,14 @@ final class DrillIncident {
   private boolean isTimed;
   private int activeCount;
   private long endedNanos;
+  private long lastEventNanos;
 
   DrillIncident(
       long startNanos,
       FaultEvent.Injected injected,
       List<FaultClass> classes,
       FaultLocations locations) {
+    check(!classes.isEmpty(), "the incident of %s has no fault class", injected.entry());
     this.fault = injected.command().fault();
     this.startNanos = startNanos;
     this.endedNanos = startNanos;
@@ -46,9 +56,14 @@ final class DrillIncident {
     this.line = injected.line();
     this.classes = classes;
     this.locations = locations;
+    this.lastEventNanos = startNanos;
+    onInjected(startNanos, injected);
   }
 
+  /** Adds an occurrence. */
   void onInjected(long atNanos, FaultEvent.Injected injected) {
+    checkOwnEvent(injected);
+    advanceTo(atNanos);
     lastStartNanos = atNanos;
     isTimed |= injected.command().duration().isPresent();
     injected.nodes().stream().map(NodeId::name).forEach(selected::add);
@@ -58,15 +73,37 @@ final class DrillIncident {
     activeCount += FaultTypes.of(step).staysActive(injected.command()) ? 1 : 0;
   }
 
-  void onCleared(long atNanos) {
+  /**
+   * Ends one occurrence. The incident may already be inactive: {@link #end} can come first, and a
+   * change that turns out to be a fault can have occurrences from before its incident.
+   */
+  void onCleared(long atNanos, FaultEvent.Cleared cleared) {
+    checkOwnEvent(cleared);
+    advanceTo(atNanos);
     activeCount = Math.max(0, activeCount - 1);
     endedNanos = atNanos;
   }
 
   /** Ends all its occurrences. */
   void end(long atNanos) {
+    advanceTo(atNanos);
     activeCount = 0;
     endedNanos = atNanos;
+  }
+
+  private void checkOwnEvent(FaultEvent event) {
+    check(
+        event.entry().equals(entry), "the incident of %s got an event of %s", entry, event.entry());
+  }
+
+  private void advanceTo(long atNanos) {
+    check(
+        atNanos >= lastEventNanos,
+        "the incident of %s got an event at %d ns after one at %d ns",
+        entry,
+        atNanos,
+        lastEventNanos);
+    lastEventNanos = atNanos;
   }
 
   /** The exact class comes first. */
@@ -144,6 +181,7 @@ final class DrillIncident {
   }
 
   HiddenFault toFault(AnswerKey key, long resolvedNanos, long clearedNanos) {
+    check(resolvedNanos >= startNanos, "the incident of %s was resolved before it began", entry);
     FaultClass cause = key.causes().get(0);
     Optional<Clue> hint = locations.hint(entry);
     return new HiddenFault(

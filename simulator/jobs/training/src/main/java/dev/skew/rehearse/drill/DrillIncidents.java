@@ -147,12 +147,15 @@ final class DrillIncidents {
   /** Starts, repeats or clears the incident of an event. */
   void track(long atNanos, FaultEvent event, List<FaultClass> classes) {
     String name = nameOf(event, classes);
+    DrillIncident known = incidents.get(name);
     if (event instanceof FaultEvent.Injected injected) {
-      incidents
-          .computeIfAbsent(name, key -> new DrillIncident(atNanos, injected, classes, locations))
-          .onInjected(atNanos, injected);
-    } else if (event instanceof FaultEvent.Cleared) {
-      Optional.ofNullable(incidents.get(name)).ifPresent(incident -> incident.onCleared(atNanos));
+      if (known == null) {
+        incidents.put(name, new DrillIncident(atNanos, injected, classes, locations));
+      } else {
+        known.onInjected(atNanos, injected);
+      }
+    } else if (event instanceof FaultEvent.Cleared cleared && known != null) {
+      known.onCleared(atNanos, cleared);
     }
   }
 }

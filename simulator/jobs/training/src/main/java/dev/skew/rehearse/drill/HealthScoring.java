@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class HealthScoring implements Scoring {
 
   private final DrillIncidents incidents;
-  private @Nullable HealthSampler signs;
+  private @Nullable HealthSampler health;
 
   HealthScoring(RunRequest request) {
     this.incidents = new DrillIncidents(request, entry -> true);
@@ -38,8 +38,8 @@ final class HealthScoring implements Scoring {
 
   @Override
   public Onlooker observe(Cluster cluster) {
-    signs = HealthSampler.of(cluster);
-    return signs;
+    health = HealthSampler.of(cluster);
+    return health;
   }
 
   /** A clock fault ends once NTP runs on all its nodes; the clocks show any remaining skew. */
@@ -60,7 +60,7 @@ final class HealthScoring implements Scoring {
 
   @Override
   public List<HiddenFault> faults() {
-    HealthSampler sampler = signs;
+    HealthSampler sampler = health;
     return sampler == null
         ? List.of()
         : incidents.all().stream().map(each -> toFault(each, sampler)).toList();
@@ -86,10 +86,10 @@ final class HealthScoring implements Scoring {
 
   /** Whether the cluster lost its leader or failed too many requests. */
   private boolean hadOutage() {
-    HealthSampler tracker = signs;
-    return tracker != null
-        && (tracker.samples().stream().anyMatch(second -> !second.hasLeader())
-            || tracker.successRatio(0, Long.MAX_VALUE) < HealthSampler.HEALTHY_RATIO);
+    HealthSampler sampler = health;
+    return sampler != null
+        && (sampler.samples().stream().anyMatch(second -> !second.hasLeader())
+            || sampler.successRatio(0, Long.MAX_VALUE) < HealthSampler.HEALTHY_RATIO);
   }
 
   private static Grade resolution(HiddenFault fault, Report report) {
@@ -121,8 +121,8 @@ final class HealthScoring implements Scoring {
     return Optional.empty();
   }
 
-  private static long resolvedNanos(DrillIncident incident, HealthSampler signs) {
-    List<Sample> seconds = signs.samples();
+  private static long resolvedNanos(DrillIncident incident, HealthSampler health) {
+    List<Sample> seconds = health.samples();
     int healthySeconds = 0;
     for (int i = 0; i < seconds.size(); i++) {
       Sample second = seconds.get(i);
@@ -134,7 +134,7 @@ final class HealthScoring implements Scoring {
       boolean isLongEnough =
           healthySeconds > 0 && seconds.get(i - healthySeconds + 1).atNanos() <= sinceNanos;
       if (isLongEnough
-          && signs.successRatio(sinceNanos, second.atNanos()) >= HealthSampler.HEALTHY_RATIO) {
+          && health.successRatio(sinceNanos, second.atNanos()) >= HealthSampler.HEALTHY_RATIO) {
         return sinceNanos;
       }
     }

@@ -14,7 +14,10 @@ import java.util.List;
  */
 class MistakeScoring extends OutcomeScoring {
 
-  /** The events of the latest entry that is no fault by itself, while there is no other fault. */
+  /**
+   * The events of the latest change that has no fault class, such as scaling down. They all belong
+   * to one entry, and are kept only while the drill has no incident.
+   */
   private final List<TimedEvent> suspect = new ArrayList<>();
 
   private record TimedEvent(long atNanos, FaultEvent event) {}
@@ -42,13 +45,19 @@ class MistakeScoring extends OutcomeScoring {
     if (incidents().isTracked(event, classes)) {
       incidents().track(atNanos, event, classes);
     } else if (incidents().all().isEmpty()) {
-      if (event instanceof FaultEvent.Injected) {
-        suspect.removeIf(each -> !each.event().entry().equals(event.entry()));
-      }
-      if (event instanceof FaultEvent.Injected
-          || suspect.stream().anyMatch(each -> each.event().entry().equals(event.entry()))) {
-        suspect.add(new TimedEvent(atNanos, event));
-      }
+      updateSuspect(atNanos, event);
+    }
+  }
+
+  /** Another change replaces the suspect when it starts, but not when it ends. */
+  private void updateSuspect(long atNanos, FaultEvent event) {
+    boolean isOfSuspect =
+        !suspect.isEmpty() && suspect.get(0).event().entry().equals(event.entry());
+    if (isOfSuspect) {
+      suspect.add(new TimedEvent(atNanos, event));
+    } else if (event instanceof FaultEvent.Injected) {
+      suspect.clear();
+      suspect.add(new TimedEvent(atNanos, event));
     }
   }
 

@@ -123,30 +123,38 @@ class OutcomeScoring implements Scoring {
 
   @Override
   public boolean endsRun(long atNanos, List<Claim> claims) {
-    RecoveryTracker tracker = recovery;
-    if (tracker == null) {
+    if (recovery == null) {
       return false;
     }
     List<DrillIncident> all = incidents.all();
-    boolean isPastDeadline =
-        all.stream()
-            .anyMatch(
-                each ->
-                    atNanos - each.startNanos() >= DEADLINE_NANOS
-                        && tracker.resolvedNanos(each) == RecoveryTracker.NEVER
-                        && clock(each).scoredSeconds(atNanos) >= Scorer.seconds(DEADLINE_NANOS));
-    // A scenario without faults runs for its full duration, so that the trainer can inject some.
-    long earliestNanos =
-        Math.max(
-            incidents.lastPlannedNanos().orElse(0L),
-            all.isEmpty() || incidents.lastPlannedNanos().isEmpty()
-                ? request.scenario().duration().toNanos()
-                : 0);
-    return isPastDeadline
-        || (atNanos >= earliestNanos && (all.isEmpty() || isSettled(tracker, atNanos, claims)));
+    if (all.stream().anyMatch(each -> isPastDeadline(each, atNanos))) {
+      return true;
+    }
+    return atNanos >= earliestEndNanos() && (all.isEmpty() || isSettled(atNanos, claims));
   }
 
-  private boolean isSettled(RecoveryTracker tracker, long atNanos, List<Claim> claims) {
+  /** Whether an incident has been unresolved for so long that it can no longer earn a medal. */
+  private boolean isPastDeadline(DrillIncident incident, long atNanos) {
+    return atNanos - incident.startNanos() >= DEADLINE_NANOS
+        && recovery().resolvedNanos(incident) == RecoveryTracker.NEVER
+        && clock(incident).scoredSeconds(atNanos) >= Scorer.seconds(DEADLINE_NANOS);
+  }
+
+  /**
+   * A drill lasts until the last step of its timeline. A scenario without faults runs for its full
+   * duration, so that the trainer can inject some.
+   */
+  private long earliestEndNanos() {
+    Optional<Long> lastStepNanos = incidents.lastPlannedNanos();
+    if (lastStepNanos.isPresent() && !incidents.all().isEmpty()) {
+      return lastStepNanos.get();
+    }
+    return Math.max(lastStepNanos.orElse(0L), request.scenario().duration().toNanos());
+  }
+
+  /** Whether the recovery has held, and each fault is diagnosed or can no longer be claimed. */
+  private boolean isSettled(long atNanos, List<Claim> claims) {
+    RecoveryTracker tracker = recovery();
     if (atNanos < tracker.harm().lastActionNanos() + CONFIRMATION_NANOS
         || !tracker.isHealthyFor(RecoveryTracker.second(CONFIRMATION_NANOS))
         || incidents.all().stream().anyMatch(each -> each.isTimed() && each.isActive())) {
@@ -157,8 +165,8 @@ class OutcomeScoring implements Scoring {
       boolean isDetected =
           claims.stream()
               .anyMatch(claim -> claim.atNanos() < atNanos && fault.isDiagnosedBy(claim, faults));
-      if (atNanos - (isDetected ? CONFIRMATION_NANOS : fault.lookbackNanos())
-          < fault.resolvedNanos()) {
+      long graceNanos = isDetected ? CONFIRMATION_NANOS : fault.lookbackNanos();
+      if (atNanos - graceNanos < fault.resolvedNanos()) {
         return false;
       }
     }
@@ -172,21 +180,11 @@ class OutcomeScoring implements Scoring {
     if (all.isEmpty() || !tracker.harm().hasActed()) {
       return UnattendedRun.outcomes(all, tracker);
     }
-    long firstActionNanos = tracker.harm().firstActionNanos();
-    if (incidents.allPersistent()
-        && all.stream()
-            .allMatch(
-                each ->
-                    tracker.resolvedNanos(each) > Math.max(firstActionNanos, each.startNanos()))) {
+    if (incidents.allPersistent() && all.stream().allMatch(this::outlastsFirstAction)) {
       return all.stream().map(each -> UnattendedRun.FaultOutcome.PERSISTENT).toList();
     }
-    long untilNanos = 0;
-    for (DrillIncident each : all) {
-      long resolvedNanos = tracker.resolvedNanos(each);
-      untilNanos = Math.max(untilNanos, each.lastStartNanos() + UnattendedRun.HEALING_NANOS);
-      untilNanos = Math.max(untilNanos, resolvedNanos == RecoveryTracker.NEVER ? 0 : resolvedNanos);
-    }
-    untilNanos += CONFIRMATION_NANOS;
+
+    long untilNanos = unattendedEndNanos();
     List<TimedCommand> trainerCommands = incidents.trainerCommands();
     if (unattended == null
         || !unattended.trainerCommands().equals(trainerCommands)
@@ -194,6 +192,26 @@ class OutcomeScoring implements Scoring {
       unattended = UnattendedRun.simulate(request, trainerCommands, untilNanos);
     }
     return unattended.faults();
+  }
+
+  private boolean outlastsFirstAction(DrillIncident incident) {
+    long firstActionNanos = recovery().harm().firstActionNanos();
+    return recovery().resolvedNanos(incident) > Math.max(firstActionNanos, incident.startNanos());
+  }
+
+  /**
+   * The unattended run gives each fault time to heal, and at least as long as the responders took.
+   */
+  private long unattendedEndNanos() {
+    long latestNanos = 0;
+    for (DrillIncident each : incidents.all()) {
+      latestNanos = Math.max(latestNanos, each.lastStartNanos() + UnattendedRun.HEALING_NANOS);
+      long resolvedNanos = recovery().resolvedNanos(each);
+      if (resolvedNanos != RecoveryTracker.NEVER) {
+        latestNanos = Math.max(latestNanos, resolvedNanos);
+      }
+    }
+    return latestNanos + CONFIRMATION_NANOS;
   }
 
   @Override

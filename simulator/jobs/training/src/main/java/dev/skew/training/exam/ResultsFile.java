@@ -16,7 +16,7 @@ import java.util.List;
 public final class ResultsFile implements AutoCloseable {
   private final Path file;
 
-  /** Of a file beside the results, because a lock on those would end when they are replaced. */
+  /** Locks a separate file. Each write replaces the results file, which would end a lock on it. */
   private final FileChannel lock;
 
   /** Takes the lock. The file need not exist. */

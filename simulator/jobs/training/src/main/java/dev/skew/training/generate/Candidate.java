@@ -31,7 +31,7 @@ record Candidate(
     String kind, IncidentRecipe recipe, FaultClass cause, String component, Duration buildUp) {
   private static final int MAX_SUGGESTIONS = 5;
 
-  /** By kind, all that a scenario can run. */
+  /** The candidates that apply to a scenario, grouped by their kind. */
   static Map<String, List<Candidate>> of(Scenario scenario) {
     Map<String, List<Candidate>> byKind = new LinkedHashMap<>();
     for (ApplicableFault each : ApplicableFaults.of(scenario).incidents()) {
@@ -42,7 +42,7 @@ record Candidate(
     return byKind;
   }
 
-  /** The fault of that name, with its own command. */
+  /** The applicable fault of a name. It runs the fault's own command, not that of its recipe. */
   static Candidate named(Scenario scenario, String name) throws NoIncidentException {
     List<ApplicableFault> all = ApplicableFaults.of(scenario).faults();
     ApplicableFault fault =
@@ -50,11 +50,13 @@ record Candidate(
             .filter(each -> each.name().equals(name))
             .findFirst()
             .orElseThrow(
-                () -> new NoIncidentException("unknown fault '" + name + "'" + near(name, all)));
+                () ->
+                    new NoIncidentException(
+                        "unknown fault '" + name + "'" + suggestions(name, all)));
     if (fault.fault().incident().isEmpty()) {
       throw new NoIncidentException(
           "the fault catalog has no story and repair for %s; write a drill with: %s"
-              .formatted(name, lasting(fault.fault().command())));
+              .formatted(name, withoutDuration(fault.fault().command())));
     }
     // A claim and a repair must name the machines, which the selector majority leaves open.
     boolean isMajority = fault.target().kind().endsWith("-majority");
@@ -63,17 +65,17 @@ record Candidate(
   }
 
   /** The closest name, or else the incidents that have the most words in common with it. */
-  private static String near(String name, List<ApplicableFault> all) {
+  private static String suggestions(String name, List<ApplicableFault> all) {
     List<String> names = all.stream().map(ApplicableFault::name).toList();
     List<String> words = List.of(name.split("-", -1));
-    Comparator<String> byShared =
+    Comparator<String> mostSharedWordsFirst =
         Comparator.comparingLong(
             each -> -Stream.of(each.split("-", -1)).filter(words::contains).count());
     List<String> similar =
         all.stream()
             .filter(each -> each.fault().incident().isPresent())
             .map(ApplicableFault::name)
-            .sorted(byShared)
+            .sorted(mostSharedWordsFirst)
             .limit(MAX_SUGGESTIONS)
             .toList();
     return Suggestions.closest(name, names)
@@ -82,14 +84,19 @@ record Candidate(
   }
 
   /** In a drill, a fault lasts until it is repaired. */
-  private static String lasting(String command) {
+  private static String withoutDuration(String command) {
     return command.replace(" --duration ${duration}", "");
   }
 
   private static Candidate of(ApplicableFault fault, String line) {
-    IncidentRecipe told = fault.fault().incident().orElseThrow();
+    IncidentRecipe original = fault.fault().incident().orElseThrow();
     IncidentRecipe recipe =
-        new IncidentRecipe(told.on(), lasting(line), told.story(), told.check(), told.repair());
+        new IncidentRecipe(
+            original.on(),
+            withoutDuration(line),
+            original.story(),
+            original.check(),
+            original.repair());
     try {
       List<FaultScript.Step> steps = FaultGrammar.parse(recipe.command()).steps();
       FaultCommand command = steps.get(steps.size() - 1).command(); // the others prepare it

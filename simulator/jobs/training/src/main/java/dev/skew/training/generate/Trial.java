@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Simulates an incident, to see whether it hurts users until its repair ends it. */
 final class Trial implements RunListener {
-  /** Well above the errors that a drill tolerates. */
+  /** Users are hurt at this success ratio, which is well below the one that a drill tolerates. */
   private static final double HURT_RATIO = 0.95;
 
   private static final long WINDOW_NANOS = SimTime.MINUTE;
@@ -31,6 +31,10 @@ final class Trial implements RunListener {
   private static final long REPAIR_NANOS = 5 * SimTime.MINUTE;
 
   private static final long STEP_NANOS = 10 * SimTime.SECOND;
+
+  /** The time before the first event in which the system must be healthy. */
+  private static final long BASELINE_NANOS = 20 * SimTime.SECOND;
+
   private static final String OPERATOR = "on-call";
 
   /** The result of a trial. */
@@ -66,18 +70,30 @@ final class Trial implements RunListener {
     return List.of();
   }
 
+  /** The fault is the first entry, but a harmless release can start earlier. */
   private Verdict judge(DrillSession session, List<PlannedEntry> entries, Candidate fault) {
-    long startNanos = entries.get(0).startNanos();
-    session.advanceTo(entries.stream().mapToLong(PlannedEntry::startNanos).min().orElseThrow() - 1);
-    if (successRatio(session, 2 * STEP_NANOS) < HealthSampler.HEALTHY_RATIO) {
+    long firstEventNanos = entries.stream().mapToLong(PlannedEntry::startNanos).min().orElseThrow();
+    session.advanceTo(firstEventNanos - 1);
+    if (successRatio(session, BASELINE_NANOS) < HealthSampler.HEALTHY_RATIO) {
       return Verdict.UNHEALTHY_BEFORE;
     }
-    for (long after : List.of(Math.max(WINDOW_NANOS, fault.buildUp().toNanos()), LASTING_NANOS)) {
-      session.advanceTo(startNanos + after);
-      if (session.isFinished() || successRatio(session, WINDOW_NANOS) > HURT_RATIO) {
-        return Verdict.HARMLESS;
-      }
+
+    long faultNanos = entries.get(0).startNanos();
+    long builtUpNanos = faultNanos + Math.max(WINDOW_NANOS, fault.buildUp().toNanos());
+    if (!hurtsUsersAt(session, builtUpNanos)
+        || !hurtsUsersAt(session, faultNanos + LASTING_NANOS)) {
+      return Verdict.HARMLESS;
     }
+    return repair(session, fault);
+  }
+
+  /** Advances to a time, and judges the requests of the window before it. */
+  private boolean hurtsUsersAt(DrillSession session, long atNanos) {
+    session.advanceTo(atNanos);
+    return !session.isFinished() && successRatio(session, WINDOW_NANOS) <= HURT_RATIO;
+  }
+
+  private static Verdict repair(DrillSession session, Candidate fault) {
     long deadlineNanos = session.nowNanos() + REPAIR_NANOS;
     for (String line : fault.response()) {
       if (session.type(OPERATOR, line).exitCode() != 0) {
