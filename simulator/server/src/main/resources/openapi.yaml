@@ -2105,7 +2105,8 @@ paths:
       description: |
         Contains the timeline, the medals with evidence, the earliest symptoms, and the effect of each
         operator action, measured by replaying the drill without it. `Accept` selects HTML, Markdown or
-        JSON, or only the timeline as JSON Lines. Available to the trainer at any time, and to trainees after the drill ends.
+        JSON, or only the timeline as JSON Lines. Available to the trainer at any time, and to trainees
+        after the drill ends.
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200":

@@ -102,9 +102,12 @@ public final class ConnectCommand extends CliCommand {
     Path chosen = directory == null ? TraineeOptions.dataFile("connect") : directory;
     try (ToolFiles files = ToolFiles.reserve(chosen)) {
       console.live("Starting...");
+      ConnectionOutput output =
+          format.isJson()
+              ? new ConnectionOutput.Events(console)
+              : new ConnectionOutput.Text(console);
       Connection connection =
-          new Connection(
-              console, format.isJson(), files, LoopbackCertificate.create(), debriefFile);
+          new Connection(console, output, files, LoopbackCertificate.create(), debriefFile);
       if (remote.hasSandbox()) {
         return connection.join(remote.open(console));
       }
