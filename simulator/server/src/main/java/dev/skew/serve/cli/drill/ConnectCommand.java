@@ -82,8 +82,7 @@ public final class ConnectCommand extends CliCommand {
   @Option(
       names = "--report",
       paramLabel = "FILE",
-      description =
-          "Write the debrief to a .html, .md or .json file, or its timeline to a .jsonl file.")
+      description = "Write the debrief to a .html, .md, .json or .jsonl file.")
   private @Nullable Path report;
 
   @Mixin private TraineeOptions trainee = new TraineeOptions();
