@@ -6,6 +6,7 @@ import dev.skew.incidents.analysis.Work;
 import dev.skew.incidents.document.Incident;
 import dev.skew.incidents.document.IncidentBuilder;
 import dev.skew.incidents.report.DraftReport;
+import dev.skew.rehearse.incident.RecordedImpact;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.input.ScenarioFile;
@@ -61,7 +62,7 @@ public final class IncidentJob {
       return compare(given, request);
     }
     Incident incident = ((Subject.Existing) request.subject()).incident();
-    return answer(incident, request.monitoring().apply(incident.scenario()), request);
+    return answer(incident, request);
   }
 
   private Work<IncidentReport> draft(Subject.ToDraft records, IncidentRequest request) {
@@ -83,7 +84,11 @@ public final class IncidentJob {
     Work<IncidentReport> answers =
         request.questions().isEmpty()
             ? Work.done(IncidentReport.EMPTY)
-            : answer(comparison.incident(request.questions()), monitoring, request);
+            : answer(
+                comparison.incident(request.questions()),
+                comparison.recorded(),
+                monitoring,
+                request);
     return new Work<>(
         answers.runs() + 1, runner -> answers.run(runner).with(comparison.run(runner)));
   }
@@ -93,13 +98,21 @@ public final class IncidentJob {
       return Work.done(IncidentReport.EMPTY.with(draft));
     }
     Incident incident = draft.incident().get();
-    return answer(incident, request.monitoring().apply(incident.scenario()), request)
-        .map(report -> report.with(draft));
+    return answer(incident, request).map(report -> report.with(draft));
+  }
+
+  private Work<IncidentReport> answer(Incident incident, IncidentRequest request) {
+    TeamMonitoring monitoring = request.monitoring().apply(incident.scenario());
+    return answer(incident, incident.document().recorded(), monitoring, request);
   }
 
   private Work<IncidentReport> answer(
-      Incident incident, TeamMonitoring monitoring, IncidentRequest request) {
-    return Answers.prepare(incident, request.questions(), monitoring, request.seed(), exceededLimit)
+      Incident incident,
+      Optional<RecordedImpact> impact,
+      TeamMonitoring monitoring,
+      IncidentRequest request) {
+    return Answers.prepare(
+            incident, impact, request.questions(), monitoring, request.seed(), exceededLimit)
         .map(answers -> IncidentReport.of(incident.document(), answers));
   }
 }

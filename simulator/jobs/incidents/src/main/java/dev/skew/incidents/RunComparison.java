@@ -9,6 +9,7 @@ import dev.skew.incidents.report.ComparisonReport;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.incident.ImpactRecorder;
 import dev.skew.rehearse.incident.IncidentComparison;
+import dev.skew.rehearse.incident.RecordedImpact;
 import dev.skew.rehearse.incident.ReplayCheck;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.BuiltInIncident;
@@ -116,13 +117,16 @@ final class RunComparison {
     return IncidentBuilder.given(subject.content(), facts.draft, text, scenario, clock);
   }
 
+  /** The impact according to the timeline and the user's answers, also for a built-in incident. */
+  Optional<RecordedImpact> recorded() {
+    return facts.draft.flatMap(draft -> draft.recorded(clock));
+  }
+
   ComparisonReport run(SimulationRunner runner) {
     AlertingConfig alerting = team.alerting();
     Monitoring monitoring = new Monitoring(request, alerting.rules());
     ImpactRecorder impact =
-        new ImpactRecorder(
-            facts.draft.flatMap(draft -> draft.recorded(clock)),
-            Draft.routineEntries(request.scenario()));
+        new ImpactRecorder(recorded(), Draft.routineEntries(request.scenario()));
     AlertWarnings alerts =
         new AlertWarnings(
             monitoring, alerting, new RuleErrors(monitoring), team.origin() == Origin.OWN_RULES);

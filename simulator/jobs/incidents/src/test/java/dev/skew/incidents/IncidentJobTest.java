@@ -3,13 +3,20 @@ package dev.skew.incidents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.skew.incidents.analysis.LeakingShop;
 import dev.skew.incidents.analysis.PageReference;
 import dev.skew.incidents.analysis.Questions;
 import dev.skew.incidents.analysis.Shift;
 import dev.skew.incidents.document.Documents;
+import dev.skew.incidents.document.Edits;
 import dev.skew.incidents.document.IncidentDocument;
+import dev.skew.incidents.source.IncidentContent;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.incident.draft.BuiltInIncident;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -55,6 +62,27 @@ class IncidentJobTest {
 
     assertThat(TestIncidents.text(report))
         .contains("Replay check: unchecked", "doubtful: severity");
+  }
+
+  @Test
+  void aGivenLatencyCountsForTheActionItemsOfABuiltInIncident() {
+    String yaml = LeakingShop.MACHINES;
+    IncidentContent content = TestIncidents.read(MEETING);
+    var builtIn = new BuiltInIncident("shop", content.timeline(), yaml, offset -> offset);
+    Edits facts =
+        Edits.NONE.withAnswers(Map.of("affected", "web", "severity", "2s", "start", "row-1"));
+    Subject subject =
+        new Subject.OnRun(
+            content,
+            facts,
+            RunRequest.of(TestScenarios.read(yaml), 1),
+            Optional.of(yaml),
+            Optional.empty(),
+            Optional.of(builtIn));
+
+    IncidentReport report = TestIncidents.run(subject, Questions.ofItems(List.of("pool web=50")));
+
+    assertThat(report.answers().outcomes().get(0).summary()).contains("were slow");
   }
 
   @Test

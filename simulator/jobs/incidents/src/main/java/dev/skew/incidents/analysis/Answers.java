@@ -4,6 +4,7 @@ import dev.skew.incidents.document.Incident;
 import dev.skew.incidents.document.IncidentDocument;
 import dev.skew.incidents.document.TimelineChange;
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.incident.RecordedImpact;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.util.List;
@@ -31,10 +32,12 @@ public record Answers(
   /**
    * Validates the questions without simulating anything.
    *
+   * @param impact says which requests count as affected when action items are compared
    * @param exceededLimit says why a scenario is too large to run, if it is
    */
   public static Work<Answers> prepare(
       Incident incident,
+      Optional<RecordedImpact> impact,
       Questions questions,
       TeamMonitoring monitoring,
       long seed,
@@ -44,7 +47,7 @@ public record Answers(
             incident.document().scenario(),
             RunRequest.of(monitoring.scenario(), seed),
             monitoring.alerting(),
-            incident.document().recorded(),
+            impact,
             incident.replayed(),
             exceededLimit);
     if (questions.testsItems()) {
