@@ -17,22 +17,6 @@ class CorrectionsTest {
       "tune rules.yml --seeds 1..2 --routine off --faults host-disk-filling";
   private static final String FREE =
       "node_filesystem_free_bytes / node_filesystem_size_bytes < 0.03";
-  private static final String OWN =
-      "tune rules.yml --system system.yaml --faults pod-memory-very-high-web --routine rolling-restart=0,deploy=0,pause=0,missed-scrape=0,traffic-swing=0,scale-up=0,container-restart=0";
-  private static final String CLUSTER =
-      """
-      name: site
-      duration: 5m
-      topology: { nodes: [{ role: kubernetes }] }
-      services: { graph: [{ name: web }] }
-      kubernetes:
-        namespace: shop
-        objects:
-          - kind: Deployment
-            metadata: { name: web }
-            spec: { template: { spec: { containers: [{ resources: { limits: { memory: 256Mi } } }] } } }
-      workloads: [{ name: users, target: services, open: { rate: 1/s } }]
-      """;
 
   private final TuneFixture skew;
   private final Path directory;
@@ -66,42 +50,6 @@ class CorrectionsTest {
 
     assertThat(rule.get("verdict").asText()).isEqualTo("missed");
     assertThat(rule.has("advice")).isFalse();
-  }
-
-  @Test
-  void onlyRulesForTheWholeClusterMeetObjectsThatASystemLacks() throws IOException {
-    skew.write("system.yaml", CLUSTER);
-    skew.rules(
-        "rules.yml",
-        memory("Cluster", "container!=\"\""),
-        memory("Own", "namespace=\"shop\", container!=\"\""));
-
-    assertThat(skew.json(OWN).get("rules").findValuesAsText("verdict"))
-        .containsExactly("always-fires", "detects");
-
-    skew.write("system.yaml", CLUSTER + "baseline: { no-limits: 0 }\n");
-    assertThat(skew.json(OWN).get("rules").findValuesAsText("verdict")).containsOnly("detects");
-  }
-
-  @Test
-  void aDetectionStatesTheHarmBeforeItsNotification() throws IOException {
-    skew.rules(
-        "rules.yml",
-        "alert: Failing, for: 4m, labels: {severity: page}, expr: 'sum(rate(http_server_request_duration_seconds_count{http_response_status_code=~\"5..\"}[1m])) > 0'");
-
-    JsonNode rule =
-        skew.json("tune rules.yml --seeds 1..2 --routine off --faults service-outage")
-            .at("/rules/0");
-
-    // All requests fail for the 4m of 'for', up to a minute of scrapes and evaluations, and
-    // group_wait.
-    assertThat(rule.get("reason").asText())
-        .containsPattern("as much as in an outage of [45]m\\d*s?$");
-  }
-
-  private static String memory(String name, String matchers) {
-    return "alert: %s, for: 1m, expr: 'container_memory_working_set_bytes{%s} / container_spec_memory_limit_bytes > 0.9'"
-        .formatted(name, matchers);
   }
 
   private static String series(String metric) {

@@ -1,5 +1,8 @@
 package dev.skew.serve.cli.alert;
 
+import static dev.skew.alerts.MapReports.failure;
+import static dev.skew.alerts.MapReports.items;
+import static dev.skew.alerts.MapReports.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,10 +13,7 @@ import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code skew tune --system}, on the README's example with less traffic. */
 class CoverageMapTest {
   private static final String TUNE = "tune rules.yml --system system.yaml --routine off";
-  private static final String DOWN = "expr: 'up{job=\"payments\"} == 0'";
 
   private TuneFixture files;
 
@@ -40,24 +39,6 @@ class CoverageMapTest {
     Path source = Checkout.testResource("system-cases/one-fault");
     files.write("app.yaml", Files.readString(source.resolve("app.yaml")));
     files.write("pods.yml", Files.readString(source.resolve("rules.yml")));
-  }
-
-  static Stream<JsonNode> items(JsonNode array) {
-    return StreamSupport.stream(array.spliterator(), false);
-  }
-
-  static JsonNode failure(JsonNode report, String name) {
-    return items(report.at("/map/failures"))
-        .filter(each -> each.get("name").asText().equals(name))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  static List<String> with(JsonNode report, String finding) {
-    return items(report.at("/map/failures"))
-        .filter(each -> each.get("findings").toString().contains('"' + finding + '"'))
-        .map(each -> each.get("name").asText())
-        .toList();
   }
 
   @Test
@@ -132,132 +113,10 @@ class CoverageMapTest {
   }
 
   @Test
-  void aRemovedRuleOpensAGap() throws IOException {
-    files.rules("less.yml", "alert: PaymentsDown, labels: { severity: critical }, " + DOWN);
-
-    Answer answer =
-        files.run(
-            TUNE.replace("rules.yml", "less.yml")
-                + " --faults app-outage-orders,app-backends-down-payments --against rules.yml --require new-gaps<=0 --format markdown");
-
-    assertThat(answer.exitCode()).isEqualTo(1);
-    assertThat(answer.out()).contains("with 1 new gap", "| loses page | app-outage-orders |");
-  }
-
-  @Test
-  void aChangedSystemOpensAGap() throws IOException {
-    files.rules(
-        "ratio.yml",
-        "alert: Unrelated, labels: { severity: critical }, expr: 'up{job=\"orders\"} == 0'");
-    files.write(
-        "old.yaml",
-        files
-            .read("system.yaml")
-            .replace("calls: [payments]", "calls: [{ to: payments, optional: true }]"));
-
-    JsonNode report =
-        files.json(
-            TUNE.replace("rules.yml", "ratio.yml")
-                + " --faults app-outage-payments --against old.yaml");
-
-    assertThat(report.at("/map/changes/0/change").asText()).isEqualTo("new-gap");
-  }
-
-  @Test
-  void aSlowRuleGetsTheTimeThatItNeeds() throws IOException {
-    files.write("slow.yml", files.read("rules.yml").replace("for: 1m", "for: 25m"));
-
-    JsonNode report =
-        files.json(TUNE.replace("rules.yml", "slow.yml") + " --faults app-outage-payments");
-
-    assertThat(failure(report, "app-outage-payments").get("responseText").asText())
-        .startsWith("OrdersFailing pages after 26m");
-  }
-
-  @Test
-  void anAlertThatResolvesDuringTheOutageGoesQuiet() throws IOException {
-    String blip = "labels: { severity: page }, expr: 'changes(up{job=\"payments\"}[3m]) > 0'";
-    files.rules(
-        "blips.yml",
-        Stream.of("A", "B", "C", "D")
-            .map(name -> "alert: " + name + ", " + blip)
-            .toArray(String[]::new));
-
-    String out =
-        files
-            .run(TUNE.replace("rules.yml", "blips.yml") + " --faults app-backends-down-payments")
-            .out();
-
-    assertThat(out)
-        .contains("4 pages in 5m: A, B, C, D")
-        .containsPattern("A resolves after [23]m\\w*, and no other page is left");
-  }
-
-  @Test
-  void aMissingNameCannotFireAndAnUnknownMetricLeavesTheGapOpen() throws IOException {
-    files.rules(
-        "other.yml",
-        "alert: BillingDown, labels: { severity: page }, expr: 'up{job=\"billing\"} == 0'",
-        "alert: HeapFull, labels: { severity: page }, expr: 'jvm_memory_used_bytes > 1e9'");
-
-    JsonNode report =
-        files.json(
-            TUNE.replace("rules.yml", "other.yml")
-                + " --faults app-outage-orders --require coverage>=100%");
-
-    assertThat(items(report.get("rules")).map(each -> each.get("verdict").asText()))
-        .containsExactly("cannot-fire", "not-tested");
-    assertThat(report.at("/map/untested").toString()).isEqualTo("[\"HeapFull\"]");
-    assertThat(report.at("/map/summary/0").asText())
-        .endsWith("by the alerts that could be tested.");
-    assertThat(report.at("/required/0/status").asText()).isEqualTo("not-tested");
-  }
-
-  @Test
-  void aTeamsOwnSeveritiesCountAsPagesButWarningsDoNot() throws IOException {
-    String one = " --faults app-backends-down-payments";
-    files.rules("own.yml", "alert: Down, labels: { severity: team-books }, " + DOWN);
-    files.rules("warn.yml", "alert: Down, labels: { severity: warning }, " + DOWN);
-
-    assertThat(files.run(TUNE.replace("rules.yml", "own.yml") + one).out())
-        .contains("The only failure that hurts users pages.", "all but warnings count as pages");
-    assertThat(files.run(TUNE.replace("rules.yml", "warn.yml") + one).out())
-        .contains("pages nobody", "Down only warns after", "use --routing");
-  }
-
-  @Test
-  void aLowerSeverityLosesThePage() throws IOException {
-    files.write("medium.yml", files.read("rules.yml").replace("critical", "medium"));
-
-    JsonNode report =
-        files.json(
-            TUNE.replace("rules.yml", "medium.yml")
-                + " --faults app-outage-orders --against rules.yml");
-
-    assertThat(report.at("/map/changes/0/change").asText()).isEqualTo("loses-page");
-  }
-
-  @Test
   void theBuiltInRulesNeedNoAssumedBinding() throws IOException {
     assertThat(files.run("check applications --system shop").out())
         .contains("can be exercised")
         .doesNotContain("assumed");
-  }
-
-  @Test
-  void aLeakThatTheKernelEndsIsNoMiss() throws IOException {
-    files.write("db.yaml", "{ name: db, duration: 5m, topology: { nodes: [{ role: mysql }] } }");
-    files.rules(
-        "memory.yml",
-        "alert: Low, for: 2m, expr: node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes < 0.1");
-
-    JsonNode report =
-        files.json(
-            "tune memory.yml --system db.yaml --routine off --faults host-memory-very-high-mysql,host-memory-exhausted-mysql");
-
-    assertThat(report.at("/rules/0/reason").asText())
-        .startsWith("host-memory-very-high-mysql after");
-    assertThat(report.at("/map/summary/0").asText()).contains("has no workloads");
   }
 
   @Test
@@ -320,37 +179,5 @@ class CoverageMapTest {
     JsonNode report = files.json("tune pods.yml --system d/scenario.yaml --profile d/profile.yml");
 
     assertThat(report.at("/rules/0/verdict").asText()).isEqualTo("detects");
-  }
-
-  /**
-   * The real stack fires eight alerts for a database that is down, and AppErrors resolves during
-   * it.
-   */
-  @Test
-  @Tag("soak")
-  void theMapOfASpringApplicationAgreesWithItsLab() throws IOException {
-    Files.createDirectory(files.directory().resolve("spring"));
-
-    JsonNode report =
-        files.json(
-            "tune spring/rules.yml spring/label-rules.yml --system spring/db-crashed.yaml --profile spring/profile.yml --routine off --faults app-database-refusing-postgres,app-dependency-timeouts-payments");
-
-    JsonNode down = failure(report, "app-database-refusing-postgres");
-    assertThat(items(down.get("alerts")).map(each -> each.get("rule").asText()))
-        .contains(
-            "SlowP99",
-            "PoolPending",
-            "PoolTimeouts",
-            "BackendDown",
-            "TrafficDrop",
-            "PoolEmpty",
-            "HealthFailing");
-    assertThat(
-            items(down.get("alerts"))
-                .filter(each -> each.has("quietAfterSeconds"))
-                .map(each -> each.get("rule").asText()))
-        .contains("AppErrors");
-    assertThat(failure(report, "app-dependency-timeouts-payments").get("alerts").toString())
-        .contains("PaymentTimeouts");
   }
 }

@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.alert;
 
-import static dev.skew.serve.cli.alert.CoverageMapTest.failure;
-import static dev.skew.serve.cli.alert.CoverageMapTest.items;
+import static dev.skew.alerts.MapReports.items;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,8 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The report and the gates of {@code skew tune --system} agree with its runs. */
 class FaultAccountingTest {
-  private static final String SYSTEM = " --system loop/system.yaml --routine off";
-  private static final String TUNE = "tune loop/rules.yml" + SYSTEM;
 
   private TuneFixture files;
 
@@ -37,37 +34,6 @@ class FaultAccountingTest {
   }
 
   @Test
-  void restartLoopsThatOnlyWarnAreGapsAndFailTheGate() throws IOException {
-    Answer answer = files.run(TUNE + " --require silent-harm<=1%");
-
-    assertThat(answer.exitCode()).isEqualTo(1);
-    assertThat(answer.out())
-        .contains(
-            "2 of 12 failures that hurt users page nobody.",
-            "13 planned faults: 2 gaps, 10 paged, 1 harmless.",
-            "host-reboot-loop-search does not page",
-            "app-restart-loop-search does not page");
-  }
-
-  @Test
-  void restartLoopsArePlannedWithoutARuleOnRestarts() throws IOException {
-    files.rules("idle.yml", "alert: Idle, expr: 'sum(rate(http_requests_total[2m])) == 0'");
-
-    assertThat(files.run("tune idle.yml --dry-run" + SYSTEM).out())
-        .contains(
-            "host-reboot-loop-search",
-            "app-restart-loop-search",
-            "host-oom-loop-search",
-            "faults start after 7m");
-  }
-
-  @Test
-  void allPlansTheFaultsThatNoRuleIsAimedAt() throws IOException {
-    assertThat(files.run(TUNE + " --dry-run").out()).doesNotContain("app-all-404-search");
-    assertThat(files.run(TUNE + " --dry-run --faults all").out()).contains("app-all-404-search");
-  }
-
-  @Test
   @Tag("soak")
   void theStarterProjectReportsTheGapsThatItMeasures() throws IOException {
     files.run("init starter/");
@@ -78,30 +44,6 @@ class FaultAccountingTest {
     assertThat(faults(report, "gap"))
         .containsExactlyInAnyOrder(
             "etcd-very-slow-disk", "etcd-slow-disk", "etcd-packet-loss", "etcd-leader-flapping");
-  }
-
-  @Test
-  void aFaultThatHappensOnceLastsAsLongBesideALongerOne() throws IOException {
-    String once = "app-one-error-search";
-
-    JsonNode alone = files.json(TUNE + " --faults " + once);
-    JsonNode together = files.json(TUNE + " --faults host-disk-growing-search," + once);
-
-    assertThat(failure(together, once)).isEqualTo(failure(alone, once));
-  }
-
-  @Test
-  void aLatePageThatAlsoComesWithoutTheFaultDoesNotCoverIt() throws IOException {
-    files.write("dated.yaml", files.read("loop/system.yaml") + "start: 2026-01-05T09:00:00Z\n");
-    files.rules(
-        "late.yml",
-        "alert: Late, for: 15m, labels: { severity: page }, expr: 'up{job=\"search\"} == 1 and on () minute() >= 9'");
-
-    JsonNode report =
-        files.json("tune late.yml --system dated.yaml --routine off --faults app-outage-search");
-
-    assertThat(failure(report, "app-outage-search").get("seconds").asInt()).isGreaterThan(18 * 60);
-    assertThat(faults(report, "gap")).containsExactly("app-outage-search");
   }
 
   @Test

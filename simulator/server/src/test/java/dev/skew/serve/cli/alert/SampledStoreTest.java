@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Some series of a data store behind a sampled workload do not show its real load. */
@@ -49,60 +48,11 @@ class SampledStoreTest {
         .containsOnlyOnce("only the sampled requests reach mysql");
   }
 
-  /** At three times the rate, the machine needs 1.5 s for the messages of each second. */
-  @ParameterizedTest
-  @CsvSource({"2000, gap, measured", "50, not-tested, sampled"})
-  void aMapDoesNotCallAHiddenOverloadHarmless(int fullUpTo, String outcome, String reason)
-      throws IOException {
-    skew.write(
-        "busy.yaml",
-        """
-        name: busy
-        duration: 1m
-        topology: { nodes: [{ role: service, service: web }] }
-        nodes: { default: { service: 25ms } }
-        services: { graph: [{ name: web }] }
-        workloads: [{ name: users, target: services, open: { rate: 20/s, sample: 2/s, fullUpTo: %d/s } }]
-        """
-            .formatted(fullUpTo));
-    skew.rules("rules.yml", "alert: Full, expr: node_filesystem_avail_bytes < 1");
-
-    var report =
-        skew.json(
-            "tune rules.yml --system busy.yaml --routine off --seeds 1..2 --faults app-traffic-high");
-
-    var fault = report.findParent("reasonText");
-    assertThat(fault.path("outcome").asText()).isEqualTo(outcome);
-    assertThat(fault.path("reason").asText()).isEqualTo(reason);
-    assertThat(report.path("notes").toString().contains("the CPU of web-0"))
-        .isEqualTo(reason.equals("sampled"));
-  }
-
   @Test
   void aStoreThatCountsWeightsNeedsNoWarning() throws IOException {
     writeScenario(4);
     Answer answer = skew.run("check sampled.yaml");
 
     assertThat(answer.out() + answer.err()).doesNotContain("warning");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"3, Busy Large", "4, Large"})
-  void tuneDoesNotJudgeARuleOnASeriesThatShowsOnlyTheSample(int model, String names)
-      throws IOException {
-    writeScenario(model);
-    skew.rules(
-        "rules.yml",
-        "alert: Down, expr: mysql_up == 0",
-        "record: 'instance:queries:rate1m', expr: 'rate(mysql_global_status_queries[1m])'",
-        "alert: Busy, expr: 'instance:queries:rate1m > 50'",
-        "alert: Large, expr: 'mysql_binlog_size_bytes > 1e9'");
-
-    var untested = skew.json("tune rules.yml --scenario sampled.yaml --seeds 1..2").get("untested");
-
-    assertThat(untested).hasSameSizeAs(names.split(" ", -1));
-    assertThat(untested.toString())
-        .contains(names.split(" ", -1))
-        .contains("mysql_binlog_size_bytes depends on the load of mysql");
   }
 }

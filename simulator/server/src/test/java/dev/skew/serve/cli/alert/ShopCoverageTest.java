@@ -1,9 +1,10 @@
 package dev.skew.serve.cli.alert;
 
-import static dev.skew.serve.cli.alert.CoverageMapTest.items;
+import static dev.skew.alerts.MapReports.items;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.alerts.MapReports;
 import dev.skew.observe.alert.PlainRules;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
@@ -80,7 +81,7 @@ class ShopCoverageTest {
    */
   private static Map<String, Double> pages(String fault) {
     JsonNode run = replay(fault);
-    JsonNode failure = CoverageMapTest.failure(map, fault);
+    JsonNode failure = MapReports.failure(map, fault);
     boolean isHarmless =
         failure.at("/harm/level").asText().equals("none") && failure.get("risk").isNull();
     Map<String, Double> first = new TreeMap<>();

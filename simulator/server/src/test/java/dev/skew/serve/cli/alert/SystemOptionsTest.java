@@ -1,10 +1,7 @@
 package dev.skew.serve.cli.alert;
 
-import static dev.skew.serve.cli.alert.CoverageMapTest.failure;
-import static dev.skew.serve.cli.alert.CoverageMapTest.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.TuneFixture;
 import java.io.IOException;
@@ -23,13 +20,6 @@ class SystemOptionsTest {
       topology: { nodes: [{ role: service, service: web }] }
       services: { graph: [{ name: web }] }
       workloads: [{ name: users, target: services, open: { rate: 1/s } }]
-      """;
-  private static final String DATABASE =
-      """
-      name: db
-      duration: 5m
-      topology: { nodes: [{ role: mysql }, { role: client }] }
-      workloads: [{ name: app, target: replicas, open: { rate: 1/s }, keys: { count: 5 }, mix: { write: 1 } }]
       """;
 
   private TuneFixture files;
@@ -103,32 +93,5 @@ class SystemOptionsTest {
     Answer sampled = files.run(TUNE + " --dry-run");
     assertThat(sampled.exitCode()).as(sampled.err()).isZero();
     assertThat(sampled.err()).doesNotContain("add sample");
-  }
-
-  @Test
-  void aFaultLastsUntilAPendingRuleFires() throws IOException {
-    files.write(
-        "system.yaml", "{ name: db, duration: 5m, topology: { nodes: [{ role: mysql }] } }");
-    page("sum(up{job=~\"node|mysql\"}) < 2", "15m");
-    String one = TUNE + " --faults mysql-targets-vanished";
-
-    assertThat(files.run(one + " --dry-run").out()).containsPattern("vanished +10m");
-    JsonNode report = files.json(one);
-
-    assertThat(failure(report, "mysql-targets-vanished").get("responseText").asText())
-        .startsWith("Down pages after 1");
-  }
-
-  @Test
-  void aSingleDatabaseServerHasNoFaultsOfReplicas() throws IOException {
-    files.write("system.yaml", DATABASE);
-    page("mysql_up == 0", "1m");
-
-    String plan = files.run(TUNE + " --dry-run").out();
-    JsonNode report = files.json(TUNE + " --faults mysql-primary-down,mysql-long-transaction");
-
-    assertThat(plan).contains("mysql-primary-down").doesNotContain("replica", "mysql-sql-stopped");
-    assertThat(failure(report, "mysql-primary-down").get("response").asText()).isEqualTo("pages");
-    assertThat(with(report, "gap")).containsExactly("mysql-long-transaction");
   }
 }

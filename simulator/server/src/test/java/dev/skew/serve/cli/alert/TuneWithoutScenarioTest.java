@@ -78,105 +78,6 @@ class TuneWithoutScenarioTest {
         .contains("Down");
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      value = {
-        "expr: 'up{job=\"web\"} == 0' | no selected fault belongs to a system",
-        "expr: job:fraud > 5 | fraud_score, read through job:fraud",
-        "expr: up == 0 or fraud_score > 5 | in part: fraud_score",
-        "expr: absent(fraud_score) | fraud_score matches no series",
-        "expr: up == 0, for: 5h | exceeds the plan's limit of 4h",
-        "expr: 'count_over_time({app=\"a\"} != \"ok\" [5m]) > 0' | skipped"
-      })
-  void anUntestedRuleFailsTheGateUnlessAccepted(String rule, String reason) throws IOException {
-    skew.rules(
-        "r.yml", DOWN, "record: 'job:fraud', expr: sum(fraud_score)", "alert: Other, " + rule);
-
-    Answer answer = skew.run(GATE);
-
-    assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.FAILED);
-    assertThat(answer.out())
-        .containsSubsequence("host-down: met", "rule coverage: not tested", reason);
-    assertThat(skew.run(GATE + " --allow-untested").exitCode()).isEqualTo(ExitCode.MET);
-  }
-
-  @Test
-  void aWarningMeetsRecallButNotPageRecall() throws IOException {
-    skew.rules("r.yml", DOWN.replace("critical", "warning"));
-
-    assertThat(skew.json(GATE + ",page-recall>=1").get("required").findValuesAsText("status"))
-        .containsExactly("met", "not-met");
-  }
-
-  @Test
-  void aDroppedAlertFailsTheGateEvenIfItNeverFires() throws IOException {
-    skew.rules(
-        "r.yml", DOWN.replace("critical", "urgent"), "alert: Many, expr: count(up == 0) > 50");
-
-    Answer answer = skew.run(GATE + " --routing dropped.alertmanager.yml");
-
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(answer.out())
-        .containsSubsequence("alert delivery: not met", "Many", "no integration");
-  }
-
-  @Test
-  @Tag("soak")
-  void aFaultThatRetriesHideFromUsersIsStillDetected() throws IOException {
-    skew.rules(
-        "r.yml",
-        "alert: Retries, expr: 'sum(rate(envoy_cluster_upstream_rq_retry[2m])) > 0', for: 8m");
-
-    JsonNode report = skew.json(GATE.replace("host-down", "service-errors"));
-
-    assertThat(report.at("/all/faults/service-errors/found").asInt()).isEqualTo(2);
-  }
-
-  @Test
-  void aGateWithNothingToTestNeverPasses() throws IOException {
-    skew.rules(
-        "r.yml",
-        "alert: Watchdog, expr: vector(1)",
-        "alert: A, expr: 'up{job=\"kube-etcd\"} == 0'");
-
-    Answer answer =
-        skew.run("tune r.yml --no-adopt --allow-untested --require recall>=0,false-pages<=1/week");
-
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(answer.out())
-        .contains("recall>=0: not tested", "--profile kube-prometheus")
-        .doesNotContain(": met", "fail");
-  }
-
-  @Test
-  void aDroppedAlertFailsTheGateEvenIfAnotherIsDelivered() throws IOException {
-    skew.rules("r.yml", DOWN, DOWN.replace("critical", "urgent"), DOWN.replace("critical", "info"));
-    String line = GATE + " --routing dropped.alertmanager.yml";
-
-    JsonNode required = skew.json(line).get("required");
-
-    assertThat(required.findValuesAsText("status")).containsExactly("met", "not-met");
-    assertThat(required.at("/1/reasons"))
-        .singleElement()
-        .asString()
-        .contains("Down critical", "no integration");
-    assertThat(skew.run(line + " --allow-undelivered").exitCode()).isEqualTo(ExitCode.MET);
-  }
-
-  @Test
-  void htmlAndJunitCarryTheMatrixAndEscapeNames() throws IOException {
-    skew.rules("r.yml", DOWN.replace("Down", "'<b>Down'"), "alert: Queue, expr: fraud_score > 5");
-
-    assertThat(skew.run(GATE + " --format html").out())
-        .contains("&lt;b&gt;Down<td class=\"pages\">", "fraud_score")
-        .doesNotContain("<b>");
-    assertThat(skew.run(GATE + " --format junit").out())
-        .contains("<skipped", "failures=\"1\"", "P5m")
-        .doesNotContain("<b>");
-  }
-
   @Test
   @Tag("soak")
   void aDirectoryIsWrittenToADirectory() throws IOException {
@@ -204,22 +105,5 @@ class TuneWithoutScenarioTest {
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(answer.err()).contains(message);
-  }
-
-  @Test
-  @Tag("soak")
-  void everyPlannedFaultIsInjectedOncePerSeedAndRunsToTheEnd() throws IOException {
-    skew.rules(
-        "r.yml",
-        DOWN,
-        "alert: Systems, expr: 'up{job=~\"etcd|store|mysql\"} == 0'",
-        "alert: Apps, expr: 'up{job=~\"service|client\"} == 0'",
-        "alert: Clock, expr: node_timex_sync_status == 0");
-
-    JsonNode report = skew.json("tune r.yml --routine off");
-
-    assertThat(report.get("plan")).hasSize(7);
-    assertThat(report.get("cutShort").asInt()).isZero();
-    assertThat(report.at("/all/faults").findValuesAsText("of")).hasSize(48).containsOnly("4");
   }
 }

@@ -2,8 +2,6 @@ package dev.skew.serve.cli.assess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
@@ -23,18 +21,6 @@ class DebtCommandTest {
 
   private static final String BUILT_IN =
       Checkout.path("scenarios/debt/trust-database-timestamp.yml").toString();
-
-  @Test
-  void databaseClockStepLosesWritesThatVectorClocksKeep() throws IOException {
-    Answer answer = debt(BUILT_IN, "--seeds", "1..2", "--format", "json");
-    JsonNode json = new ObjectMapper().readTree(answer.out());
-
-    assertThat(json.at("/without/lostUpdates/high").asDouble()).isZero();
-    assertThat(json.at("/without/bankruptcy/mean").isNull()).isTrue();
-    assertThat(json.at("/with/lostUpdates/mean").asDouble()).isPositive();
-    assertThat(json.at("/with/lostWrites/mean").asDouble()).isPositive();
-    assertThat(json.at("/with/bankruptcy/mean").asText()).matches("20\\d\\d-\\d\\d-\\d\\d");
-  }
 
   @Test
   @Tag("soak")

@@ -1,23 +1,22 @@
-package dev.skew.serve.cli.alert;
+package dev.skew.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.serve.cli.TuneFixture;
+import dev.skew.alerts.text.TuneFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TuneDifferencesTest {
-  private static final String RUNS = " --faults host-down --seeds 1..2 --routine off";
+class TuneDifferencesIT {
   private static final String DOWN = "up{job=\"node\"} == 0";
   private static final String UP = "up{job=\"node\"} == 1";
 
-  private final TuneFixture skew;
+  private final CaseFiles files;
 
-  TuneDifferencesTest(@TempDir Path directory) {
-    skew = new TuneFixture(directory);
+  TuneDifferencesIT(@TempDir Path directory) {
+    files = new CaseFiles(directory);
   }
 
   private static String alert(String name, String expression, String hold, String severity) {
@@ -31,7 +30,7 @@ class TuneDifferencesTest {
 
   @Test
   void eachChangedResultHasADirection() throws IOException {
-    skew.rules(
+    files.rules(
         "old.yml",
         alert("Nudged", DOWN, "60s"),
         alert("Faster", DOWN, "3m"),
@@ -41,7 +40,7 @@ class TuneDifferencesTest {
         alert("Removed", DOWN, "1m"),
         alert("Tier", DOWN, "1m", "info"),
         alert("Tier", DOWN, "3m"));
-    skew.rules(
+    files.rules(
         "new.yml",
         alert("Nudged", DOWN, "75s"),
         alert("Faster", DOWN, "1m"),
@@ -53,7 +52,12 @@ class TuneDifferencesTest {
         alert("Tier", DOWN, "1m", "info"));
 
     JsonNode differences =
-        skew.json("tune new.yml --against old.yml" + RUNS).at("/against/differences");
+        files
+            .tune("new.yml")
+            .against("old.yml")
+            .faults("host-down")
+            .json()
+            .at("/against/differences");
 
     assertThat(differences)
         .extracting(each -> each.get("direction").asText() + " " + each.get("name").asText())
@@ -73,9 +77,15 @@ class TuneDifferencesTest {
 
   @Test
   void aRuleThatNoFaultReachesIsASkippedTestCase() throws IOException {
-    skew.rules("r.yml", alert("Many", "count(" + DOWN + ") > 10", "1m"));
+    files.rules("r.yml", alert("Many", "count(" + DOWN + ") > 10", "1m"));
 
-    assertThat(skew.run("tune r.yml --format junit --require recall>=1" + RUNS).out())
+    assertThat(
+            files
+                .tune("r.yml")
+                .require("recall>=1")
+                .faults("host-down")
+                .print(TuneFormat.JUNIT)
+                .text())
         .containsPattern("(?s)name=\"rule Many\".*<skipped message=\"not reached: ");
   }
 }

@@ -1,12 +1,12 @@
-package dev.skew.serve.cli.alert;
+package dev.skew.alerts;
 
-import static dev.skew.serve.cli.alert.CoverageMapTest.failure;
+import static dev.skew.alerts.MapReports.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.serve.cli.TuneFixture;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rules on the metrics of a broker are tested against the behavior of that broker. */
-class QueueProductsTest {
+class QueueProductsIT {
   private static final String SQS_AGE = "aws_sqs_approximate_age_of_oldest_message_maximum > 120";
   private static final String POISON = "app-queue-blocked-tasks";
   private static final String SYSTEM =
@@ -37,23 +37,22 @@ class QueueProductsTest {
       workloads: [{ name: users, target: services, open: { rate: 1/s } }]
       """;
 
-  private TuneFixture files;
+  private CaseFiles files;
 
   @BeforeEach
   void create(@TempDir Path directory) {
-    files = new TuneFixture(directory);
+    files = new CaseFiles(directory);
   }
 
-  private JsonNode tune(String condition, String setting, String options) throws IOException {
+  private TuneCase tune(String condition, String setting) throws IOException {
     files.write("mail.yaml", SYSTEM.formatted(setting));
     files.rules("mail.yml", "alert: Backlog, labels: { severity: page }, expr: " + condition);
-    return files.json(
-        "tune mail.yml --system mail.yaml --routine off --faults " + POISON + options);
+    return files.tune("mail.yml").onSystem("mail.yaml").faults(POISON);
   }
 
   @Test
   void theAgeOfAnSqsQueueShowsAMissingConsumerButNoPoisonMessage() throws IOException {
-    JsonNode report = tune(SQS_AGE, "", ",app-consumer-down-worker");
+    JsonNode report = tune(SQS_AGE, "").faults(POISON, "app-consumer-down-worker").json();
 
     assertThat(failure(report, POISON).get("response").asText()).isEqualTo("silent");
     assertThat(failure(report, "app-consumer-down-worker").get("response").asText())
@@ -71,13 +70,13 @@ class QueueProductsTest {
   })
   void poisonMessagesCauseABacklogOnlyInAnOrderedQueue(
       String condition, String setting, String response) throws IOException {
-    assertThat(failure(tune(condition, setting, ""), POISON).get("response").asText())
+    assertThat(failure(tune(condition, setting).json(), POISON).get("response").asText())
         .isEqualTo(response);
   }
 
   @Test
   void aFrozenModelStillBlocksAndSaysSo() throws IOException {
-    JsonNode report = tune(SQS_AGE, "", " --model 4");
+    JsonNode report = tune(SQS_AGE, "").model(4).json();
 
     assertThat(report.at("/rules/0/basis").asText()).isEqualTo("assumed");
     assertThat(report.get("summary").toString()).contains("Add onFailure: hide");
@@ -87,8 +86,8 @@ class QueueProductsTest {
   void theBuiltInApplicationGetsTheBehaviorToo() throws IOException {
     files.rules("mail.yml", "alert: Backlog, expr: " + SQS_AGE);
 
-    files.run("tune mail.yml --dry-run --save-plan plan/");
+    Map<String, String> plan = files.tune("mail.yml").job().scenarioTexts();
 
-    assertThat(files.read("plan/application.yaml")).contains("onFailure: hide");
+    assertThat(plan.get("application")).contains("onFailure: hide");
   }
 }

@@ -1,0 +1,80 @@
+package dev.skew.alerts;
+
+import static dev.skew.alerts.MapReports.failure;
+import static dev.skew.alerts.MapReports.with;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Coverage maps of systems with one server. */
+class SingleServerMapIT {
+  private static final String WEB =
+      """
+      name: site
+      duration: 5m
+      topology: { nodes: [{ role: service, service: web }] }
+      services: { graph: [{ name: web }] }
+      workloads: [{ name: users, target: services, open: { rate: 1/s } }]
+      """;
+  private static final String DATABASE =
+      """
+      name: db
+      duration: 5m
+      topology: { nodes: [{ role: mysql }, { role: client }] }
+      workloads: [{ name: app, target: replicas, open: { rate: 1/s }, keys: { count: 5 }, mix: { write: 1 } }]
+      """;
+
+  private CaseFiles files;
+
+  @BeforeEach
+  void create(@TempDir Path directory) throws IOException {
+    files = new CaseFiles(directory);
+    files.write("system.yaml", WEB);
+    page("up == 0", "1m");
+  }
+
+  private void page(String expression, String hold) throws IOException {
+    files.rules(
+        "rules.yml",
+        "alert: Down, labels: { severity: page }, expr: '%s', for: %s".formatted(expression, hold));
+  }
+
+  @Test
+  void aFaultLastsUntilAPendingRuleFires() throws IOException {
+    files.write(
+        "system.yaml", "{ name: db, duration: 5m, topology: { nodes: [{ role: mysql }] } }");
+    page("sum(up{job=~\"node|mysql\"}) < 2", "15m");
+
+    assertThat(
+            files.tune("rules.yml").onSystem("system.yaml").faults("mysql-targets-vanished").plan())
+        .containsPattern("vanished +10m");
+    JsonNode report =
+        files.tune("rules.yml").onSystem("system.yaml").faults("mysql-targets-vanished").json();
+
+    assertThat(failure(report, "mysql-targets-vanished").get("responseText").asText())
+        .startsWith("Down pages after 1");
+  }
+
+  @Test
+  void aSingleDatabaseServerHasNoFaultsOfReplicas() throws IOException {
+    files.write("system.yaml", DATABASE);
+    page("mysql_up == 0", "1m");
+
+    String plan = files.tune("rules.yml").onSystem("system.yaml").plan();
+    JsonNode report =
+        files
+            .tune("rules.yml")
+            .onSystem("system.yaml")
+            .faults("mysql-primary-down", "mysql-long-transaction")
+            .json();
+
+    assertThat(plan).contains("mysql-primary-down").doesNotContain("replica", "mysql-sql-stopped");
+    assertThat(failure(report, "mysql-primary-down").get("response").asText()).isEqualTo("pages");
+    assertThat(with(report, "gap")).containsExactly("mysql-long-transaction");
+  }
+}

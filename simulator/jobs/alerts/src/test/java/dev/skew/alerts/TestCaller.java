@@ -1,0 +1,49 @@
+package dev.skew.alerts;
+
+import dev.skew.alerts.backtest.MemoryLimit;
+import dev.skew.alerts.context.JobContext;
+import dev.skew.alerts.context.JobObserver;
+import dev.skew.alerts.context.Workers;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Lends the test's thread to a job, and keeps the job's messages. */
+final class TestCaller implements JobObserver {
+
+  final List<String> messages = new CopyOnWriteArrayList<>();
+  final AtomicInteger simulations = new AtomicInteger();
+  volatile boolean cancels;
+
+  JobContext context() {
+    return context(Workers.CALLER);
+  }
+
+  JobContext context(Workers workers) {
+    SimulationRunner counting =
+        (request, listener) -> {
+          simulations.incrementAndGet();
+          return new Simulation().run(request, listener);
+        };
+    return new JobContext(
+        counting, workers, MemoryLimit.ofHeap(), Instant.parse("2026-11-02T00:00:00Z"), this);
+  }
+
+  @Override
+  public void note(Object message) {
+    messages.add("note: " + message);
+  }
+
+  @Override
+  public void warn(Object message) {
+    messages.add("warning: " + message);
+  }
+
+  @Override
+  public boolean isCanceled() {
+    return cancels;
+  }
+}

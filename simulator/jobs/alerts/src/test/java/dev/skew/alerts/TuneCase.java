@@ -1,0 +1,228 @@
+package dev.skew.alerts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.advice.TuningPlan;
+import dev.skew.alerts.context.OptionStyle;
+import dev.skew.alerts.context.Workers;
+import dev.skew.alerts.report.Gate;
+import dev.skew.alerts.report.Requirement;
+import dev.skew.alerts.report.TuneReport;
+import dev.skew.alerts.report.TuneSections;
+import dev.skew.alerts.text.Printer;
+import dev.skew.alerts.text.TuneFormat;
+import dev.skew.alerts.text.TuneText;
+import dev.skew.alerts.trial.RoutineRates;
+import dev.skew.alerts.trial.RunCache;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.runs.input.InputFiles;
+import dev.skew.runs.input.RuleFiles;
+import dev.skew.runs.input.ScenarioFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds and runs a {@link TuneRequest}. To be quick, it starts with two seeds and no routine
+ * events.
+ */
+final class TuneCase {
+
+  private final CaseFiles files;
+  private final List<String> ruleFiles;
+  private Optional<Path> system = Optional.empty();
+  private Optional<Path> earlier = Optional.empty();
+  private Optional<Path> scenario = Optional.empty();
+  private Optional<Path> against = Optional.empty();
+  private Optional<MonitoringProfile> profile = Optional.empty();
+  private Optional<Routing> routing = Optional.empty();
+  private @Nullable Model model;
+  private List<String> faults = List.of();
+  private int seeds = 2;
+  private Map<String, Double> routine = RoutineRates.parse("off");
+  private List<Requirement> requirements = List.of();
+  private boolean allowsUntested;
+  private boolean allowsUndelivered;
+  private boolean allowsAssumed;
+  private boolean adopts = true;
+  private boolean isDetailed;
+
+  /** A report in one format, and whether its gate passes. */
+  record Printed(String text, boolean isMet) {}
+
+  TuneCase(CaseFiles files, List<String> ruleFiles) {
+    this.files = files;
+    this.ruleFiles = ruleFiles;
+  }
+
+  TuneCase onSystem(String file) throws IOException {
+    system = Optional.of(files.file(file));
+    return this;
+  }
+
+  TuneCase againstSystem(String file) throws IOException {
+    earlier = Optional.of(files.file(file));
+    return this;
+  }
+
+  TuneCase onScenario(String file) throws IOException {
+    scenario = Optional.of(files.file(file));
+    return this;
+  }
+
+  TuneCase against(String file) throws IOException {
+    against = Optional.of(files.file(file));
+    return this;
+  }
+
+  TuneCase profile(String file) throws IOException {
+    profile = Optional.of(InputFiles.profile(files.file(file)));
+    return this;
+  }
+
+  TuneCase routing(String file) throws IOException {
+    routing = Optional.of(RuleFiles.routing(files.file(file)));
+    return this;
+  }
+
+  TuneCase model(int number) {
+    model = Model.of(number);
+    return this;
+  }
+
+  TuneCase faults(String... names) {
+    faults = List.of(names);
+    return this;
+  }
+
+  TuneCase seeds(int count) {
+    seeds = count;
+    return this;
+  }
+
+  TuneCase routine(String rates) {
+    routine = RoutineRates.parse(rates);
+    return this;
+  }
+
+  TuneCase withDefaultRoutine() {
+    routine = Map.of();
+    return this;
+  }
+
+  TuneCase require(String list) {
+    requirements = Requirement.parse(list);
+    return this;
+  }
+
+  TuneCase allowUntested() {
+    allowsUntested = true;
+    return this;
+  }
+
+  TuneCase allowUndelivered() {
+    allowsUndelivered = true;
+    return this;
+  }
+
+  TuneCase allowAssumed() {
+    allowsAssumed = true;
+    return this;
+  }
+
+  TuneCase withoutAdoption() {
+    adopts = false;
+    return this;
+  }
+
+  TuneCase detailed() {
+    isDetailed = true;
+    return this;
+  }
+
+  TuneJob job() throws IOException {
+    List<Path> paths = new ArrayList<>();
+    for (String each : ruleFiles) {
+      paths.add(files.file(each));
+    }
+    TuneTarget target = target();
+    return new TuneJob(
+        new TuneRequest(
+            rules(paths, target),
+            against.map(old -> rules(List.of(old), target)),
+            routing,
+            target,
+            Tuning.Seeds.of(1, seeds),
+            new TuneRequest.NoiseSources(routine, Optional.empty(), Optional.empty()),
+            new Gate(
+                requirements,
+                routing.isPresent(),
+                allowsUntested,
+                allowsUndelivered,
+                allowsAssumed),
+            OptionStyle.FIELDS));
+  }
+
+  JsonNode json() throws IOException {
+    return JsonText.parse(print(TuneFormat.JSON).text());
+  }
+
+  Printed print() throws IOException {
+    return print(TuneFormat.TEXT);
+  }
+
+  Printed print(TuneFormat format) throws IOException {
+    Workers workers =
+        new Workers(task -> new Thread(task).start(), Runtime.getRuntime().availableProcessors());
+    TuneReport report =
+        job().run(new TestCaller().context(workers), RunCache.NONE, TuneListener.NONE);
+    TuneSections content = new TuneSections(report, isDetailed, false);
+    return new Printed(
+        Printer.plainText(printer -> format.write(report, content, printer)), report.isMet());
+  }
+
+  /** The plan as text, without running it. */
+  String plan() throws IOException {
+    TuningPlan plan = job().plan().orElseThrow();
+    return Printer.plainText(printer -> new TuneText(printer).write(TuneSections.plan(plan)));
+  }
+
+  private TuneTarget target() {
+    if (system.isPresent()) {
+      return new TuneTarget.OwnSystem(
+          read(system.get(), ScenarioFile::asSystem),
+          faults,
+          adopts,
+          earlier.map(path -> read(path, ScenarioFile::asSystem)));
+    }
+    if (scenario.isPresent()) {
+      return new TuneTarget.Timelines(List.of(read(scenario.get(), ScenarioFile::scenario)), false);
+    }
+    return new TuneTarget.Automatic(
+        profile.orElse(MonitoringProfile.DEFAULT),
+        Objects.requireNonNullElse(model, Model.DEFAULT),
+        faults,
+        adopts);
+  }
+
+  private ScenarioFile read(Path path, Function<ScenarioFile, Scenario> view) {
+    ScenarioFile file = ScenarioFile.read(path, model);
+    Scenario own = view.apply(file);
+    return new ScenarioFile(path, file.text(), profile.map(own::withMonitoring).orElse(own));
+  }
+
+  private static RuleFile rules(List<Path> paths, TuneTarget target) {
+    return RuleFiles.read(paths, target.model(), target.profile().dialect()).merged();
+  }
+}
