@@ -48,7 +48,7 @@ public record CheckReport(List<LintedFile> files, CheckedRules coverage) {
         .put("column", finding.problem().column())
         .put("field", finding.problem().path())
         .put("reason", finding.problem().message())
-        .put("better", finding.suggestion())
-        .put("problem", finding.problem().toString());
+        .put("problem", finding.problem().toString())
+        .put("better", finding.suggestion());
   }
 }
