@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,17 +31,38 @@ public final class Dashboards {
   private static final YamlTree.Kind KIND = new YamlTree.Kind("a dashboard", "panels");
   private static final int MAX_QUERIES = 2_000;
   private static final int MAX_QUERY_LENGTH = 10_000;
-  private static final String NAME = "(?:\\$(\\w++)|\\$\\{(\\w++)[^}]{0,50}+}|\\[\\[(\\w++)]])";
-  private static final Pattern VARIABLE = Pattern.compile("(?!\\$\\d)" + NAME);
-  private static final Pattern RANGE =
-      Pattern.compile("(?<=\\[|:|offset )" + NAME + "[smhd]?(?=[]:)]|\\s|$)");
-  private static final Pattern MATCHER =
-      Pattern.compile("\\b(\\w++)\\s*+(=~|!~|!=|=)\\s*+(\"[^\"]*+\"|'[^']*+')");
+
+  /**
+   * The three ways to refer to a variable: {@code $name}, {@code ${name:format}} and {@code
+   * [[name]]}.
+   */
+  private static final String REFERENCE =
+      "(?:\\$(?<plain>\\w++)|\\$\\{(?<braced>\\w++)[^}]{0,50}+}|\\[\\[(?<bracketed>\\w++)]])";
+
+  /** Excludes {@code $1}, which is a capture group of {@code label_replace}. */
+  private static final Pattern VARIABLE = Pattern.compile("(?!\\$\\d)" + REFERENCE);
+
+  /** A variable as a range, the step of a subquery or an offset. */
+  private static final Pattern DURATION_VARIABLE =
+      Pattern.compile("(?<=\\[|:|offset )" + REFERENCE + "[smhd]?(?=[]:)]|\\s|$)");
+
+  /** A time span that Grafana supplies as a number, such as {@code $__range_s}. */
+  private static final Pattern NUMERIC_SPAN = Pattern.compile("\\$\\{?__\\w+_m?s\\b}?");
+
+  private static final Pattern LABEL_MATCHER =
+      Pattern.compile("\\b(?<label>\\w++)\\s*+(?:=~|!~|!=|=)\\s*+(?<value>\"[^\"]*+\"|'[^']*+')");
+  private static final Pattern SINGLE_VALUE = Pattern.compile("[\\w.-]{1,63}");
+  private static final Pattern SECRET_NAME = Pattern.compile("(?i).*(token|secret|passw|key).*");
+
+  // Only the names in a query are adopted, so its time spans can have any valid value.
+  private static final String ANY_DURATION = "5m";
+  private static final String ANY_NUMBER = "300";
 
   private final Map<String, String> values = new HashMap<>(); // never iterated
   private final Set<String> queries = new LinkedHashSet<>();
 
-  private final Set<String> open = new TreeSet<>();
+  /** The labels that a variable without a single value selects. */
+  private final Set<String> unresolvedLabels = new TreeSet<>();
 
   private Dashboards() {}
 
@@ -63,15 +84,7 @@ public final class Dashboards {
   /** A group with a rule for each query. */
   public static RuleGroup read(String file, YamlValue dashboard, Notes notes) {
     Dashboards reader = new Dashboards();
-    for (YamlValue variable : dashboard.itemsAt("templating", "list")) {
-      boolean isConstant = variable.textAt("type").equals("constant");
-      String value = isConstant ? variable.textAt("query") : variable.textAt("current", "value");
-      if (value.matches("[\\w.-]{1,63}")
-          && !variable.textAt("type").equals("textbox")
-          && !variable.textAt("name").matches("(?i).*(token|secret|passw|key).*")) {
-        reader.values.put(variable.textAt("name"), value);
-      }
-    }
+    dashboard.itemsAt("templating", "list").forEach(reader::readVariable);
     reader.collect(dashboard);
     PromqlEngine engine = new PromqlEngine(PromqlOptions.of(Mode.V3));
     List<Rule> rules = new ArrayList<>();
@@ -86,12 +99,25 @@ public final class Dashboards {
         notes.omit("Queries that are not PromQL once their variables are replaced, in", file);
       }
     }
-    reader.open.forEach(
+    reader.unresolvedLabels.forEach(
         label ->
             notes.assume(
                 "Any value for labels that a dashboard variable without a single value selects",
                 label));
     return new RuleGroup(file, file, Duration.ofMinutes(1).toMillis(), 0, 0, rules);
+  }
+
+  /** Keeps the value of a variable, unless it is free text or may be a secret. */
+  private void readVariable(YamlValue variable) {
+    String name = variable.textAt("name");
+    String type = variable.textAt("type");
+    String value =
+        type.equals("constant") ? variable.textAt("query") : variable.textAt("current", "value");
+    if (SINGLE_VALUE.matcher(value).matches()
+        && !type.equals("textbox")
+        && !SECRET_NAME.matcher(name).matches()) {
+      values.put(name, value);
+    }
   }
 
   private void collect(YamlValue panel) {
@@ -106,32 +132,42 @@ public final class Dashboards {
   }
 
   private String interpolate(String query) {
-    String matched =
-        MATCHER.matcher(query).replaceAll(each -> Matcher.quoteReplacement(resolve(each)));
-    return replace(RANGE.matcher(matched).replaceAll("5m"))
-        .replaceAll("\\$\\{?__\\w+_m?s\\b}?", "300");
+    String withMatchers = replaceEach(LABEL_MATCHER, query, this::resolveMatcher);
+    String withDurations = DURATION_VARIABLE.matcher(withMatchers).replaceAll(ANY_DURATION);
+    String withValues = replaceKnownVariables(withDurations);
+    return NUMERIC_SPAN.matcher(withValues).replaceAll(ANY_NUMBER);
   }
 
   /** A matcher on a variable without a single value matches any series. */
-  private String resolve(MatchResult matcher) {
-    if (!VARIABLE.matcher(replace(matcher.group(3))).find()) {
-      return replace(matcher.group());
+  private String resolveMatcher(Matcher matcher) {
+    String value = replaceKnownVariables(matcher.group("value"));
+    if (!VARIABLE.matcher(value).find()) {
+      return replaceKnownVariables(matcher.group());
     }
-    open.add(matcher.group(1));
-    return matcher.group(1) + "=~\".*\"";
+    String label = matcher.group("label");
+    unresolvedLabels.add(label);
+    return label + "=~\".*\"";
   }
 
-  private String replace(String text) {
-    return VARIABLE
-        .matcher(text)
-        .replaceAll(
-            variable -> {
-              String name =
-                  Stream.of(variable.group(1), variable.group(2), variable.group(3))
-                      .filter(Objects::nonNull)
-                      .findFirst()
-                      .orElseThrow();
-              return Matcher.quoteReplacement(values.getOrDefault(name, variable.group()));
-            });
+  private String replaceKnownVariables(String text) {
+    return replaceEach(
+        VARIABLE, text, variable -> values.getOrDefault(nameOf(variable), variable.group()));
+  }
+
+  private static String nameOf(Matcher variable) {
+    return Stream.of("plain", "braced", "bracketed")
+        .map(variable::group)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /**
+   * Replaces each match with literal text. In Java 17, only the matcher itself has named groups.
+   */
+  private static String replaceEach(
+      Pattern pattern, String text, Function<Matcher, String> replacement) {
+    Matcher matcher = pattern.matcher(text);
+    return matcher.replaceAll(unused -> Matcher.quoteReplacement(replacement.apply(matcher)));
   }
 }
