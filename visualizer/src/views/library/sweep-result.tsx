@@ -15,7 +15,7 @@ import { ErrorMessage } from "../../widgets/error-message";
 import { CloseSweep } from "./close-sweep";
 import { failuresOf, runsOf } from "./failures";
 import styles from "./library.module.css";
-import { seedCount, verdict } from "./verdict";
+import { neverMet, seedCount, severity, verdict } from "./verdict";
 
 const ROUTE = "/api/sweeps/{sweep}";
 
@@ -46,12 +46,8 @@ export function SweepResult(props: { id: string }) {
       )}
       {data && (
         <p role="status">
-          <Severity
-            level={data.failed > 0 ? "alert" : data.over ? "ok" : "none"}
-            iconOnly
-            word=""
-          />{" "}
-          {verdict(data)}
+          <Severity level={severity(data)} iconOnly word="" /> {verdict(data)}
+          {neverMet(data).map((what) => ` No seed met the expectation: ${what}.`)}
         </p>
       )}
       {data && <MonitoringNotes of={data} />}
@@ -62,7 +58,9 @@ export function SweepResult(props: { id: string }) {
 
 /** The lowest failing seeds, each with a button to reproduce it. */
 function Failures(props: { sweep: Sweep }) {
-  const { id, failed, firstFailingSeed } = props.sweep;
+  const { id, failed, firstFailingSeed, fault, history, ignoreAlerts } = props.sweep;
+  // A sandbox does not take these options, so it would show a different run.
+  const needsCommand = [fault, history, ignoreAlerts].some((option) => option !== undefined);
   const details = { path: { sweep: id } };
   const { data: runs = [] } = useQuery({
     queryKey: ["sweep", id, "failures", failed],
@@ -105,6 +103,7 @@ function Failures(props: { sweep: Sweep }) {
               variant={run.seed === firstFailingSeed ? "filled" : "light"}
               aria-label={`Reproduce seed ${run.seed}`}
               title="Reproduce this run in a sandbox and jump to its end"
+              disabled={needsCommand}
               loading={reproduce.isPending && reproduce.variables.seed === run.seed}
               onClick={() => {
                 reproduce.mutate(run);
@@ -115,6 +114,9 @@ function Failures(props: { sweep: Sweep }) {
           </li>
         ))}
       </ul>
+      {needsCommand && (
+        <p className="dim">To reproduce a seed, use skew run with the options of this sweep.</p>
+      )}
       {failed > runs.length && runs.length > 0 && (
         <p className="dim">Showing the first {plural(runs.length, "failing seed")}.</p>
       )}

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Schema } from "../../api/client";
 import { failuresOf, runsOf } from "./failures";
-import { verdict } from "./verdict";
+import { neverMet, severity, verdict } from "./verdict";
 
 const run = (virtualSeconds: number, violations: Schema<"Report">["violations"]) =>
   ({
@@ -32,6 +32,21 @@ it("reports unmet every-seed expectations of a complete run", () => {
 
 it("parses one run per line", () => {
   expect(runsOf('{"seed":1}\n{"seed":2}\n').map((each) => each.seed)).toEqual([1, 2]);
+});
+
+it("fails a sweep for an expectation that no seed met, but only if all seeds ran", () => {
+  const sweep = { seeds: 3, done: 3, failed: 0, over: true };
+  const someSeed = [{ what: "a split brain", met: false, metIn: 0 }];
+  const counts = { runs: 3, passed: 3, failed: 0, firstFailingSeed: null, criteria: {}, someSeed };
+  const whole = {
+    ...sweep,
+    summary: { ...counts, interrupted: false, verdict: "failed" as const },
+  };
+  const stopped = { ...sweep, seeds: 9, summary: { ...counts, interrupted: true, verdict: null } };
+
+  expect([severity(whole), neverMet(whole)]).toEqual(["alert", ["a split brain"]]);
+  expect([severity(stopped), neverMet(stopped)]).toEqual(["none", []]);
+  expect([severity(sweep), neverMet(sweep)]).toEqual(["none", []]);
 });
 
 it("counts passed, failed and remaining seeds", () => {

@@ -1,9 +1,28 @@
 import type { ApiResponse } from "../../api/client";
 import { plural } from "../../base/plural";
 
-type Sweep = Pick<ApiResponse<"/api/sweeps/{sweep}">, "seeds" | "done" | "failed" | "over">;
+type Sweep = Pick<
+  ApiResponse<"/api/sweeps/{sweep}">,
+  "seeds" | "done" | "failed" | "over" | "summary"
+>;
 
 export const seedCount = (seeds: number) => plural(seeds, "seed");
+
+/** The `some-seed` expectations that no seed met, once all seeds have run. */
+export function neverMet({ summary }: Sweep): string[] {
+  if (!summary || summary.interrupted) {
+    return [];
+  }
+  return summary.someSeed.filter((each) => !each.met).map((each) => each.what);
+}
+
+/** A sweep is shown as passed only if the server has judged it so. */
+export function severity({ failed, summary }: Sweep): "alert" | "ok" | "none" {
+  if (failed > 0 || summary?.verdict === "failed") {
+    return "alert";
+  }
+  return summary?.verdict === "passed" ? "ok" : "none";
+}
 
 /** Summarizes a sweep so far. */
 export function verdict({ seeds, done, failed, over }: Sweep): string {

@@ -2958,6 +2958,13 @@ paths:
                 rules: { $ref: "#/components/schemas/Rules" }
                 routing: { $ref: "#/components/schemas/Routing" }
                 profile: { $ref: "#/components/schemas/Profile" }
+                until: { type: string, description: "Stops each run at this virtual time, such as `90s`." }
+                fault: { type: string, description: "Runs one fault of the coverage map, such as `app-outage-web`, instead of the timeline." }
+                history: { type: string, description: "Healthy monitoring data before each run, such as `3d`; at most `30d`. Overrides the scenario's `history`." }
+                ignoreAlerts:
+                  description: Alerts that do not count as pages in `longest-unpaged-outage`.
+                  type: array
+                  items: { type: string }
             examples:
               two:
                 summary: Two seeds
@@ -3009,7 +3016,7 @@ paths:
       tags: [Sweeps]
       operationId: readSweptScenario
       summary: Get the scenario of a sweep
-      description: To reproduce a run, create a sandbox with this scenario, the run's seed, and the sweep's model, rules, routing and profile.
+      description: To reproduce a run, create a sandbox with this scenario, the run's seed, and the sweep's model, rules, routing and profile. If the sweep has a `fault`, `history` or `ignoreAlerts`, use `skew run` with those options instead.
       security: [{ server: [] }]
       responses:
         "200":
@@ -3968,6 +3975,11 @@ components:
               profile: { $ref: "#/components/schemas/Profile" }
               notes: { $ref: "#/components/schemas/Notes" }
               skippedRules: { $ref: "#/components/schemas/SkippedRules" }
+              until: { type: string }
+              fault: { type: string }
+              history: { type: string }
+              ignoreAlerts: { type: array, items: { type: string } }
+              summary: { $ref: "#/components/schemas/SweepSummary" }
     Search:
       description: Search status and findings so far.
       content:
@@ -4761,6 +4773,47 @@ components:
           event: { type: string }
           value: { type: [number, "null"], description: In seconds for `for`. }
           text: { type: string }
+    SweepSummary:
+      description: |
+        The summary of `skew run --seeds --format json`, without `replay`. Absent until the sweep is over,
+        and from sweeps that Skew 1.0.0 or earlier stored.
+      type: object
+      required: [verdict, runs, passed, failed, firstFailingSeed, interrupted, criteria, someSeed]
+      properties:
+        verdict:
+          description: |
+            `passed` if every run passed and each `some-seed` expectation was met at least once.
+            Null if the sweep was interrupted and no run had failed.
+          type: [string, "null"]
+          enum: [passed, failed, null]
+        runs: { type: integer }
+        passed: { type: integer }
+        failed: { type: integer }
+        notTested: { type: integer, description: Failed runs with an expectation that was not tested. }
+        firstFailingSeed: { type: [integer, "null"] }
+        interrupted: { type: boolean, description: Whether some seeds did not run. }
+        assumptions: { type: array, items: { type: string } }
+        warnings: { type: array, items: { type: string } }
+        criteria:
+          description: The number of runs with each result, by success criterion.
+          type: object
+          additionalProperties:
+            type: object
+            required: [met, notMet, notApplicable]
+            properties:
+              met: { type: integer }
+              notMet: { type: integer }
+              notApplicable: { type: integer }
+        someSeed:
+          description: The expectations that at least one seed must meet.
+          type: array
+          items:
+            type: object
+            required: [what, met, metIn]
+            properties:
+              what: { type: string }
+              met: { type: boolean }
+              metIn: { type: integer, description: Number of runs that met it. }
     JobStarted:
       type: object
       required: [id]

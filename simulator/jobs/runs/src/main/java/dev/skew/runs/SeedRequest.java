@@ -33,6 +33,12 @@ public record SeedRequest(
     return new SeedRequest(run, alerting, false, Set.of());
   }
 
+  /** The same request for another seed. */
+  public SeedRequest withSeed(long seed) {
+    RunRequest other = new RunRequest(run.scenario(), seed, run.commands(), run.untilNanos());
+    return new SeedRequest(other, alerting, hasOwnRules, details);
+  }
+
   boolean wants(Detail detail) {
     return details.contains(detail);
   }

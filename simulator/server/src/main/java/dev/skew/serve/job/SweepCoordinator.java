@@ -4,12 +4,15 @@ import dev.skew.alerts.DebtReport;
 import dev.skew.alerts.ledger.ConflictCounts;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.runs.result.SeedOutcome;
+import dev.skew.runs.result.SweepSummary;
 import dev.skew.serve.job.JobCommand.Cancel;
 import dev.skew.serve.job.JobCommand.Read;
 import dev.skew.serve.job.JobStore.Query;
 import dev.skew.serve.job.JobStore.Resource;
 import dev.skew.serve.job.JobStore.Row;
 import dev.skew.serve.sandbox.MonitoringFiles;
+import dev.skew.world.fault.Quantities;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -142,7 +145,7 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
   private void writeStatus(JsonObject json) {
     Workload workload = spec.workloads().get(0);
     MonitoringFiles files = workload.monitoring();
-    List<SeedRun> failed = runs.values().stream().filter(run -> !run.passed()).toList();
+    List<SeedOutcome> failed = outcomes().filter(run -> !run.passed()).toList();
     json.put("id", spec.id())
         .put("model", workload.model())
         .put("scenario", workload.file())
@@ -153,8 +156,22 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
         .put("over", isOver)
         .putUnlessEmpty("rules", files.sources())
         .putUnlessEmpty("routing", files.routing())
-        .putUnlessEmpty("profile", files.profile());
+        .putUnlessEmpty("profile", files.profile())
+        .putIfPresent("until", workload.until().map(Quantities::duration))
+        .putIfPresent("fault", Optional.ofNullable(workload.fault()))
+        .putIfPresent("history", files.history().map(Quantities::duration))
+        .putUnlessEmpty("ignoreAlerts", files.ignoredAlerts());
     spec.notes().writeTo(json);
+    if (isOver && spec.debt() == null) {
+      SweepSummary summary = new SweepSummary(spec.runs());
+      outcomes().forEachOrdered(summary::add);
+      summary.writeJson(json.putObject("summary"));
+    }
+  }
+
+  /** The finished runs in seed order, whichever finished first. */
+  private Stream<SeedOutcome> outcomes() {
+    return runs.values().stream().map(SeedRun::outcome);
   }
 
   private void writeLedger(JsonObject json) {
@@ -189,7 +206,8 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
       case STATUS -> Stream.of(Row.of(resource, JsonText.object(this::writeStatus)));
       case LEDGER -> Stream.of(Row.of(resource, JsonText.object(this::writeLedger)));
       case SCENARIO -> Stream.of(Row.of(resource, spec.workloads().get(0).text()));
-      case RUNS -> runs.values().stream().map(run -> new Row(resource, !run.passed(), run.json()));
+      case RUNS ->
+          runs.values().stream().map(run -> new Row(resource, !run.outcome().passed(), run.json()));
     };
   }
 

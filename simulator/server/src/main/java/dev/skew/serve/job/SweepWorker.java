@@ -1,16 +1,9 @@
 package dev.skew.serve.job;
 
 import dev.skew.alerts.ledger.ConflictCounter;
-import dev.skew.kernel.text.BadFileException;
-import dev.skew.rehearse.scenario.Model;
-import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.ScenarioException;
-import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.runs.SeedJob;
 import dev.skew.runs.SeedReport;
 import dev.skew.runs.SeedRequest;
-import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.PeerMessage;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -44,6 +37,8 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
 
   private record Running(SeedJob.Sliced run, ConflictCounter conflicts) {}
 
+  private record Prepared(Workload workload, SeedRequest request) {}
+
   private enum Slice implements Command {
     NEXT
   }
@@ -53,6 +48,9 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
 
   /** The run of the first work in the queue, once it has started. */
   private @Nullable Running running;
+
+  /** The latest workload, so that its files are not parsed and its fault planned for each seed. */
+  private @Nullable Prepared prepared;
 
   static Behavior<Command> create() {
     return Behaviors.setup(SweepWorker::new);
@@ -114,23 +112,16 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
     return this;
   }
 
-  private static Running start(Work work) {
+  private Running start(Work work) {
     ConflictCounter conflicts = new ConflictCounter();
     return new Running(SeedJob.start(request(work), conflicts, System::nanoTime), conflicts);
   }
 
-  private static SeedRequest request(Work work) {
-    try {
-      Workload workload = work.workload();
-      MonitoringFiles files = workload.monitoring();
-      Scenario scenario =
-          files.applyTo(
-              ScenarioReader.read(workload.file(), workload.text(), Model.of(workload.model())));
-      return SeedRequest.inSweep(
-          RunRequest.of(scenario, work.seed()), files.read(scenario).alerting());
-    } catch (ScenarioException | BadFileException e) {
-      throw new IllegalStateException("the sweep's scenario is invalid", e);
+  private SeedRequest request(Work work) {
+    if (prepared == null || !prepared.workload.equals(work.workload())) {
+      prepared = new Prepared(work.workload(), work.workload().request(work.seed()));
     }
+    return prepared.request.withSeed(work.seed());
   }
 
   private Behavior<Command> onStop() {

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param routing an Alertmanager configuration without credentials; empty for the default
  * @param profile empty for the profile of the scenario
  * @param missedScrape set only to reproduce a routine event
- * @param ignoredAlerts alerts that do not count as pages, from an uploaded recording
- * @param historyMillis replaces the history of the scenario, from an uploaded recording
+ * @param ignoredAlerts alerts that do not count as pages, from a recording or a sweep
+ * @param historyMillis replaces the history of the scenario, from a recording or a sweep
  * @param runbooks in addition to the server's; see {@link DrillFiles}
  * @param dashboards in addition to the built-in ones
  */
@@ -75,15 +75,19 @@ public record MonitoringFiles(
         rules, routing, profile, other, ignoredAlerts, historyMillis, runbooks, dashboards);
   }
 
-  /** A copy with the settings that only a recording can have. */
+  /** A copy with the settings of a recording. */
   public MonitoringFiles withSettingsOf(Recording recording) {
+    return withSettings(recording.ignoredAlerts(), recording.history());
+  }
+
+  public MonitoringFiles withSettings(List<String> ignored, Optional<Duration> history) {
     return new MonitoringFiles(
         rules,
         routing,
         profile,
         missedScrape,
-        recording.ignoredAlerts(),
-        recording.history().map(Duration::toMillis).orElse(null),
+        ignored,
+        history.map(Duration::toMillis).orElse(null),
         runbooks,
         dashboards);
   }

@@ -3,6 +3,10 @@ package dev.skew.serve.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.skew.rehearse.simulation.Criterion.Judgement;
+import dev.skew.rehearse.simulation.Report.ExpectationResult;
+import dev.skew.rehearse.simulation.Report.Scope;
+import dev.skew.runs.result.SeedOutcome;
 import dev.skew.serve.job.JobStore.Query;
 import dev.skew.serve.job.JobStore.Resource;
 import dev.skew.serve.job.JobStore.Row;
@@ -10,6 +14,7 @@ import dev.skew.serve.journal.Database;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.journal.PostgresServer;
+import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.MonitoringNotes;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,6 +77,20 @@ class SweepActorTest {
   }
 
   @Test
+  void aCanceledSweepHasASummaryOnceItIsOverButNoVerdict() {
+    ActorRef<JobCommand> sweep = spawn(1, 2);
+    sweep.tell(new SweepCoordinator.Idle(worker.ref()));
+
+    sweep.tell(new JobCommand.Cancel(client.ref()));
+    assertThat(client.receiveMessage().body()).doesNotContain("summary");
+    runSeed();
+    sweep.tell(new JobCommand.Read(Query.of(Resource.STATUS), client.ref()));
+
+    assertThat(client.receiveMessage().body())
+        .contains("\"interrupted\":true", "\"metIn\":0", "\"verdict\":null");
+  }
+
+  @Test
   void theLargestSeedDoesNotOverflow() {
     ActorRef<JobCommand> sweep = spawn(Long.MAX_VALUE, Long.MAX_VALUE);
 
@@ -87,7 +106,9 @@ class SweepActorTest {
         List.of(
             new JobCommand.Read(new Query(Resource.RUNS, true, 3, 4), client.ref()),
             new JobReply(true, "{}"),
-            new SweepWorker.Work(new Workload("a", "b", 1), 2, spawn(1, 1)))) {
+            new SweepCoordinator.Done(worker.ref(), passed(1)),
+            new SweepWorker.Work(
+                new Workload("a", "b", 1, MonitoringFiles.NONE, "c", 5L), 2, spawn(1, 1)))) {
       assertThat(KIT.serializationTestKit().verifySerialization(message, false)).isEqualTo(message);
     }
   }
@@ -142,10 +163,20 @@ class SweepActorTest {
 
   private void runSeed() {
     SweepWorker.Work work = worker.expectMessageClass(SweepWorker.Work.class);
-    work.replyTo()
-        .tell(
-            new SweepCoordinator.Done(
-                worker.ref(), new SeedRun(work.seed(), true, work.seed() + "\n", null)));
+    work.replyTo().tell(new SweepCoordinator.Done(worker.ref(), passed(work.seed())));
+  }
+
+  /** A run that misses its {@code some-seed} expectation. */
+  private static SeedRun passed(long seed) {
+    SeedOutcome outcome =
+        new SeedOutcome(
+            seed,
+            true,
+            List.of(new ExpectationResult("a split brain", false, "was 0", Scope.SOME_SEED)),
+            List.of(new SeedOutcome.JudgedCriterion("recovery", "Recovery", Judgement.MET)),
+            List.of(),
+            List.of());
+    return new SeedRun(outcome, seed + "\n", null);
   }
 
   private JobReply runs(ActorRef<JobCommand> sweep) {

@@ -1,12 +1,16 @@
 package dev.skew.runs.result;
 
-import dev.skew.rehearse.simulation.Criterion;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.simulation.Criterion.Judgement;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
+import dev.skew.rehearse.simulation.Report.Verdict;
+import dev.skew.runs.result.SeedOutcome.JudgedCriterion;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Aggregates the results of a sweep. Runs are added in seed order. */
@@ -30,30 +34,29 @@ public final class SweepSummary {
     this.plannedRuns = plannedRuns;
   }
 
-  public void add(FinishedRun run) {
-    assumptions = run.report().assumptions();
-    if (run.report().warnings().size() > warnings.size()) {
-      warnings = run.report().warnings();
+  public void add(SeedOutcome run) {
+    assumptions = run.assumptions();
+    if (run.warnings().size() > warnings.size()) {
+      warnings = run.warnings();
     }
     if (run.passed()) {
       passed++;
     } else {
       failed++;
-      if (run.report().expectations().stream().anyMatch(ExpectationResult::untested)) {
+      if (run.expectations().stream().anyMatch(ExpectationResult::untested)) {
         untested++;
       }
       if (firstFailingSeed.isEmpty()) {
-        firstFailingSeed = OptionalLong.of(run.report().seed());
-        firstFailures =
-            run.report().expectations().stream().filter(ExpectationResult::failsTheRun).toList();
+        firstFailingSeed = OptionalLong.of(run.seed());
+        firstFailures = run.expectations().stream().filter(ExpectationResult::failsTheRun).toList();
       }
     }
-    for (Criterion criterion : run.report().criteria()) {
+    for (JudgedCriterion criterion : run.criteria()) {
       criteria
           .computeIfAbsent(criterion.name(), name -> new CriterionCounts(criterion))
           .add(criterion.judgement());
     }
-    for (ExpectationResult expectation : run.report().expectations()) {
+    for (ExpectationResult expectation : run.expectations()) {
       if (expectation.scope() == Scope.SOME_SEED) {
         someSeedHits.merge(expectation.what(), expectation.met() ? 1 : 0, Integer::sum);
       }
@@ -116,22 +119,62 @@ public final class SweepSummary {
 
   /** Whether every run passed and each {@code some-seed} expectation was met at least once. */
   public boolean isMet() {
-    return isComplete() && failed == 0 && !someSeedHits.containsValue(0);
+    return verdict().equals(Optional.of(Verdict.PASSED));
+  }
+
+  /** Empty while the verdict depends on seeds that have not run. */
+  public Optional<Verdict> verdict() {
+    if (failed > 0) {
+      return Optional.of(Verdict.FAILED);
+    }
+    if (!isComplete()) {
+      return Optional.empty();
+    }
+    return Optional.of(someSeedHits.containsValue(0) ? Verdict.FAILED : Verdict.PASSED);
+  }
+
+  /** Writes the summary of a sweep that has ended or was stopped. */
+  public void writeJson(JsonObject json) {
+    json.put("runs", runs())
+        .put("passed", passed)
+        .put("failed", failed)
+        .putUnlessEmpty("assumptions", assumptions)
+        .putUnlessEmpty("warnings", warnings);
+    if (untested > 0) {
+      json.put("notTested", untested);
+    }
+    json.put("firstFailingSeed", firstFailingSeed.isPresent() ? firstFailingSeed.getAsLong() : null)
+        .put("interrupted", !isComplete());
+    JsonObject counts = json.putObject("criteria");
+    for (CriterionCounts criterion : criteria.values()) {
+      counts
+          .putObject(criterion.name())
+          .put("met", criterion.count(Judgement.MET))
+          .put("notMet", criterion.count(Judgement.NOT_MET))
+          .put("notApplicable", criterion.count(Judgement.NOT_APPLICABLE));
+    }
+    json.putObjects(
+        "someSeed",
+        someSeedHits.entrySet(),
+        (out, hits) ->
+            out.put("what", hits.getKey())
+                .put("met", hits.getValue() > 0)
+                .put("metIn", hits.getValue()));
+    json.putLowerCase("verdict", verdict().orElse(null));
   }
 
   /** One criterion over all runs. */
-  public record CriterionCounts(
-      String name, String title, Map<Criterion.Judgement, Integer> counts) {
+  public record CriterionCounts(String name, String title, Map<Judgement, Integer> counts) {
 
-    private CriterionCounts(Criterion criterion) {
-      this(criterion.name(), criterion.title(), new EnumMap<>(Criterion.Judgement.class));
+    private CriterionCounts(JudgedCriterion criterion) {
+      this(criterion.name(), criterion.title(), new EnumMap<>(Judgement.class));
     }
 
-    private void add(Criterion.Judgement judgement) {
+    private void add(Judgement judgement) {
       counts.merge(judgement, 1, Integer::sum);
     }
 
-    public int count(Criterion.Judgement judgement) {
+    public int count(Judgement judgement) {
       return counts.getOrDefault(judgement, 0);
     }
   }

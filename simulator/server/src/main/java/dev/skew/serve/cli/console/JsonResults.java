@@ -2,7 +2,6 @@ package dev.skew.serve.cli.console;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.simulation.Criterion.Judgement;
 import dev.skew.runs.result.FinishedRun;
 import dev.skew.runs.result.ResultWriter;
 import dev.skew.runs.result.RunJson;
@@ -37,35 +36,8 @@ public record JsonResults(PrintStream out, String replayCommand) implements Resu
   }
 
   private void summary(JsonObject json, SweepSummary summary) {
-    json.put("runs", summary.runs())
-        .put("passed", summary.passed())
-        .put("failed", summary.failed())
-        .putUnlessEmpty("assumptions", summary.assumptions())
-        .putUnlessEmpty("warnings", summary.warnings());
-    if (summary.untested() > 0) {
-      json.put("notTested", summary.untested());
-    }
-    if (summary.firstFailingSeed().isPresent()) {
-      long seed = summary.firstFailingSeed().getAsLong();
-      json.put("firstFailingSeed", seed).put("replay", replayCommand + " " + seed);
-    } else {
-      json.put("firstFailingSeed", null);
-    }
-    JsonObject criteria = json.put("interrupted", !summary.isComplete()).putObject("criteria");
-    for (SweepSummary.CriterionCounts criterion : summary.criteria()) {
-      criteria
-          .putObject(criterion.name())
-          .put("met", criterion.count(Judgement.MET))
-          .put("notMet", criterion.count(Judgement.NOT_MET))
-          .put("notApplicable", criterion.count(Judgement.NOT_APPLICABLE));
-    }
-    json.putObjects(
-        "someSeed",
-        summary.someSeedHits().entrySet(),
-        (out, hits) ->
-            out.put("what", hits.getKey())
-                .put("met", hits.getValue() > 0)
-                .put("metIn", hits.getValue()));
+    summary.writeJson(json);
+    summary.firstFailingSeed().ifPresent(seed -> json.put("replay", replayCommand + " " + seed));
   }
 
   /** Prints an object on one line. */

@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.console;
 
-import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.RunOptions;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import picocli.CommandLine.TypeConversionException;
@@ -14,11 +14,7 @@ public record Until(Duration sinceStart) {
 
   /** Rejects a time outside the scenario, naming the option in the error. */
   public void requireWithin(Duration duration, String option) {
-    if (sinceStart.isZero() || sinceStart.compareTo(duration) > 0) {
-      throw new BadInputException(
-          "%s must be greater than 0s and at most %s (the scenario duration), got %s"
-              .formatted(option, Quantities.duration(duration), this));
-    }
+    RunOptions.requireWithin(sinceStart, duration, option);
   }
 
   /** The option value. */

@@ -1,7 +1,5 @@
 package dev.skew.serve.cli.input;
 
-import dev.skew.kernel.text.Suggestions;
-import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Expectation.Probe;
@@ -14,6 +12,7 @@ import dev.skew.runs.SeedRequest;
 import dev.skew.runs.SeedRequest.Detail;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.RuleFiles;
+import dev.skew.runs.input.RunOptions;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.setup.project.Project;
@@ -108,13 +107,7 @@ public final class AlertAndExportOptions {
     if (usesRules(scenario)) {
       ruleFiles = options.rules(scenario, console);
     }
-    Set<String> known = RulePack.alertNames(ruleFiles.groups());
-    for (String alert : ignored) {
-      if (!known.contains(alert)) {
-        throw new BadInputException(
-            "--ignore-alert: unknown alert " + alert + Suggestions.hint(alert, known));
-      }
-    }
+    RunOptions.requireKnownAlerts(ignored, ruleFiles.groups(), "--ignore-alert");
     config =
         new AlertingConfig(
             ruleFiles.groups(),

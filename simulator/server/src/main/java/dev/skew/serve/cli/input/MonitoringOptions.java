@@ -12,13 +12,13 @@ import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleFiles;
+import dev.skew.runs.input.RunOptions;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.input.ScenarioRules;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.setup.project.Project;
 import dev.skew.training.input.FileOverrides;
-import dev.skew.world.fault.Quantities;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,15 +64,10 @@ public final class MonitoringOptions {
   static final class HistoryConverter implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
-      String problem = "'%s' is not a duration from 0s to 30d, such as 6h or 3d".formatted(text);
       try {
-        Duration length = Quantities.duration(text);
-        if (length.isNegative() || length.compareTo(Scenario.MAX_HISTORY) > 0) {
-          throw new TypeConversionException(problem);
-        }
-        return length;
-      } catch (ArithmeticException | IllegalArgumentException e) {
-        throw new TypeConversionException(problem);
+        return RunOptions.history(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
       }
     }
   }

@@ -3,6 +3,7 @@ package dev.skew.serve.cli.run;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.runs.result.FinishedRun;
 import dev.skew.runs.result.ResultWriter;
+import dev.skew.runs.result.SeedOutcome;
 import dev.skew.runs.result.SweepSummary;
 import dev.skew.serve.cli.console.Console;
 import java.util.Locale;
@@ -51,7 +52,7 @@ final class SweepOutput {
   /** Reports one run, unless the summary has been printed. */
   synchronized void add(FinishedRun run) {
     if (!isClosed) {
-      summary.add(run);
+      summary.add(SeedOutcome.of(run));
       results.writeSweepRun(run);
     }
   }

@@ -5,6 +5,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.runs.input.RunOptions;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
@@ -17,7 +18,11 @@ import dev.skew.serve.job.SweepSpec;
 import dev.skew.serve.job.Sweeps;
 import dev.skew.serve.job.Workload;
 import dev.skew.serve.sandbox.MonitoringSetup;
+import dev.skew.world.fault.Quantities;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +57,32 @@ public record SweepEndpoints(Sweeps sweeps, ScenarioDirectory scenarios, Sandbox
       @Nullable Integer model,
       @Nullable JsonNode rules,
       @Nullable String routing,
-      @Nullable String profile) {}
+      @Nullable String profile,
+      @Nullable String until,
+      @Nullable String fault,
+      @Nullable String history,
+      @Nullable List<String> ignoreAlerts) {
+
+    @Nullable Long untilNanos() {
+      String text = until;
+      return text == null
+          ? null
+          : HttpProblem.parse("until", () -> Quantities.duration(text).toNanos());
+    }
+
+    Optional<Duration> historyLength() {
+      return HttpProblem.parse(
+          "history", () -> Optional.ofNullable(history).map(RunOptions::history));
+    }
+
+    List<String> ignored() {
+      List<String> names = Objects.requireNonNullElse(ignoreAlerts, List.of());
+      if (names.stream().anyMatch(Objects::isNull)) {
+        throw HttpProblem.badRequest("ignoreAlerts must be a list of names, got null in it");
+      }
+      return names;
+    }
+  }
 
   private CompletionStage<HttpResponse> start(Call call, SweepRequest request) {
     ScenarioDirectory.ScenarioSource scenario =
@@ -64,10 +94,17 @@ public record SweepEndpoints(Sweeps sweeps, ScenarioDirectory scenarios, Sandbox
     MonitoringSetup setup = factory.monitoring(given, parsed);
     Workload workload =
         new Workload(
-            scenario.displayName(parsed), scenario.text(), parsed.model().number(), setup.files());
+            scenario.displayName(parsed),
+            scenario.text(),
+            parsed.model().number(),
+            setup.files().withSettings(request.ignored(), request.historyLength()),
+            request.fault(),
+            request.untilNanos());
     long first = request.firstSeed() == null ? 1 : request.firstSeed();
     long last = HttpProblem.required(request.lastSeed(), "lastSeed", "an integer such as 200");
     requireSeeds(first, last, 1, MAX_SEEDS);
+    // Workers cannot reject a request, so the options and the memory they need are checked here.
+    factory.monitoring(given, workload.request(first).run().scenario());
     return Responses.startJob(
         call,
         "/api/sweeps",
