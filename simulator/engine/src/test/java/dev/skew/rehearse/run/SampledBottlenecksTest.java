@@ -107,6 +107,28 @@ class SampledBottlenecksTest {
     assertThat(result.report().warnings()).isEmpty();
   }
 
+  /** Late packets hold up those behind them, and the full traffic has many more behind them. */
+  @Test
+  void jitterInTheSettingsOfALinkHarmsASampleLikeTheFullTraffic() {
+    String sampled =
+        """
+        name: jitter
+        duration: 85s
+        topology: {nodes: [{role: service, service: api}]}
+        links: {default: {latency: {mean: 100ms, jitter: 60ms, distribution: normal}}}
+        services: {graph: [{name: api, concurrency: 1000}]}
+        workloads:
+          - {name: u, target: services, open: {rate: 200/s, sample: 5/s}, requests: {timeout: 350ms}}
+        """;
+    String full = sampled.replace(", sample: 5/s", "");
+    Result frozen = run("model: 4\n" + sampled, 1);
+
+    // Between half and all of the requests fail, depending on the seed.
+    assertAgreementOverSeeds(full, sampled);
+    assertThat(frozen.distanceTo(run(full, 1))).isGreaterThan(TOLERANCE);
+    assertThat(frozen.report().warnings()).anyMatch(warning -> warning.contains("the link from"));
+  }
+
   @Test
   void model4NamesTheLimitThatItsSampleHides() {
     assertThat(run("model: 4\n" + POOLER, 1).report().warnings())

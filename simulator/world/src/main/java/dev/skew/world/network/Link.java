@@ -41,6 +41,7 @@ final class Link extends LinkCounters {
   private int cutCount;
   private boolean plain;
   private boolean lossy;
+  private boolean rateDependent;
   private long plainNanos;
 
   private boolean corrupted;
@@ -174,6 +175,11 @@ final class Link extends LinkCounters {
     return cutCount > 0 || lossy;
   }
 
+  /** Whether a sample of the messages can fare differently from all of them. */
+  boolean dependsOnRate() {
+    return rateDependent;
+  }
+
   /**
    * Sends one packet, which {@link #isCorrupted} and {@link #hasDuplicate} then describe.
    *
@@ -303,15 +309,18 @@ final class Link extends LinkCounters {
   private void refresh() {
     boolean isPlain = profile.isPlain();
     boolean isLossy = profile.isLossy();
+    boolean isRateDependent = LinkLoads.dependsOnRate(profile);
     long sumNanos = profile.latency().meanNanos();
     for (Overlay overlay : overlays) {
       LinkProfile more = overlay.stage().profile();
       isPlain &= more.isPlain();
       isLossy |= more.isLossy();
+      isRateDependent |= LinkLoads.dependsOnRate(more);
       sumNanos += more.latency().meanNanos();
     }
     plain = isPlain && cutCount == 0;
     lossy = isLossy;
+    rateDependent = isRateDependent;
     plainNanos = sumNanos;
   }
 }

@@ -28,7 +28,7 @@ final class LinkLoads {
 
   /** Assumes that a message stands for a whole sample, which can only overestimate the load. */
   void onSend(Link link, WireMessage message) {
-    if (link.isCut() || !(link.isImpaired() || link.isAffected())) {
+    if (link.isCut() || !link.dependsOnRate()) {
       return;
     }
     LoadGauge gauge = gauges.computeIfAbsent(link, this::newGauge);
@@ -40,6 +40,11 @@ final class LinkLoads {
         gauge.addWork(bits * SimTime.SECOND / profile.bandwidth().bitsPerSecond());
       }
     }
+  }
+
+  /** Whether what happens to a message depends on how many others cross the link. */
+  static boolean dependsOnRate(LinkProfile profile) {
+    return !profile.isPlain() && (holdsUpPackets(profile) || profile.bandwidth().isLimited());
   }
 
   private static boolean holdsUpPackets(LinkProfile profile) {
