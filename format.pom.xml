@@ -12,7 +12,7 @@
   <artifactId>skew-format</artifactId>
   <packaging>pom</packaging>
   <name>Skew format check</name>
-  <description>Checks the format of all Java sources while the simulator compiles. This file is in
+  <description>Checks the format of all Java sources while the simulator is linted. This file is in
     the root directory because Spotless reads only files below its module.</description>
 
   <dependencies>
@@ -34,7 +34,7 @@
         <executions>
           <execution>
             <id>all-modules</id>
-            <phase>process-sources</phase>
+            <phase>verify</phase>
             <goals>
               <goal>check</goal>
             </goals>

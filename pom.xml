@@ -23,10 +23,7 @@
     <module>simulator/world</module>
     <module>simulator/observe</module>
     <module>simulator/engine</module>
-    <module>simulator/jobs/training</module>
-    <module>simulator/jobs/alerts</module>
-    <module>simulator/jobs/setup</module>
-    <module>simulator/jobs/incidents</module>
+    <module>simulator/shell</module>
     <module>simulator/systems/host</module>
     <module>simulator/systems/etcd</module>
     <module>simulator/systems/store</module>
@@ -34,6 +31,12 @@
     <module>simulator/systems/postgres</module>
     <module>simulator/systems/service</module>
     <module>simulator/systems/kubernetes</module>
+    <module>simulator/systems</module>
+    <module>simulator/jobs/runs</module>
+    <module>simulator/jobs/training</module>
+    <module>simulator/jobs/alerts</module>
+    <module>simulator/jobs/setup</module>
+    <module>simulator/jobs/incidents</module>
     <module>simulator/server</module>
     <module>simulator</module>
     <module>format.pom.xml</module>
@@ -51,39 +54,41 @@
     <pekko.version>1.7.0</pekko.version>
     <scala.binary.version>2.13</scala.binary.version>
     <scala.version>2.13.18</scala.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <kubernetes-proto.version>27.0.1</kubernetes-proto.version>
-    <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
-    <jackson.version>2.21.9</jackson.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <jackson.version>2.23.1</jackson.version>
     <jackson-jq.version>1.6.2</jackson-jq.version>
-    <jline.version>4.6.0</jline.version>
+    <jline.version>4.7.0</jline.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
-    <mcp.version>2.1.0</mcp.version>
+    <mcp.version>2.2.0</mcp.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <duckdb.version>2.0.0.1</duckdb.version>
-    <pekko-http.version>1.3.0</pekko-http.version>
+    <pekko-http.version>1.4.2</pekko-http.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <commonmark.version>0.33.0</commonmark.version>
     <jsoup.version>1.24.1</jsoup.version>
     <ipaddress.version>5.6.2</ipaddress.version>
     <jmustache.version>1.16</jmustache.version>
     <commons-csv.version>1.14.1</commons-csv.version>
-    <swagger-ui.version>5.35.1</swagger-ui.version>
-    <config.version>1.4.9</config.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
-    <postgresql.version>42.7.14</postgresql.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <swagger-ui.version>5.36.0</swagger-ui.version>
+    <config.version>1.4.10</config.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
 
-    <junit.version>5.13.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.4.2</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <scalatest.version>3.2.20</scalatest.version>
     <scalatestplus.version>3.2.19.0</scalatestplus.version>
+    <surefire.version>3.5.4</surefire.version>
     <jmh.version>1.37</jmh.version>
 
+    <!-- Later versions of Error Prone and the formatter do not run on JDK 17. -->
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.12.10</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
@@ -136,7 +141,14 @@
     <jit.argLine>-XX:FreqInlineSize=80 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</jit.argLine>
     <!-- Most garbage dies young. The option for huge pages exists only on Linux. -->
     <heap.argLine>-Xms2g -Xmx3g -Xmn1g -XX:MetaspaceSize=256m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</heap.argLine>
-    <skew.target>target</skew.target>
+    <!-- Module tests end before the optimizing compiler pays for itself. -->
+    <module.argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xmn256m</module.argLine>
+    <skipTests>${maven.test.skip}</skipTests>
+    <skipModuleTests>${skipTests}</skipModuleTests>
+    <skipITs>${skipTests}</skipITs>
+    <skipLint>false</skipLint>
+    <skipTestCompilation>${maven.test.skip}</skipTestCompilation>
+    <spotless.check.skip>${skipLint}</spotless.check.skip>
     <skew.soak>false</skew.soak>
     <excludedGroups>soak</excludedGroups>
     <jdk25.argLine>${jit.argLine} ${heap.argLine} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jdk25.argLine>
@@ -393,70 +405,55 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
-            <showWarnings>true</showWarnings>
+            <skip>${skipTestCompilation}</skip>
+            <proc>none</proc>
             <compilerArgs>
               <!-- Linking each concatenation at run time would slow down every start. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>-Xlint:all,-processing</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true ${error-prone.inapplicable}</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.7.1</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>${surefire.version}</version>
           <configuration>
             <includes>
               <include>**/*Test.class</include>
               <include>**/*Spec.class</include>
             </includes>
-            <argLine>@{argLine} ${jit.argLine} ${heap.argLine}</argLine>
+            <skipTests>${skipModuleTests}</skipTests>
+            <argLine>@{argLine} ${jit.argLine} ${heap.argLine} ${module.argLine}</argLine>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
@@ -466,10 +463,34 @@
           </configuration>
         </plugin>
         <plugin>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${surefire.version}</version>
+          <configuration>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <argLine>@{argLine} ${jit.argLine} ${heap.argLine}</argLine>
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <runOrder>alphabetical</runOrder>
+            <systemPropertyVariables>
+              <skew.soak>${skew.soak}</skew.soak>
+              <skew.scenarios>${maven.multiModuleProjectDirectory}/scenarios</skew.scenarios>
+            </systemPropertyVariables>
+          </configuration>
+          <executions>
+            <execution>
+              <id>integration-tests</id>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <groupId>net.alchim31.maven</groupId>
           <artifactId>scala-maven-plugin</artifactId>
           <version>4.9.6</version>
           <configuration>
+            <skip>${skipTestCompilation}</skip>
             <scalaVersion>${scala.version}</scalaVersion>
             <includes>
               <include>**/*.scala</include>
@@ -491,8 +512,51 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!--
+              Lint takes several times as long as compiling, so it is a pass of its own after the module
+              tests. Nothing uses its classes.
+            -->
+            <id>lint</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>testCompile</goal>
+            </goals>
+            <configuration>
+              <skip>${skipLint}</skip>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/main/java</root>
+                <root>${project.basedir}/src/test/java</root>
+              </compileSourceRoots>
+              <outputDirectory>${project.build.directory}/lint</outputDirectory>
+              <compilerArgs combine.self="override">
+                <arg>-Xlint:all,-processing,-path</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true ${error-prone.inapplicable}</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>versions</id>
@@ -535,6 +599,88 @@
       <properties>
         <skew.soak>true</skew.soak>
         <excludedGroups/>
+        <module.argLine/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- With -Psoak, runs only the classes of one part. -->
+      <id>soak-part</id>
+      <activation>
+        <property>
+          <name>part</name>
+        </property>
+      </activation>
+      <properties>
+        <skipModuleTests>true</skipModuleTests>
+        <skipLint>true</skipLint>
+        <jacoco.skip>true</jacoco.skip>
+        <failsafe.includesFile>${maven.multiModuleProjectDirectory}/.ci/soak/${part}.txt</failsafe.includesFile>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>known-part</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>skew.soak</property>
+                      <regex>true</regex>
+                      <regexMessage>-Dpart selects a part of the soak profile. Add -Psoak.</regexMessage>
+                    </requireProperty>
+                    <requireFilesExist>
+                      <files>
+                        <file>${failsafe.includesFile}</file>
+                      </files>
+                      <message>There is no soak part "${part}". Use the name of a file in .ci/soak, without .txt.</message>
+                    </requireFilesExist>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>selected-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <skipModuleTests>true</skipModuleTests>
+        <skipLint>true</skipLint>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The rest of "verify" directly after "test", whose classes it uses. -->
+      <id>after-test</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <skipTestCompilation>true</skipTestCompilation>
+        <skipModuleTests>true</skipModuleTests>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Lint reads the tests too, so it needs their dependencies. -->
+      <id>without-test-classes</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <skipLint>true</skipLint>
       </properties>
     </profile>
     <profile>
@@ -547,28 +693,9 @@
         </property>
       </activation>
       <properties>
-        <!-- A build with lint must not take these classes as checked. -->
-        <skew.target>target/unchecked</skew.target>
+        <skipLint>true</skipLint>
         <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <showWarnings>false</showWarnings>
-                <compilerArgs combine.self="override">
-                  <arg>-XDstringConcat=inline</arg>
-                  <arg>-nowarn</arg>
-                </compilerArgs>
-                <annotationProcessorPaths combine.self="override"/>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
     <profile>
       <!-- The formatter that runs on 17 refuses to run on later JDKs. -->

@@ -32,6 +32,9 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+      <plugin>
         <!-- The scenarios are files of the tree, not contents of a jar. -->
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

@@ -12,10 +12,9 @@
   <artifactId>skew-simulator</artifactId>
   <name>Skew simulator</name>
   <description>The whole program: all modules, the built-in files and the web UI. It builds the
-    archive, and has the tests that need more than one module.</description>
+    archive, and runs the integration tests of all modules.</description>
 
   <properties>
-    <module.argLine/>
     <assembly.skipAssembly>false</assembly.skipAssembly>
   </properties>
 
@@ -38,6 +37,16 @@
     <dependency>
       <groupId>dev.skew</groupId>
       <artifactId>skew-engine</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-shell</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-runs</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -119,10 +128,7 @@
   </dependencies>
 
   <build>
-    <!-- The launcher finds the jar here, whether or not it was built with lint. -->
-    <directory>${project.basedir}/target</directory>
     <outputDirectory>${project.build.directory}/resources</outputDirectory>
-    <testOutputDirectory>${project.basedir}/${skew.target}/test-classes</testOutputDirectory>
     <resources>
       <resource>
         <!-- The rule packs and runbooks that come with the program. -->
@@ -240,32 +246,29 @@
         <configuration>
           <additionalClasspathElements combine.self="override"/>
         </configuration>
-        <executions>
-          <execution>
-            <id>unpacked-archive</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/*IT.class</include>
-              </includes>
-              <systemPropertyVariables>
-                <skew.archive>${project.build.directory}/skew-${project.version}.tar.gz</skew.archive>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
+      </plugin>
+      <plugin>
+        <!--
+          The integration tests of all modules run here, where the program is complete. They share one JVM,
+          which loads and optimizes the code only once.
+        -->
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <dependenciesToScan>
+            <dependency>dev.skew:*:test-jar</dependency>
+          </dependenciesToScan>
+          <systemPropertyVariables>
+            <skew.archive>${project.build.directory}/skew-${project.version}.tar.gz</skew.archive>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- After compilation, so that the visualizer module builds the page in parallel. -->
             <id>needs Node.js 20, or -Dexec.skip to go without the web UI</id>
-            <phase>process-test-classes</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -299,17 +302,35 @@
           <execution>
             <!-- The runner of the specifications drops those that cannot be built, in silence. -->
             <id>every-specification-ran</id>
-            <phase>verify</phase>
+            <phase>test</phase>
             <goals>
               <goal>java</goal>
             </goals>
             <configuration>
-              <skip>${maven.test.skip}</skip>
+              <skip>${skipModuleTests}</skip>
               <classpathScope>test</classpathScope>
               <mainClass>dev.skew.house.SpecsRan</mainClass>
               <arguments>
                 <argument>${project.basedir}</argument>
                 <argument>${maven.build.timestamp}</argument>
+                <argument>MODULE</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>every-integration-specification-ran</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${skipITs}</skip>
+              <classpathScope>test</classpathScope>
+              <mainClass>dev.skew.house.SpecsRan</mainClass>
+              <arguments>
+                <argument>${project.basedir}</argument>
+                <argument>${maven.build.timestamp}</argument>
+                <argument>INTEGRATION</argument>
               </arguments>
             </configuration>
           </execution>
@@ -449,7 +470,14 @@
         </dependency>
         <dependency>
           <groupId>dev.skew</groupId>
-          <artifactId>skew-server</artifactId>
+          <artifactId>skew-shell</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-host</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
@@ -463,7 +491,14 @@
         </dependency>
         <dependency>
           <groupId>dev.skew</groupId>
-          <artifactId>skew-kubernetes</artifactId>
+          <artifactId>skew-store</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-mysql</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
@@ -482,6 +517,55 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-kubernetes</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-runs</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-training</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-alerts</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-setup</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-incidents</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-server</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
     <profile>
@@ -489,10 +573,10 @@
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
+            <artifactId>maven-failsafe-plugin</artifactId>
             <executions>
               <execution>
-                <id>default-test</id>
+                <id>integration-tests</id>
                 <configuration>
                   <excludedGroups>long</excludedGroups>
                 </configuration>
@@ -500,9 +584,8 @@
               <execution>
                 <!-- Real labs mostly wait, and simulations have no deadline, so they share the cores. -->
                 <id>labs-and-long-simulations</id>
-                <phase>test</phase>
                 <goals>
-                  <goal>test</goal>
+                  <goal>integration-test</goal>
                 </goals>
                 <configuration>
                   <groups>long</groups>

@@ -1,6 +1,7 @@
 // Builds the web UI and the manual's site for Maven: installs if the lockfile changed, bundles if a
 // source changed, and copies the results to web/ and manual/ in the directory given as the argument
 // (default: target/classes). The cache is in .build, which `mvn clean` keeps.
+// With --install-only, it stops after the installation, which is all that the unit tests need.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -13,10 +14,15 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
+import { parseArgs } from "node:util";
 import { withLock } from "./lock.mjs";
 import { stage } from "./manual/pages.mjs";
 
-const OUTPUT = process.argv[2] ?? "target/classes";
+const { values: options, positionals } = parseArgs({
+  options: { "install-only": { type: "boolean" } },
+  allowPositionals: true,
+});
+const OUTPUT = positionals[0] ?? "target/classes";
 const CONTRACT = "../simulator/server/src/main/resources/openapi.yaml";
 const SOURCES = ["src", "index.html", "package.json", "vite.config.ts", "bundle.mjs", CONTRACT];
 const MANUAL = [
@@ -58,11 +64,15 @@ function npm(...args) {
 
 let part = "web UI";
 
-function bundle() {
+function install() {
   if (Number.parseInt(process.versions.node) < 20) {
     throw new Error(`Node.js 20 or later is required; found ${process.versions.node}`);
   }
   runIfChanged("install", ["package-lock.json"], "node_modules", () => npm("ci"));
+}
+
+function bundle() {
+  install();
   runIfChanged("bundle", ["package-lock.json", ...SOURCES], ".build/web", () =>
     npm("run", "build"),
   );
@@ -83,7 +93,7 @@ for (const directory of ["web", "manual"]) {
 try {
   mkdirSync(".build", { recursive: true });
   // The visualizer and simulator modules both run this script, possibly at the same time.
-  await withLock(".build/lock", bundle);
+  await withLock(".build/lock", options["install-only"] ? install : bundle);
 } catch (failure) {
   console.error(`The ${part} could not be built: ${failure.message}`);
   // With SKEW_PAGE=optional, the build continues without that part.

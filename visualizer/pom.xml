@@ -30,6 +30,20 @@
               <executable>node</executable>
               <arguments>
                 <argument>bundle.mjs</argument>
+                <argument>--install-only</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>bundle</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>node</executable>
+              <arguments>
+                <argument>bundle.mjs</argument>
               </arguments>
             </configuration>
           </execution>
@@ -43,7 +57,7 @@
       <id>checks</id>
       <activation>
         <property>
-          <name>!maven.test.skip</name>
+          <name>!exec.skip</name>
         </property>
       </activation>
       <build>
@@ -53,20 +67,35 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>types, lint, format and tests of the web page</id>
+                <id>tests</id>
                 <phase>test</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
                 <configuration>
+                  <skip>${skipModuleTests}</skip>
                   <executable>npm</executable>
+                  <arguments>
+                    <argument>test</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>types, lint and format</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipLint}</skip>
                   <environmentVariables>
                     <!-- Type checking spends less time in garbage collection. -->
                     <NODE_OPTIONS>--max-semi-space-size=128</NODE_OPTIONS>
                   </environmentVariables>
+                  <executable>npm</executable>
                   <arguments>
                     <argument>run</argument>
-                    <argument>check</argument>
+                    <argument>lint</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -32,5 +32,10 @@
 
   <build>
     <finalName>lock</finalName>
+    <plugins>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -18,8 +18,9 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>net.thisptr</groupId>
-      <artifactId>jackson-jq</artifactId>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -35,6 +36,13 @@
         <dependency>
           <groupId>dev.skew</groupId>
           <artifactId>skew-kernel</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-observe</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

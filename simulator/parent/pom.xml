@@ -13,11 +13,6 @@
   <packaging>pom</packaging>
   <description>The build settings that the modules of the simulator share.</description>
 
-  <properties>
-    <!-- The tests of one module end before the optimizing compiler pays for itself. -->
-    <module.argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xmn256m</module.argLine>
-  </properties>
-
   <!--
     A module lists the modules that only its tests need in a profile named "tests", so that a build
     without tests neither waits for them nor needs their test jars.
@@ -41,7 +36,6 @@
   </dependencies>
 
   <build>
-    <directory>${project.basedir}/${skew.target}</directory>
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
@@ -64,8 +58,6 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} ${jit.argLine} ${heap.argLine} ${module.argLine}</argLine>
-          <reportsDirectory>${project.basedir}/target/surefire-reports</reportsDirectory>
           <!-- The built-in files. Only skew-simulator packs them, so that an edit recompiles nothing. -->
           <additionalClasspathElements>
             <element>${maven.multiModuleProjectDirectory}/scenarios</element>
@@ -122,15 +114,12 @@
     </profile>
     <profile>
       <id>soak</id>
-      <properties>
-        <module.argLine/>
-      </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.14</version>
+            <version>0.8.16</version>
             <executions>
               <execution>
                 <goals>
@@ -169,7 +158,7 @@
                 </goals>
                 <configuration>
                   <jvm>${env.JAVA25_HOME}/bin/java</jvm>
-                  <argLine>${jdk25.argLine}</argLine>
+                  <argLine>${jdk25.argLine} ${module.argLine}</argLine>
                   <reportsDirectory>${project.build.directory}/surefire-reports-jdk25</reportsDirectory>
                   <includes>
                     <include>**/*DeterminismTest.class</include>

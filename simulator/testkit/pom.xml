@@ -63,9 +63,6 @@
             <!-- The documented example must work with these dependencies alone. -->
             <testInclude>**/VirtualTimeExampleTest.java</testInclude>
           </testIncludes>
-          <!-- The kernel module lints these sources. -->
-          <compilerArgs combine.self="override"/>
-          <annotationProcessorPaths combine.self="override"/>
         </configuration>
       </plugin>
       <plugin>

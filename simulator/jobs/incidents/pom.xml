@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.skew</groupId>
-      <artifactId>skew-training</artifactId>
+      <artifactId>skew-alerts</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -38,7 +38,28 @@
       <dependencies>
         <dependency>
           <groupId>dev.skew</groupId>
+          <artifactId>skew-systems</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
           <artifactId>skew-kernel</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-observe</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-engine</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -14,12 +14,13 @@
   <dependencies>
     <dependency>
       <groupId>dev.skew</groupId>
-      <artifactId>skew-engine</artifactId>
+      <artifactId>skew-runs</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>com.samskivert</groupId>
-      <artifactId>jmustache</artifactId>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -34,7 +35,35 @@
       <dependencies>
         <dependency>
           <groupId>dev.skew</groupId>
+          <artifactId>skew-systems</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
           <artifactId>skew-kernel</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-observe</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-engine</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-service</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.skew</groupId>
-      <artifactId>skew-engine</artifactId>
+      <artifactId>skew-shell</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -45,13 +45,6 @@
         </dependency>
         <dependency>
           <groupId>dev.skew</groupId>
-          <artifactId>skew-world</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.skew</groupId>
           <artifactId>skew-observe</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
@@ -60,6 +53,20 @@
         <dependency>
           <groupId>dev.skew</groupId>
           <artifactId>skew-engine</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-world</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-shell</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

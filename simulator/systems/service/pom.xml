@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.skew</groupId>
-      <artifactId>skew-engine</artifactId>
+      <artifactId>skew-shell</artifactId>
       <version>${project.version}</version>
     </dependency>
   </dependencies>
@@ -37,7 +37,21 @@
         </dependency>
         <dependency>
           <groupId>dev.skew</groupId>
+          <artifactId>skew-observe</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
           <artifactId>skew-engine</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-shell</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

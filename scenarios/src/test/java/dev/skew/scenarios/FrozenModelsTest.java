@@ -84,7 +84,10 @@ class FrozenModelsTest {
   }
 
   private static Pattern selection() {
-    String usual = PinnedRun.SOAK ? "." : String.join("|", QUICK);
+    // A soak part such as pins-2 has the pins of one model.
+    String part = System.getProperty("part", "");
+    String ofSoak = part.startsWith("pins-") ? "^" + part.substring("pins-".length()) + " " : ".";
+    String usual = PinnedRun.SOAK ? ofSoak : String.join("|", QUICK);
     return Pattern.compile(System.getProperty("skew.frozen", usual));
   }
 

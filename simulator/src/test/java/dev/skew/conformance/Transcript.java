@@ -28,7 +28,10 @@ record Transcript(Path file, List<String> lines, Path scenarioFile, List<Step> s
    * default all.
    */
   static List<Transcript> selected() throws IOException {
-    return matching(System.getProperty("transcripts", ""));
+    // A soak part such as lab-etcd has the transcripts of one system.
+    String part = System.getProperty("part", "");
+    String ofPart = part.startsWith("lab-") ? "^" + part.substring("lab-".length()) + "/" : "";
+    return matching(System.getProperty("transcripts", ofPart));
   }
 
   static List<Transcript> matching(String regex) throws IOException {

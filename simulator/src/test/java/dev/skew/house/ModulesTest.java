@@ -21,19 +21,19 @@ class ModulesTest {
   private static final Pattern MODULE = Pattern.compile("<artifactId>skew-(\\w+)<");
 
   @Test
-  void aSystemDependsOnlyOnTheEngine() throws IOException {
+  void aSystemDependsOnlyOnTheShellAndTheLayersBelowIt() throws IOException {
     for (Path system : modulesIn("systems")) {
-      assertThat(dependencies(system)).as("%s", system).containsExactly("engine");
+      assertThat(dependencies(system)).as("%s", system).containsExactly("shell");
     }
   }
 
   @Test
-  void aJobDependsOnlyOnTheEngineAndOtherJobs() throws IOException {
+  void aJobDependsOnlyOnTheShellAndOtherJobs() throws IOException {
     for (Path job : modulesIn("jobs")) {
       assertThat(dependencies(job))
           .as("%s", job)
           .isNotEmpty()
-          .allMatch(name -> name.equals("engine") || Files.exists(job.resolveSibling(name)));
+          .allMatch(name -> name.equals("shell") || Files.exists(job.resolveSibling(name)));
     }
   }
 

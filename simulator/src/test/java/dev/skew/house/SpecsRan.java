@@ -21,26 +21,45 @@ import javax.xml.stream.XMLStreamReader;
  */
 public final class SpecsRan {
 
+  /** The properties with which a build runs only some of the tests. */
+  private static final List<String> SELECTIONS = List.of("test", "it.test", "part");
+
+  /** How the specs of a tier of tests are named, and where their reports are. */
+  enum Tier {
+    MODULE("Spec.scala", "target/surefire-reports"),
+    INTEGRATION("IT.scala", "target/failsafe-reports");
+
+    private final String suffix;
+    private final String reports;
+
+    Tier(String suffix, String reports) {
+      this.suffix = suffix;
+      this.reports = reports;
+    }
+  }
+
   private SpecsRan() {}
 
   /**
    * Throws if a spec has no report from this build, or one without tests.
    *
-   * @param arguments the simulator's directory, and the build's start time in the format of {@link
-   *     Instant#parse}
+   * @param arguments the simulator's directory, the build's start time in the format of {@link
+   *     Instant#parse}, and the {@link Tier}
    */
   public static void main(String[] arguments) throws IOException {
-    if (System.getProperty("test") != null || System.getProperty("skipTests") != null) {
+    if (SELECTIONS.stream().anyMatch(name -> System.getProperty(name) != null)) {
       System.out.println("Not all tests were asked for: specifications are not counted.");
       return;
     }
+    Tier tier = Tier.valueOf(arguments[2]);
     List<String> problems = new ArrayList<>();
     try (Stream<Path> directories = Files.walk(Path.of(arguments[0]), 2)) {
       for (Path module : directories.toList()) {
         problems.addAll(
             problems(
+                tier,
                 module.resolve("src/test/scala"),
-                module.resolve("target/surefire-reports"),
+                module.resolve(tier.reports),
                 Instant.parse(arguments[1])));
       }
     }
@@ -53,22 +72,23 @@ public final class SpecsRan {
   /**
    * Returns one line for each spec under {@code sources} that has not run since {@code buildStart}.
    */
-  static List<String> problems(Path sources, Path reports, Instant buildStart) throws IOException {
+  static List<String> problems(Tier tier, Path sources, Path reports, Instant buildStart)
+      throws IOException {
     List<String> problems = new ArrayList<>();
-    for (String specification : specifications(sources)) {
+    for (String specification : specifications(tier, sources)) {
       Path report = reports.resolve("TEST-" + specification + ".xml");
       problem(report, buildStart).ifPresent(text -> problems.add(specification + " " + text));
     }
     return problems;
   }
 
-  private static List<String> specifications(Path sources) throws IOException {
+  private static List<String> specifications(Tier tier, Path sources) throws IOException {
     if (!Files.isDirectory(sources)) {
       return List.of();
     }
     try (Stream<Path> files = Files.walk(sources)) {
       return files
-          .filter(file -> file.toString().endsWith("Spec.scala"))
+          .filter(file -> file.toString().endsWith(tier.suffix))
           .map(file -> sources.relativize(file).toString())
           .map(name -> name.substring(0, name.length() - ".scala".length()).replace('/', '.'))
           .sorted()

@@ -31,12 +31,12 @@ class SpecsRanTest {
   void acceptsASpecificationThatRan() throws IOException {
     writeReport(3, BUILD_START.plusSeconds(5));
 
-    assertThat(SpecsRan.problems(sources, reports, BUILD_START)).isEmpty();
+    assertThat(SpecsRan.problems(SpecsRan.Tier.MODULE, sources, reports, BUILD_START)).isEmpty();
   }
 
   @Test
   void reportsASpecificationWithoutReport() throws IOException {
-    assertThat(SpecsRan.problems(sources, reports, BUILD_START))
+    assertThat(SpecsRan.problems(SpecsRan.Tier.MODULE, sources, reports, BUILD_START))
         .singleElement()
         .asString()
         .startsWith("dev.skew.QueueSpec did not run: no report");
@@ -46,7 +46,7 @@ class SpecsRanTest {
   void reportsASpecificationWithAStaleReport() throws IOException {
     writeReport(3, BUILD_START.minusSeconds(1));
 
-    assertThat(SpecsRan.problems(sources, reports, BUILD_START))
+    assertThat(SpecsRan.problems(SpecsRan.Tier.MODULE, sources, reports, BUILD_START))
         .singleElement()
         .asString()
         .startsWith("dev.skew.QueueSpec did not run in this build");
@@ -56,13 +56,16 @@ class SpecsRanTest {
   void reportsASpecificationWithoutTests() throws IOException {
     writeReport(0, BUILD_START.plusSeconds(5));
 
-    assertThat(SpecsRan.problems(sources, reports, BUILD_START))
+    assertThat(SpecsRan.problems(SpecsRan.Tier.MODULE, sources, reports, BUILD_START))
         .containsExactly("dev.skew.QueueSpec ran, but holds no tests.");
   }
 
   @Test
   void acceptsAMissingSourceDirectory() throws IOException {
-    assertThat(SpecsRan.problems(reports.resolve("absent"), reports, BUILD_START)).isEmpty();
+    assertThat(
+            SpecsRan.problems(
+                SpecsRan.Tier.MODULE, reports.resolve("absent"), reports, BUILD_START))
+        .isEmpty();
   }
 
   private void writeReport(int tests, Instant writtenAt) throws IOException {

@@ -135,8 +135,8 @@ class LauncherTest {
   @Test
   void theCopyOfADeletedResourceIsRemoved() throws Exception {
     write("simulator/engine/src/main/resources/kept.txt", "");
-    Path kept = write("simulator/engine/target/unchecked/classes/kept.txt", "");
-    Path deleted = write("simulator/engine/target/unchecked/classes/deleted.txt", "");
+    Path kept = write("simulator/engine/target/classes/kept.txt", "");
+    Path deleted = write("simulator/engine/target/classes/deleted.txt", "");
 
     start();
 
@@ -149,9 +149,9 @@ class LauncherTest {
     for (String module : List.of("world", "observe")) {
       write("simulator/" + module + "/pom.xml", Files.readString(Path.of(module, "pom.xml")));
     }
-    Path upstream = write("simulator/world/target/unchecked/classes/A.class", "");
-    Path downstream = write("simulator/observe/target/unchecked/classes/B.class", "");
-    edit("simulator/world/target/unchecked/skew-world-1.jar");
+    Path upstream = write("simulator/world/target/classes/A.class", "");
+    Path downstream = write("simulator/observe/target/classes/B.class", "");
+    edit("simulator/world/target/skew-world-1.jar");
 
     start();
 

@@ -78,8 +78,8 @@ class ModelOptionTest {
         "dashboard standup --scenario @s.yaml --before 2",
         "import @i.jsonl --scenario @s.yaml",
         "tune @r.yml --scenario @s.yaml --seeds 1..2",
-        "search ../scenarios/plain-cluster.yaml --runs 1",
-        "debt ../scenarios/debt/trust-database-timestamp.yml"
+        "search plain-cluster --runs 1",
+        "debt trust-database-timestamp"
       })
   void theSelectedModelReachesTheSimulation(String command) {
     List<Model> models = new CopyOnWriteArrayList<>();

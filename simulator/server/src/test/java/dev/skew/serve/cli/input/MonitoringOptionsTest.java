@@ -224,7 +224,7 @@ class MonitoringOptionsTest {
   void namesAloneDoNotChangeTheDashboards(String profile) throws IOException {
     write("p.yml", profile);
 
-    String command = "dashboard all --scenario ../scenarios/retry-storm-budgets.yaml --at 45s";
+    String command = "dashboard all --scenario retry-storm-budgets --at 45s";
 
     assertThat(skew(command + " --profile @p.yml").out())
         .contains("shop -> api-gw")
