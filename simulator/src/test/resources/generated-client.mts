@@ -1,4 +1,4 @@
-// Operates a sandbox through the types in api.d.ts, which GeneratedClientTest generates. Its argument is the server's URL.
+// Operates a sandbox through the types in api.d.ts, which GeneratedClientIT generates. Its argument is the server's URL.
 import assert from "node:assert/strict";
 import { setTimeout } from "node:timers/promises";
 import createClient from "openapi-fetch";

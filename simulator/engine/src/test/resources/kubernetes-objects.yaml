@@ -1,4 +1,4 @@
-# A healthy cluster with one object of each kind. ExampleSeriesTest lists what it exports.
+# A healthy cluster with one object of each kind. ExampleSeriesIT lists what it exports.
 name: kubernetes-objects
 duration: 100s
 topology:

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that each ban of {@link ArchitectureTest} detects a deliberate violation. */
+/** Checks that each ban of {@link ArchitectureIT} detects a deliberate violation. */
 class ArchitectureBansTest {
 
   private static final JavaClass VIOLATING = new ClassFileImporter().importClass(Violating.class);

@@ -8,7 +8,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The part of {@link ArchitectureTest} that keeps a failed write from destroying a user's file. */
+/** The part of {@link ArchitectureIT} that keeps a failed write from destroying a user's file. */
 final class FileRules {
 
   /** The classes that may open a file for writing. Others use {@code OutputFile}. */
@@ -56,6 +56,6 @@ final class FileRules {
   }
 
   private static String outerName(JavaClass type) {
-    return type.getName().substring(ArchitectureTest.ROOT.length() + 1).replaceFirst("\\$.*", "");
+    return type.getName().substring(ArchitectureIT.ROOT.length() + 1).replaceFirst("\\$.*", "");
   }
 }

@@ -3,13 +3,13 @@ package dev.skew.house;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static dev.skew.house.ArchitectureTest.ROOT;
-import static dev.skew.house.ArchitectureTest.packages;
+import static dev.skew.house.ArchitectureIT.ROOT;
+import static dev.skew.house.ArchitectureIT.packages;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.ArchTest;
 
-/** The part of {@link ArchitectureTest} that confines libraries to the code that needs them. */
+/** The part of {@link ArchitectureIT} that confines libraries to the code that needs them. */
 final class LibraryRules {
 
   /** The packages that define or run actors. */

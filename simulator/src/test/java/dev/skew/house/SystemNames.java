@@ -64,7 +64,7 @@ final class SystemNames {
       if (source != null) {
         named.addAll(inStrings(Files.readString(source)));
       }
-      String name = type.getName().substring(ArchitectureTest.ROOT.length() + 1).split("\\$", 2)[0];
+      String name = type.getName().substring(ArchitectureIT.ROOT.length() + 1).split("\\$", 2)[0];
       for (String system : named) {
         String own = "system." + system;
         if (!name.startsWith(own + ".")

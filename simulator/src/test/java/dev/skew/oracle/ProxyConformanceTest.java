@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Compares the presets haproxy and blackbox with what {@link RealProxyTest} recorded. */
+/** Compares the presets haproxy and blackbox with what {@link RealProxyIT} recorded. */
 class ProxyConformanceTest {
 
   private static final String SCENARIO =

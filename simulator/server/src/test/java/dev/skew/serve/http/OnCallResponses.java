@@ -28,7 +28,7 @@ final class OnCallResponses {
 
   private static final String SANDBOX = "/api/sandboxes/{id}";
   private static final List<String> ROUTES =
-      ContractTest.routes().entrySet().stream()
+      ContractIT.routes().entrySet().stream()
           .filter(each -> each.getValue() == Access.ON_CALL || each.getValue() == Access.TRAINER)
           .map(Map.Entry::getKey)
           .toList();

@@ -48,7 +48,7 @@ class HistoryPreparationTest {
     SandboxState stored =
         SandboxState.NONE.with(
             new SandboxEvent.Created(
-                SandboxEntityTest.definition(SCENARIO), Pace.running(1), InheritedHistory.NONE));
+                SandboxEntityIT.definition(SCENARIO), Pace.running(1), InheritedHistory.NONE));
     RunSetup setup =
         new RunSetup(
             () -> request,

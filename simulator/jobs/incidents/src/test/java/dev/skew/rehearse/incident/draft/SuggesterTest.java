@@ -91,7 +91,7 @@ class SuggesterTest {
     String command = "chaos node crash --nodes " + service + "-1";
 
     assertThat(inputs(row).suggestions().get(0).parts()).isEmpty();
-    assertThat(DraftTest.entries(draft.withCommands(Map.of(0, command)).scenario()))
+    assertThat(DraftIT.entries(draft.withCommands(Map.of(0, command)).scenario()))
         .containsExactly("2m " + command);
   }
 

@@ -1,0 +1,146 @@
+package dev.skew.rehearse.whatif;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.skew.kernel.Divergence.Moment;
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.Report.TimelineEntry;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TimedCommand;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class ForkIT {
+
+  private static final String GROUP =
+      """
+      name: group
+      duration: 30s
+      topology:
+        nodes:
+          - { role: etcd, count: 5 }
+      timeline:
+        - { at: 5s, fault: chaos node pause --nodes 1 --duration 1s }
+        - { at: 12s, fault: chaos node crash --nodes 1 --duration 2s }
+        - { at: 12s, fault: chaos node crash --nodes 1 --duration 2s }
+        - { id: beat, at: 4s, every: 7s, fault: chaos network delay --latency 1ms --duration 1s }
+      """;
+
+  private static final TimedCommand RESTART = at(20, "chaos node restart --nodes 1");
+  private static final TimedCommand STOP = at(24, "chaos node crash --nodes 1");
+
+  private final RunRequest base = group(RESTART, STOP);
+
+  @Test
+  void addedCommandIsTheFirstDifference() throws ForkException {
+    Fork fork =
+        Fork.of(base, seconds(15), List.of(at(17, "chaos node pause --nodes etcd-1")), List.of());
+
+    RunComparison comparison = compare(fork);
+
+    assertThat(comparison.common().orElseThrow().atNanos()).isEqualTo(seconds(17));
+    Moment added = Objects.requireNonNull(comparison.divergence().orElseThrow().second());
+    assertThat(added.atNanos()).isEqualTo(seconds(17));
+    assertThat(added.line()).contains("chaos node pause --nodes etcd-1");
+  }
+
+  @Test
+  void omittingACommandChangesNoOtherRandomChoice() throws ForkException {
+    Fork fork = Fork.of(base, seconds(15), List.of(), List.of("command-0"));
+
+    assertThat(differences(fork)).isNotEmpty().noneMatch(line -> line.contains("node crash"));
+  }
+
+  /** Identical entries are distinguished only by their order. */
+  @Test
+  void omittingADuplicateLeavesTheOtherUnchanged() throws ForkException {
+    String first = "12s chaos node crash --nodes 1 --duration 2s";
+
+    RunComparison comparison = compare(Fork.of(base, seconds(10), List.of(), List.of(first)));
+
+    List<String> crashes =
+        injections(comparison.base(), "chaos node crash --nodes 1 --duration 2s");
+    assertThat(crashes).hasSize(2).doesNotHaveDuplicates();
+    assertThat(injections(comparison.forked(), "chaos node crash --nodes 1 --duration 2s"))
+        .containsExactly(crashes.get(1));
+  }
+
+  @Test
+  void repeatingEntryKeepsItsEarlierOccurrences() throws ForkException {
+    Fork fork = Fork.of(base, seconds(10), List.of(), List.of("beat"));
+
+    List<Long> starts =
+        compare(fork).forked().report().timeline().stream()
+            .filter(entry -> entry.text().startsWith("chaos network delay"))
+            .map(TimelineEntry::atNanos)
+            .toList();
+
+    assertThat(starts).containsExactly(seconds(4));
+  }
+
+  @Test
+  void allProblemsAreReportedAtOnce() {
+    List<TimedCommand> with = List.of(at(9, "chaos network heel"));
+    List<String> without = List.of("pause", "crash", "flood");
+
+    assertThatThrownBy(() -> Fork.of(base, seconds(10), with, without))
+        .isInstanceOfSatisfying(
+            ForkException.class,
+            e ->
+                assertThat(e.problems())
+                    .satisfiesExactly(
+                        early -> assertThat(early).contains("at or after the fork at 10s"),
+                        unknown -> assertThat(unknown).contains("did you mean heal?"),
+                        past -> assertThat(past).contains("it ran at 5s, before the fork"),
+                        several -> assertThat(several).contains("ambiguous; use an ID"),
+                        none ->
+                            assertThat(none).contains("\n  beat, at 11s: chaos network delay")));
+  }
+
+  @Test
+  void forkAtTheEndIsRejected() {
+    assertThatThrownBy(() -> Fork.of(base, seconds(30), List.of(), List.of("beat")))
+        .hasMessage(
+            "the fork time must be at least 0s and before the end of the run at 30s, got 30s");
+  }
+
+  private static List<String> injections(Branch branch, String line) {
+    return branch.report().timeline().stream()
+        .map(TimelineEntry::text)
+        .filter(text -> text.startsWith(line))
+        .toList();
+  }
+
+  private static List<String> differences(Fork fork) throws ForkException {
+    return compare(fork).timeline().stream().map(EventDifference::description).toList();
+  }
+
+  private static RunComparison compare(Fork fork) throws ForkException {
+    return new ForkRunner(new Simulation(), List.of(), Runnable::run, Optional.empty())
+        .compare(fork, () -> checkpoint -> {});
+  }
+
+  private static RunRequest group(TimedCommand... commands) {
+    try {
+      return new RunRequest(
+          ScenarioReader.read("group.yaml", GROUP), 3, List.of(commands), OptionalLong.empty());
+    } catch (ScenarioException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private static TimedCommand at(long second, String line) {
+    return new TimedCommand(seconds(second), line);
+  }
+
+  private static long seconds(long count) {
+    return count * SimTime.SECOND;
+  }
+}

@@ -1,0 +1,122 @@
+package dev.skew.alerts.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.testkit.Soak;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SearchIT {
+
+  private static final String SMALL =
+      """
+      name: small
+      duration: 30s
+      topology:
+        nodes:
+          - { role: etcd, count: 3 }
+          - { role: client }
+      workloads:
+        - name: config
+          target: consensus
+          open: { rate: 10/s, sessions: 10 }
+          mix: { write: 1 }
+          start: 2s
+      timeline:
+        - { at: 5s, fault: chaos node crash --nodes all } # not a part of the search
+      expect:
+        - measure: longest-outage
+          comparator: at-most
+          value: 10s
+      """;
+
+  /** Runs tasks in reverse order. */
+  private static final BatchExecutor BACKWARDS =
+      new BatchExecutor() {
+        @Override
+        public <T> List<T> runAll(List<Supplier<T>> tasks) {
+          List<T> results = new ArrayList<>();
+          for (int i = tasks.size() - 1; i >= 0; i--) {
+            results.add(tasks.get(i).get());
+          }
+          Collections.reverse(results);
+          return results;
+        }
+      };
+
+  @Test
+  void findingsReproduceAsStandaloneScenarios() throws Exception {
+    SearchResult result = search(SMALL, BatchExecutor.SEQUENTIAL);
+
+    assertThat(result.findings()).isNotEmpty();
+    for (Finding each : result.findings()) {
+      Report report =
+          new Simulation()
+              .run(
+                  RunRequest.of(ScenarioReader.read(each.name(), each.scenario()), each.seed()),
+                  RunListener.NONE);
+      assertThat(each.faults()).hasSize(1);
+      assertThat(report.verdict()).as(each.scenario()).isEqualTo(Report.Verdict.FAILED);
+    }
+    assertThat(search(SMALL, BACKWARDS)).isEqualTo(result);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "etcd, 1, consensus",
+    "etcd, 2, consensus",
+    "mysql, 1, replicas",
+    "mysql, 2, replicas"
+  })
+  @Tag("soak")
+  void aRoleTooSmallForAMinorityIsSearchedOnItsOtherTargets(String role, int count, String target)
+      throws Exception {
+    String text =
+        SMALL.replace("etcd, count: 3", role + ", count: " + count).replace("consensus", target);
+
+    SearchResult result = search(text, BatchExecutor.SEQUENTIAL);
+
+    assertThat(result.runs()).isEqualTo(Soak.ENABLED ? 32 : 8);
+    assertThat(FaultCandidates.of(ScenarioReader.read("small.yaml", text)))
+        .flatMap(FaultKind::targets)
+        .contains("all", "majority")
+        .doesNotContain("minority");
+  }
+
+  private static SearchResult search(String text, BatchExecutor executor)
+      throws ScenarioException, BadFileException, NothingToSearchException {
+    SearchSpec request =
+        new SearchSpec(
+            "small.yaml",
+            text,
+            Set.of(PropertyKind.SERVICE_LEVEL),
+            List.of(),
+            "",
+            Duration.ofMinutes(2),
+            Soak.ENABLED ? 32 : 8,
+            1,
+            Optional.empty());
+    return Search.run(
+        request,
+        ScenarioReader.read("small.yaml", text),
+        new Simulation(),
+        executor,
+        soFar -> true);
+  }
+}

@@ -1,0 +1,205 @@
+package dev.skew.training.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.drill.DrillLog;
+import dev.skew.rehearse.drill.DrillOutcome;
+import dev.skew.rehearse.drill.Harm;
+import dev.skew.rehearse.drill.HiddenFault;
+import dev.skew.rehearse.drill.Medal;
+import dev.skew.rehearse.drill.PlayedDrill;
+import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.testkit.Soak;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Plays drills with the reference responder, and each cause with bad ones: two drills, or all in
+ * the soak profile. {@code -Dskew.drill=REGEX} selects drills by name.
+ *
+ * <p>To add a drill, put {@code NAME.yaml} and its responder {@code NAME.sh} in {@code
+ * scenarios/course}, list it in {@code index.txt}, and add a row to {@code CourseRunbooksIT} for
+ * each branch of its runbook.
+ */
+@Order(3)
+@Execution(ExecutionMode.CONCURRENT)
+@Tag(Soak.LONG)
+class CourseDrillsIT {
+
+  private static final int SEEDS = Soak.ENABLED ? 10 : 1;
+
+  private static final String DRILLS =
+      System.getProperty("skew.drill", Soak.ENABLED ? ".*" : "member-down|double-charges");
+
+  /** The gold threshold for resolution, plus the time for which a recovery must hold. */
+  private static final long PAST_GOLD_NANOS = 11 * SimTime.MINUTE;
+
+  private static final long SHORT_NANOS = SimTime.MINUTE;
+
+  private record Case(CourseDrill drill, long seed) {
+
+    RunRequest request() {
+      return RunRequest.of(drill.scenario(), seed);
+    }
+
+    RunRequest until(long nanos) {
+      return new RunRequest(drill.scenario(), seed, List.of(), OptionalLong.of(nanos));
+    }
+
+    /** Every clock has jumped, so restarting every time daemon is the right repair. */
+    boolean isRepairedByRestartingAll() {
+      return drill.scenario().cause(seed).equals(Optional.of("all-clocks"));
+    }
+
+    boolean isFirstOfItsCause() {
+      return LongStream.range(1, seed)
+          .noneMatch(other -> drill.scenario().cause(other).equals(drill.scenario().cause(seed)));
+    }
+
+    @Override
+    public String toString() {
+      return "%s, seed %d (%s)"
+          .formatted(drill.name(), seed, drill.scenario().cause(seed).orElse("one cause"));
+    }
+  }
+
+  static Stream<Case> cases() {
+    return Course.standard().drills().stream()
+        .filter(drill -> drill.name().matches(DRILLS))
+        .flatMap(drill -> LongStream.rangeClosed(1, SEEDS).mapToObj(seed -> new Case(drill, seed)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void onlyDiagnosisAndRepairWinGold(Case each) {
+    Responder.Response reference = playReference(each);
+
+    if (each.isFirstOfItsCause()) {
+      Responder.Response idle =
+          new Responder("true", Duration.ZERO).play(each.until(pastGoldNanos(reference.drill())));
+      reference.drill().monitor().reuseUnattendedRunOf(idle.drill().monitor());
+      assertExpectedPages(each, idle);
+      assertNeedsRepair(idle.drill(), reference.drill());
+      if (!each.isRepairedByRestartingAll()) {
+        assertNoGold("restart-everything.sh", each, reference.drill());
+      }
+      assertNoGold("try-everything.sh", each, reference.drill());
+    }
+    assertGold(each, reference);
+  }
+
+  /** A play of the shop is too long for the default profile to try the other responders too. */
+  @Test
+  void theReferenceResponderWinsTheFirstDrill() {
+    Case each = new Case(Course.standard().drills().get(0), 3);
+
+    assertGold(each, playReference(each));
+  }
+
+  private static Responder.Response playReference(Case each) {
+    return new Responder(each.drill().responder(), Responder.HUMAN_PACE).play(each.request());
+  }
+
+  private static void assertGold(Case each, Responder.Response reference) {
+    Score score = reference.drill().score();
+
+    assertThat(score.medal()).as(() -> describe(reference.drill())).isEqualTo(Medal.GOLD);
+    assertThat(score.faults()).anyMatch(fault -> fault.resolution().medal() == Medal.GOLD);
+    assertThat(score.claims()).allMatch(Score.CheckedClaim::isCorrect);
+    assertThat(reference.drill().path()).noneMatch(typed -> typed.line().contains("chaos"));
+    assertExpectedPages(each, reference);
+  }
+
+  private static void assertNeedsRepair(PlayedDrill idle, PlayedDrill reference) {
+    for (Score score : List.of(scoreWithClaimsOf(reference, idle), idle.score())) {
+      assertThat(score.outcome().map(DrillOutcome::exercise))
+          .contains(DrillOutcome.Exercise.RECOVERY);
+      assertThat(score.faults())
+          .extracting(fault -> fault.resolution().medal())
+          .as("resolution without a repair")
+          .contains(Medal.FAIL)
+          .isSubsetOf(Medal.FAIL, Medal.NONE);
+    }
+  }
+
+  /**
+   * These scripts are credited with the correct diagnosis and type fast, so only their repairs
+   * count.
+   */
+  private static void assertNoGold(String file, Case each, PlayedDrill reference) {
+    Responder responder =
+        new Responder(BundledText.read(CourseDrillsIT.class, file), Duration.ofSeconds(1));
+    // Harm is irreversible, so a short run that shows any is conclusive.
+    PlayedDrill early = responder.play(each.until(pagedNanos(reference) + SHORT_NANOS)).drill();
+    Harm harm = scoreWithClaimsOf(reference, early).outcome().orElseThrow().harm();
+    if (!harm.restarts().isEmpty() || !harm.wrongEscalations().isEmpty()) {
+      assertThat(harm.mark().medal()).isNotEqualTo(Medal.GOLD);
+      return;
+    }
+    PlayedDrill played = responder.play(each.until(pastGoldNanos(reference))).drill();
+
+    assertThat(played.request().commands()).as("the actions of " + file).isNotEmpty();
+    assertThat(scoreWithClaimsOf(reference, played).medal())
+        .as(() -> file + "\n" + describe(played))
+        .isNotEqualTo(Medal.GOLD);
+  }
+
+  private static long pagedNanos(PlayedDrill reference) {
+    return reference.monitor().callout().orElseThrow().atNanos();
+  }
+
+  private static long pastGoldNanos(PlayedDrill reference) {
+    return reference.monitor().faults().stream()
+            .mapToLong(HiddenFault::startNanos)
+            .reduce(pagedNanos(reference), Math::max)
+        + PAST_GOLD_NANOS;
+  }
+
+  private static void assertExpectedPages(Case each, Responder.Response response) {
+    assertThat(response.pages())
+        .flatMap(page -> page.alerts())
+        .map(alert -> alert.labels().get("alertname"))
+        .as("pages")
+        .isNotEmpty()
+        .isSubsetOf(each.drill().scenario().drill().orElseThrow().pages());
+  }
+
+  private static Score scoreWithClaimsOf(PlayedDrill reference, PlayedDrill played) {
+    played.monitor().reuseUnattendedRunOf(reference.monitor());
+    return Score.of(
+        played.monitor(),
+        played.report(),
+        new DrillLog(reference.log().claims(), List.of(), List.of(), DrillLog.ALL_HINTS));
+  }
+
+  static String describe(PlayedDrill played) {
+    Stream<String> commands =
+        played.answers().stream()
+            .limit(40)
+            .map(
+                each ->
+                    "%ds $ %s\n%s"
+                        .formatted(
+                            each.typed().atNanos() / SimTime.SECOND,
+                            each.typed().line(),
+                            each.answer().text()));
+    Stream<String> marks =
+        played.score().earned().stream().map(each -> each.label() + ": " + each.mark() + "\n");
+    return Stream.concat(marks, commands).collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,155 @@
+package dev.skew.serve.cli.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.serve.cli.Terminal;
+import dev.skew.serve.cli.server.PrivateServer;
+import dev.skew.serve.cli.server.RemoteSandbox;
+import dev.skew.training.course.Course;
+import dev.skew.training.progress.MemberDown;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConnectCommandIT {
+
+  private static final String SCENARIO =
+      """
+      name: small
+      duration: 60s
+      topology: { nodes: [{ role: etcd, count: 3 }] }
+      """;
+
+  private final Path directory;
+  private final Path kubeconfig;
+
+  ConnectCommandIT(@TempDir Path directory) {
+    this.directory = directory;
+    this.kubeconfig = directory.resolve("tools/kubeconfig");
+  }
+
+  private Terminal.Answer connect(String input, String... arguments) {
+    Stream<String> common = Stream.of("connect", "--dir", directory.resolve("tools").toString());
+    return Terminal.real()
+        .piped(input)
+        .type(Stream.concat(common, Stream.of(arguments)).toArray(String[]::new));
+  }
+
+  @Test
+  void aScriptPlaysASteppedDrillAndItsResultIsRecorded() throws IOException {
+    String progress = directory.resolve("progress.jsonl").toString();
+
+    Terminal.Answer played =
+        connect(
+            "wait\n" + MemberDown.RESPONSE + "finish\n",
+            "member-down",
+            "--step=15s",
+            "--format=json",
+            "--progress=" + progress);
+
+    List<JsonNode> events =
+        JsonText.mapper().readerFor(JsonNode.class).<JsonNode>readValues(played.out()).readAll();
+    assertThat(events)
+        .map(each -> each.path("event").asText())
+        .startsWith("connected", "output", "notice")
+        .endsWith("score");
+    JsonNode first = events.get(0);
+    assertThat(first.at("/environment/KUBECONFIG").asText()).isEqualTo(kubeconfig.toString());
+    assertThat(first.at("/environment/KUBERNETES_MASTER").asText()).isEqualTo("http://127.0.0.1:0");
+    assertThat(first.at("/environment/KUBERNETES_SERVICE_HOST").textValue()).isEmpty();
+    assertThat(first.path("clock").asText()).contains("paused", "costs 15s");
+    assertThat(first.path("jaeger").asText()).matches("http://127.0.0.1:\\d+/[\\w-]{43}/jaeger");
+    assertThat(events.get(events.size() - 1).at("/score/timeToResolve").asDouble()).isPositive();
+    assertThat(played.exitCode()).isZero();
+    assertThat(kubeconfig).content().contains("current-context: skew-member-down\n");
+    assertThat(Files.getPosixFilePermissions(kubeconfig))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertThat(Terminal.real().type("train", "--list", "--progress", progress).out())
+        .containsPattern("member-down .* 1 attempt");
+  }
+
+  @Test
+  void anUnwritableProgressFileIsRefusedBeforeADrillStarts() throws IOException {
+    Path progress = Files.createFile(directory.resolve("file")).resolve("progress.jsonl");
+
+    Terminal.Answer refused = connect("exit\n", "--surprise", "--progress=" + progress);
+
+    assertThat(refused.err()).contains("cannot write the progress file");
+    assertThat(kubeconfig).doesNotExist();
+  }
+
+  @Test
+  void aLinkJoinsADrillAndLeavingDoesNotEndIt() throws IOException {
+    try (PrivateServer server = new PrivateServer(Course.standard(), "test")) {
+      RemoteSandbox admin = server.client();
+      JsonNode created =
+          admin.post("/api/sandboxes", Map.of("scenario", SCENARIO, "drill", true, "speed", 0));
+      String id = created.path("id").asText();
+      String token = created.at("/tokens/onCall").asText();
+      String link = admin.server() + "/sandboxes/" + id + "/drill#token=";
+
+      Terminal.Answer joined = connect("claim nothing\nexit\n", link + token);
+
+      assertThat(joined.out())
+          .contains("export KUBECONFIG=" + kubeconfig, "no Kubernetes API", "clock is paused")
+          .doesNotContain(token);
+      assertThat(joined.exitCode()).isZero();
+      assertThat(kubeconfig).content().doesNotContain(token);
+      assertThat(admin.forSandbox(id).get("/drill").path("claims")).hasSize(1);
+      assertThat(admin.forSandbox(id).get("").path("state").asText()).isEqualTo("paused");
+      assertThat(connect("", link + "wrong").err()).contains("invalid token");
+    }
+  }
+
+  @Test
+  void aScenarioIsPlayedAsADrill() throws IOException {
+    Path file = Files.writeString(directory.resolve("small.yaml"), SCENARIO);
+    Path report = directory.resolve("debrief.md");
+
+    Terminal.Answer played =
+        connect("claim nothing\nfinish\n", file.toString(), "--seed=7", "--report=" + report);
+
+    assertThat(played.out()).containsSubsequence("The clock is running", "END", "gold");
+    assertThat(report).content().contains("small");
+    assertThat(kubeconfig).content().contains("current-context: skew-small\n");
+  }
+
+  @Test
+  void aShopDrillHasItsNamespaceAndManifests() {
+    Terminal.Answer left = connect("exit\n", "cart-errors", "--seed=1", "--step=15s");
+
+    assertThat(kubeconfig).content().contains("namespace: \"shop\"");
+    assertThat(kubeconfig.resolveSibling("manifests.yaml")).content().contains("kind: Deployment");
+    assertThat(left.err()).contains("abandoned");
+    assertThat(left.exitCode()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "membr-down | did you mean member-down",
+        "--seed 1 | --seed requires the name of a drill",
+        "--token abc | --token requires --server",
+        "member-down --sandbox one | omit them to join one",
+        "member-down --report out.txt | --report must end in",
+        "https://example.org/skew | expected a link such as"
+      })
+  void badInputIsRefusedBeforeADrillStarts(String arguments, String message) {
+    Terminal.Answer refused = connect("", arguments.split(" ", -1));
+
+    assertThat(refused.err()).contains(message);
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(kubeconfig).doesNotExist();
+  }
+}

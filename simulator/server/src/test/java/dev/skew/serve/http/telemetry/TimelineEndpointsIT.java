@@ -1,0 +1,143 @@
+package dev.skew.serve.http.telemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.serve.http.RunningServer;
+import dev.skew.serve.http.SandboxFixture;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A drill in which links are slow from 10 to 30 seconds, and a responder restarts a store node. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class TimelineEndpointsIT {
+
+  private RunningServer server;
+  private SandboxFixture drill;
+
+  @BeforeAll
+  void runDrill(@TempDir Path directory) {
+    server = new RunningServer(directory, "");
+    drill = SandboxFixture.of(server, 1, true);
+    server.runTo(drill.path(), 20, drill.trainer());
+    assertThat(send("POST", "/shell", "{\"line\": \"kubectl delete pod store-1\"}", drill.onCall()))
+        .extracting(HttpResponse::statusCode)
+        .isEqualTo(200);
+    server.runTo(drill.path(), 40, drill.trainer());
+  }
+
+  @AfterAll
+  void stop() {
+    server.close();
+  }
+
+  private HttpResponse<String> send(String method, String path, String body, String token) {
+    return server.send(method, drill.path() + path, body, token);
+  }
+
+  private JsonNode get(String path, String token) {
+    return RunningServer.json(send("GET", path, "", token));
+  }
+
+  @Test
+  void bothRolesSeeTheTimelineAndOperatorActions() {
+    JsonNode timeline = get("/timeline", drill.onCall());
+
+    JsonNode full = get("/timeline", drill.trainer());
+    for (String field : List.of("lines", "campaigns", "landmarks", "acts")) {
+      assertThat(timeline.get(field)).isEqualTo(full.get(field));
+    }
+    assertThat(timeline.get("acts")).hasSize(1);
+    assertThat(timeline.get("acts").get(0).get("command").asText()).contains("store-1");
+    assertThat(full.get("phases").findValuesAsText("state")).contains("leader", "down");
+    assertThat(timeline.get("phases").findValuesAsText("state"))
+        .contains("leader", "unreachable")
+        .doesNotContain("down");
+    assertThat(timeline.get("lines").get("info")).hasSizeGreaterThanOrEqualTo(40);
+  }
+
+  @Test
+  void bothRolesReadTheLogAroundATime() {
+    JsonNode lines = get("/log?at=20&level=debug", drill.onCall()).get("lines");
+
+    assertThat(lines).isEqualTo(get("/log?at=20&level=debug", drill.trainer()).get("lines"));
+    assertThat(lines.findValuesAsText("at").stream().map(Double::valueOf))
+        .isSorted()
+        .anyMatch(at -> at <= 20)
+        .anyMatch(at -> at > 20);
+    assertThat(get("/log?level=warn", drill.onCall()).findValuesAsText("level"))
+        .doesNotContain("debug", "info");
+  }
+
+  @Test
+  void onlyTheTrainerSeesFaults() {
+    JsonNode faults = get("/faults", drill.trainer()).get("faults");
+
+    assertThat(faults).as("a restart by a responder is not a fault").hasSize(1);
+    assertThat(faults.get(0).get("entry").asText()).isEqualTo(SandboxFixture.FAULT_NAME);
+    assertThat(faults.get(0).get("from").asDouble()).isEqualTo(10);
+    assertThat(faults.get(0).get("to").asDouble()).isEqualTo(30);
+    assertForbidden("/faults");
+  }
+
+  @Test
+  void onlyTheTrainerSeesTheActionsThatAForkCanOmit() {
+    JsonNode acts = get("/forks", drill.trainer()).get("acts");
+
+    assertThat(acts.findValuesAsText("name"))
+        .containsExactly(SandboxFixture.FAULT_NAME, "command-0");
+    assertForbidden("/forks");
+  }
+
+  @Test
+  void onlyTheTrainerSeesPastMessages() {
+    JsonNode second = get("/network?from=12&to=13", drill.trainer());
+
+    assertThat(second.get("messages")).isNotEmpty();
+    assertThat(second.get("messages"))
+        .allSatisfy(message -> assertThat(message.get("arrived").asDouble()).isBetween(12.0, 13.0));
+    assertForbidden("/network?from=12&to=13");
+  }
+
+  @Test
+  void onlyTheTrainerSeesFaultyLinks() {
+    assertThat(get("/network?at=9", drill.trainer()).get("links")).isEmpty();
+    assertThat(get("/network?at=20", drill.trainer()).get("links"))
+        .isNotEmpty()
+        .allSatisfy(link -> assertThat(link.get("delaySeconds").asDouble()).isEqualTo(0.073));
+    assertForbidden("/network?at=20");
+  }
+
+  @Test
+  void trainerSeesHowWritesReachedQuorum() {
+    JsonNode writes = get("/network", drill.trainer()).get("writes");
+
+    assertThat(writes).isNotEmpty();
+    assertThat(writes)
+        .allSatisfy(
+            write -> {
+              assertThat(write.get("quorum").asDouble())
+                  .isGreaterThan(write.get("begun").asDouble());
+              assertThat(write.get("copies").findValuesAsText("to"))
+                  .isNotEmpty()
+                  .doesNotContain(write.get("coordinator").asText());
+              assertThat(write.get("copies").findValues("heard"))
+                  .as("includes the acknowledgment that completed the quorum")
+                  .anyMatch(
+                      acknowledged -> acknowledged.asDouble() <= write.get("quorum").asDouble());
+            });
+  }
+
+  private void assertForbidden(String path) {
+    HttpResponse<String> response = send("GET", path, "", drill.onCall());
+
+    assertThat(response.statusCode()).isEqualTo(403);
+    assertThat(response.body()).doesNotContain("chaos", SandboxFixture.FAULT_NAME);
+  }
+}

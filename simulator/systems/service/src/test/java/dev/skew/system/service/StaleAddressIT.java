@@ -1,0 +1,27 @@
+package dev.skew.system.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.world.meter.Signal;
+import org.junit.jupiter.api.Test;
+
+class StaleAddressIT {
+
+  @Test
+  void anInstanceWritesToTheFormerPrimaryUntilItRestarts() {
+    String services =
+        "graph: [{ name: web, endpoints: [{ name: POST /orders, calls: [postgres] }] }]";
+    try (ApplicationRun run =
+        new ApplicationRun("web postgres*2 etcd", services, "start: 5s, open: { rate: 2/s }")) {
+      run.advanceTo(20).perform("chaos service stale-address --service web --dependency postgres");
+      assertThat(run.increase(25, "web", Signal.REQUEST_DURATION, "500")).isZero();
+
+      run.perform("chaos patroni switchover").advanceTo(45);
+      assertThat(run.increase(55, "web", Signal.REQUEST_DURATION, "200")).isZero();
+
+      run.perform("chaos node restart --nodes web-0 --down 1s").advanceTo(65);
+      assertThat(run.value("web", Signal.REQUEST_DURATION, "200")).isPositive();
+      assertThat(run.value("web", Signal.REQUEST_DURATION, "500")).isZero();
+    }
+  }
+}
