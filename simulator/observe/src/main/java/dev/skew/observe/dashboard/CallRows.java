@@ -1,5 +1,6 @@
 package dev.skew.observe.dashboard;
 
+import dev.skew.observe.dashboard.PanelDefinition.Input;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,9 +20,6 @@ final class CallRows {
 
   /** The failure rate at which a circuit breaker with default settings opens. */
   private static final double OPEN_THRESHOLD = 0.5;
-
-  /** The position of the success rate among the queries of the summary and the outcomes. */
-  private static final int SUCCEEDED = 2;
 
   /** A timeout below this share of the recommendation is an alert instead of a warning. */
   private static final double FAR_TOO_SHORT_RATIO = 0.5;
@@ -49,23 +47,26 @@ final class CallRows {
 
   private CallRows() {}
 
-  /** The first row, the share within the timeout, is rated only if the success rate is unknown. */
-  static List<Row> summary(List<Row> rows) {
-    Row inTime = rows.get(0);
+  /** The share within the timeout is rated only if the success rate is unknown. */
+  static List<Row> summary(PanelDefinition panel, List<Row> rows) {
+    int inTimeIndex = panel.indexOf(Input.WITHIN_TIMEOUT);
+    Row inTime = rows.get(inTimeIndex);
+    Row successRate = rows.get(panel.indexOf(Input.SUCCESS_RATE));
     Figure share = inTime.figures().get(0);
     List<Row> rated = new ArrayList<>(rows);
     rated.set(
-        0,
-        rows.get(SUCCEEDED).figures().get(0).isKnown()
+        inTimeIndex,
+        successRate.figures().get(0).isKnown()
             ? new Row(
                 inTime.label(), new Figure(share.value(), share.unit(), Limits.NONE, share.query()))
             : neverOk(inTime));
     return rated;
   }
 
-  static List<Row> outcomes(List<Row> rows) {
+  static List<Row> outcomes(PanelDefinition panel, List<Row> rows) {
+    int successColumn = panel.indexOf(Input.SUCCESS_RATE);
     return rows.stream()
-        .map(row -> row.figures().get(SUCCEEDED).isKnown() ? row : neverOk(row))
+        .map(row -> row.figures().get(successColumn).isKnown() ? row : neverOk(row))
         .toList();
   }
 

@@ -24,7 +24,7 @@ import java.util.Objects;
  * row per series), {@code heatmap} (a column per query with data), {@code matrix} (a column per
  * value of the label in the query's title), {@code windows} (a row per series of its {@code
  * subjects}; a query has no value until there is data for its {@code window}), {@code changes}, or
- * one whose rows {@link CallRows} computes from queries in a fixed order.
+ * one whose rows {@link CallRows} computes from the queries that name an {@code input}.
  *
  * <p>A query has a {@code title} and a {@code query}. {@code formerly} is its previous text, under
  * which stored runs keep their values.
@@ -116,7 +116,8 @@ record DashboardFile(String title, List<PanelDefinition> panels) {
   private static Query query(
       YamlValue query, Map<String, YamlValue> inherited, Fragments fragments) {
     Map<String, YamlValue> fields = new LinkedHashMap<>(inherited);
-    fields.putAll(query.fields("title", "row", "unit", "limits", "query", "window", "formerly"));
+    fields.putAll(
+        query.fields("title", "row", "unit", "limits", "query", "window", "formerly", "input"));
     return new Query(
         text(fields, "title"),
         text(fields, "row"),
@@ -124,7 +125,8 @@ record DashboardFile(String title, List<PanelDefinition> panels) {
         Limits.parse(fragments.expand(text(fields, "limits"))),
         fragments.expand(text(fields, "query")),
         text(fields, "window"),
-        text(fields, "formerly"));
+        text(fields, "formerly"),
+        constant(text(fields, "input"), PanelDefinition.Input.NONE));
   }
 
   private static String text(Map<String, YamlValue> fields, String key) {

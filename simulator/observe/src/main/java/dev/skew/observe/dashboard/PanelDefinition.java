@@ -1,5 +1,6 @@
 package dev.skew.observe.dashboard;
 
+import dev.skew.kernel.Checks;
 import java.util.List;
 
 /**
@@ -34,6 +35,33 @@ record PanelDefinition(
     CIRCUIT_BREAKERS
   }
 
+  /** What a query supplies to a panel whose rows {@link CallRows} computes. */
+  enum Input {
+    /** The query is shown as it is. */
+    NONE,
+    BUCKETS,
+    LATE,
+    NEVER,
+    WITHIN_TIMEOUT,
+    SUCCESS_RATE,
+    CONFIGURED_TIMEOUT,
+    RECOMMENDED_TIMEOUT,
+    FAILURE_RATE,
+    BREAKER_STATES
+  }
+
+  /** The only query that supplies an input. */
+  Query query(Input input) {
+    List<Query> found = queries.stream().filter(each -> each.input() == input).toList();
+    Checks.check(found.size() == 1, "panel %s has %d queries for %s", id, found.size(), input);
+    return found.get(0);
+  }
+
+  /** The index of an input's row or column, in a panel that has one for each query. */
+  int indexOf(Input input) {
+    return queries.indexOf(query(input));
+  }
+
   /**
    * A query with all fragments expanded.
    *
@@ -48,10 +76,11 @@ record PanelDefinition(
       Limits limits,
       String text,
       String window,
-      String formerly) {
+      String formerly,
+      Input input) {
 
     Query withText(String other) {
-      return new Query(title, row, unit, limits, other, window, formerly);
+      return new Query(title, row, unit, limits, other, window, formerly, input);
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.observe.dashboard;
 
 import dev.skew.observe.dashboard.Panel.Form;
+import dev.skew.observe.dashboard.PanelDefinition.Input;
 import dev.skew.observe.dashboard.PanelDefinition.Query;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
@@ -34,25 +35,39 @@ final class PanelEvaluator {
       case MATRIX -> grid(Form.TABLE, new TreeMap<>());
       case WINDOWS -> panel(Form.TABLE, titles, windows());
       case CHANGES -> panel(Form.TABLE, ChangeMarkers.COLUMNS, ChangeMarkers.rows(querier));
-      case LATENCY_DISTRIBUTION ->
-          panel(
-              Form.BARS,
-              List.of(),
-              CallRows.distribution(figures(0), row(queries.get(1)), row(queries.get(2))));
-      case TIMEOUT_SUMMARY -> panel(Form.FIGURES, List.of(), CallRows.summary(rowPerQuery()));
-      case TIMEOUT_OUTCOMES -> panel(Form.TABLE, titles, CallRows.outcomes(columnPerQuery()));
-      case TIMEOUT_LADDER -> panel(Form.TABLE, titles, CallRows.ladder(figures(0), figures(1)));
-      case CIRCUIT_BREAKERS ->
-          panel(Form.TABLE, titles.subList(0, 1), CallRows.breakers(figures(0), figures(1)));
+      case LATENCY_DISTRIBUTION -> panel(Form.BARS, List.of(), latencyDistribution());
+      case TIMEOUT_SUMMARY ->
+          panel(Form.FIGURES, List.of(), CallRows.summary(definition, rowPerQuery()));
+      case TIMEOUT_OUTCOMES ->
+          panel(Form.TABLE, titles, CallRows.outcomes(definition, columnPerQuery()));
+      case TIMEOUT_LADDER -> timeoutLadder();
+      case CIRCUIT_BREAKERS -> circuitBreakers();
     };
+  }
+
+  private List<Row> latencyDistribution() {
+    return CallRows.distribution(
+        querier.figures(definition.query(Input.BUCKETS)),
+        row(definition.query(Input.LATE)),
+        row(definition.query(Input.NEVER)));
+  }
+
+  private Panel timeoutLadder() {
+    Query configured = definition.query(Input.CONFIGURED_TIMEOUT);
+    Query recommended = definition.query(Input.RECOMMENDED_TIMEOUT);
+    List<Row> rows = CallRows.ladder(querier.figures(configured), querier.figures(recommended));
+    return panel(Form.TABLE, List.of(configured.title(), recommended.title()), rows);
+  }
+
+  private Panel circuitBreakers() {
+    Query failureRate = definition.query(Input.FAILURE_RATE);
+    Query states = definition.query(Input.BREAKER_STATES);
+    List<Row> rows = CallRows.breakers(querier.figures(failureRate), querier.figures(states));
+    return panel(Form.TABLE, List.of(failureRate.title()), rows);
   }
 
   private Panel panel(Form form, List<String> columns, List<Row> rows) {
     return new Panel(definition.id(), definition.title(), form, definition.target(), columns, rows);
-  }
-
-  private Map<String, Figure> figures(int queryIndex) {
-    return querier.figures(queries.get(queryIndex));
   }
 
   private Row row(Query query) {

@@ -33,14 +33,17 @@ panels:
     unit: share
     queries:
       - title: buckets
+        input: buckets
         row: "{le}"
         query: sum by (le) (increase(http_request_duration_seconds_bucket[1h])) / scalar($sent)
       # Responses after the client's timeout, which are in no bucket.
       - title: late
+        input: late
         query: |-
           sum(clamp_min(increase(messages_received_total[1h])
             - increase(http_request_duration_seconds_count[1h]), 0))
           / $sent
       - title: never
+        input: never
         limits: $lossLimits
         query: clamp_min(1 - sum(increase(messages_received_total[1h])) / $sent, 0)

@@ -47,6 +47,7 @@ panels:
     queries:
       # These limits apply only to models 1 and 2, which export no outcomes.
       - title: within timeout
+        input: within-timeout
         unit: share
         limits: warn below 0.7, page 0.5
         query: $withinTimeout(sum)
@@ -55,6 +56,7 @@ panels:
         limits: $multiplierLimits
         query: $retryMultiplier([1m])
       - title: lowest success (1m)
+        input: success-rate
         unit: share
         limits: $successLimits
         query: min($outcomeShare(success; 1m))

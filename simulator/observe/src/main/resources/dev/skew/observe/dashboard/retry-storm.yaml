@@ -33,6 +33,7 @@ panels:
     queries:
       # A disabled breaker computes no failure rate, so that of the last minute stands in.
       - title: failure rate
+        input: failure-rate
         row: "{name}"
         unit: share
         query: |-
@@ -41,5 +42,6 @@ panels:
             and on (name) resilience4j_circuitbreaker_state{state="disabled"} == 1
           or max by (name) (resilience4j_circuitbreaker_failure_rate) / 100
       - title: states
+        input: breaker-states
         row: "{name} {state}"
         query: max by (name, state) (resilience4j_circuitbreaker_state) == 1

@@ -13,6 +13,7 @@ panels:
         unit: share
         query: $withinTimeout($sumByPath)
       - title: succeeded (1m)
+        input: success-rate
         unit: share
         limits: $successLimits
         query: $outcomeShare(success; 1m)
@@ -35,10 +36,12 @@ panels:
     unit: seconds
     queries:
       - title: configured
+        input: configured-timeout
         query: max by (service, destination) (request_timeout_seconds)
       # Twice the p99 latency, plus the callee's own downstream timeout, plus 100 ms. A queue answers
       # before it delivers, and the timeout of an ingress is only a last resort.
       - title: recommended
+        input: recommended-timeout
         query: |-
           2 * histogram_quantile(0.99, sum by (le, service, destination)
                 (rate(http_request_duration_seconds_bucket[1h])))
