@@ -46,13 +46,11 @@ public final class Backends {
 
   /** The error that a new connection would get. */
   public Optional<String> refusal(Role role) {
-    long limit = server.parameters().amount(Parameter.MAX_CONNECTIONS);
-    long reserved = server.parameters().amount(Parameter.SUPERUSER_RESERVED_CONNECTIONS);
     Database.Login login = server.data().database.login(role);
     if (server.isStopping()) {
       return Optional.of(Errors.SHUTTING_DOWN);
     }
-    if (byPid.size() >= limit) {
+    if (freeSlots() <= 0) {
       return Optional.of(Errors.TOO_MANY_CLIENTS);
     }
     if (!login.isAllowed()) {
@@ -61,20 +59,30 @@ public final class Backends {
     if (role == Role.POSTGRES) {
       return Optional.empty();
     }
-    if (login.connectionLimit() >= 0 && count(role) >= login.connectionLimit()) {
+    if (freeWithinRoleLimit(role) <= 0) {
       return Optional.of("FATAL:  too many connections for role \"" + role.label() + "\"");
     }
-    return byPid.size() >= limit - reserved ? Optional.of(Errors.SLOTS_RESERVED) : Optional.empty();
+    return freeUnreservedSlots() <= 0 ? Optional.of(Errors.SLOTS_RESERVED) : Optional.empty();
   }
 
   /** How many more connections the application can open. */
   public long freeForApplication() {
-    long free =
-        server.parameters().amount(Parameter.MAX_CONNECTIONS)
-            - server.parameters().amount(Parameter.SUPERUSER_RESERVED_CONNECTIONS)
-            - byPid.size();
-    long roleLimit = server.data().database.login(Role.APP).connectionLimit();
-    return Math.max(0, roleLimit < 0 ? free : Math.min(free, roleLimit - count(Role.APP)));
+    return Math.max(0, Math.min(freeUnreservedSlots(), freeWithinRoleLimit(Role.APP)));
+  }
+
+  private long freeSlots() {
+    return server.parameters().amount(Parameter.MAX_CONNECTIONS) - byPid.size();
+  }
+
+  /** Negative while superusers occupy reserved slots. */
+  private long freeUnreservedSlots() {
+    return freeSlots() - server.parameters().amount(Parameter.SUPERUSER_RESERVED_CONNECTIONS);
+  }
+
+  /** Negative if the role's limit was lowered below the number of its open sessions. */
+  private long freeWithinRoleLimit(Role role) {
+    long limit = server.data().database.login(role).connectionLimit();
+    return limit < 0 ? Long.MAX_VALUE : limit - count(role);
   }
 
   /** Opens a session; null if there is a {@link #refusal}. */
