@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -17,18 +18,22 @@ record Clause(List<RowToken> tokens, Mood mood, Map<String, BitSet> phrases) {
 
   /** How a clause relates to the events at the time of its row. */
   enum Mood {
-    EVENT(""),
+    EVENT,
     /** A discovery or a stated cause, which started earlier. */
-    FINDING(""),
+    FINDING,
     HYPOTHESIS("a hypothesis, question or plan"),
     ALERT("an alert or status update"),
     ONGOING("a status update on something that began earlier");
 
     /** The reason why it suggests no command; empty if it can suggest one. */
-    final String skipReason;
+    final Optional<String> skipReason;
+
+    Mood() {
+      this.skipReason = Optional.empty();
+    }
 
     Mood(String skipReason) {
-      this.skipReason = skipReason;
+      this.skipReason = Optional.of(skipReason);
     }
   }
 

@@ -82,8 +82,10 @@ record DraftInventory(
   }
 
   /** Empty if the host has no node. */
-  String groupOfHost(String host) {
-    return groupOf(hosts.getOrDefault(host, ""));
+  Optional<String> groupOfHost(String host) {
+    return Optional.ofNullable(hosts.get(host))
+        .map(DraftInventory::groupOf)
+        .filter(group -> !group.isEmpty());
   }
 
   /** In the order of the plugins. */

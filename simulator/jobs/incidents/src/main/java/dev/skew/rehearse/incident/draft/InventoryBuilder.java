@@ -236,7 +236,7 @@ final class InventoryBuilder {
 
   /** An unnamed database is the product that the document names most, or else unknown. */
   private String nameDatabase() {
-    String role = SystemTerms.databaseAmong(rankedGroups());
+    String role = SystemTerms.databaseAmong(rankedGroups()).orElse("");
     UnaryOperator<String> named = group -> group.equals(SystemTerms.DATABASE) ? role : group;
     Map<String, Integer> unnamed = new LinkedHashMap<>(mentions);
     mentions.clear();

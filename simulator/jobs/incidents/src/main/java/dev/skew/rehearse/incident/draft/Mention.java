@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident.draft;
 
 import java.util.BitSet;
+import java.util.Optional;
 
 /**
  * A rule that matches a clause.
@@ -8,7 +9,7 @@ import java.util.BitSet;
  * @param matched the positions of the phrase's words
  * @param skipReason why it suggests no command, such as a negation; empty if it can suggest one
  */
-record Mention(PhraseRule rule, Clause clause, BitSet matched, String skipReason) {
+record Mention(PhraseRule rule, Clause clause, BitSet matched, Optional<String> skipReason) {
 
   /**
    * Interprets a match in its clause: "packet loss stopped" is a recovery, and "no packet loss" is
@@ -31,32 +32,32 @@ record Mention(PhraseRule rule, Clause clause, BitSet matched, String skipReason
         effective, clause, matched, skipReason(rule, effective, clause, rest, matched));
   }
 
-  private static String skipReason(
+  private static Optional<String> skipReason(
       PhraseRule rule, PhraseRule effective, Clause clause, Clause rest, BitSet matched) {
     if (clause.says("user-facing") && !rule.topic().equals("load") && !clause.has(RowToken.HOST)) {
-      return "about the product, not its infrastructure";
+      return Optional.of("about the product, not its infrastructure");
     }
     if (clause.tokens().stream().map(RowToken::value).anyMatch(HostNames::isUnsimulated)) {
-      return "about a system that Skew does not simulate";
+      return Optional.of("about a system that Skew does not simulate");
     }
     if (clause.says("not-production") && !clause.has(RowToken.HOST) && rule.isFault()) {
-      return "not about production";
+      return Optional.of("not about production");
     }
     if (rule.topic().equals("timeout") && clause.says("server-timeout")) {
-      return "a server setting, which a run cannot change";
+      return Optional.of("a server setting, which a run cannot change");
     }
     if (clause.says("almost-full") || (rule.topic().equals("crash") && clause.says("down-to"))) {
-      return "a level, not a failure";
+      return Optional.of("a level, not a failure");
     }
     int without = clause.indexOf("without");
     if ((rest.says("negation") && !(isNoLonger(rest) && rule.isFault()))
         || (without >= 0 && without < matched.length())) {
-      return "a negation";
+      return Optional.of("a negation");
     }
     if (effective.kind() == PhraseRule.Kind.ACTION
         && rest.says("unsuccessful")
         && !clause.says("failed-thing")) {
-      return "an attempt that may not have succeeded";
+      return Optional.of("an attempt that may not have succeeded");
     }
     return clause.mood().skipReason;
   }

@@ -124,7 +124,7 @@ final class Suggester {
         new RowEvent("", row, kind, Vocabulary.STANDARD.topicOf(command), anywhere, now(), false);
     history.add(event);
     active.add(event);
-    targets.setAffected(DraftInventory.groupsIn(command).keySet().stream().findFirst().orElse(""));
+    targets.setAffected(DraftInventory.groupsIn(command).keySet().stream().findFirst());
     return decision;
   }
 
@@ -148,8 +148,8 @@ final class Suggester {
 
   private void consider(List<Mention> alternatives) {
     for (Mention mention : preferringRepair(alternatives)) {
-      if (!mention.skipReason().isEmpty()) {
-        omissions.add(mention.skipReason());
+      if (mention.skipReason().isPresent()) {
+        omissions.add(mention.skipReason().get());
         return;
       }
       if (mention.rule().topic().equals("resolved") && !TargetResolver.matchesService(mention)) {
@@ -264,7 +264,7 @@ final class Suggester {
       omissions.add("read as an effect of the cause in row " + (lastFinding + 1));
     } else if (emit(mention, target)) {
       isResolved &= isFinding;
-      targets.setAffected(target.group());
+      targets.setAffected(Optional.of(target.group()));
       if (rule.isSymptom()) {
         notes.add("the row gives a symptom, and its cause is assumed");
       }

@@ -60,8 +60,8 @@ record SystemTerms(String role, Map<SystemTerms.Setting, List<String>> settings)
   }
 
   /** The first of these with a primary, which "the database" means; empty if there is none. */
-  static String databaseAmong(Collection<String> groups) {
-    return groups.stream().filter(group -> of(group).has(Setting.PRIMARY)).findFirst().orElse("");
+  static Optional<String> databaseAmong(Collection<String> groups) {
+    return groups.stream().filter(group -> of(group).has(Setting.PRIMARY)).findFirst();
   }
 
   List<String> words(Setting setting) {

@@ -11,22 +11,25 @@ import java.util.Optional;
  */
 final class TargetResolver {
 
+  /** The primary of an inventory without a database. No node has this name. */
+  private static final String NO_PRIMARY = "-0";
+
   private final DraftInventory inventory;
 
   /** The role that "the database" means, and whose primary it follows; empty if there is none. */
-  private final String database;
+  private final Optional<String> database;
 
   private String primary;
   private String formerPrimary;
   private boolean hasFault;
 
-  /** The group of the latest fault; empty before the first. */
-  private String affected = "";
+  /** The group of the latest fault; empty before the first, or if that fault names none. */
+  private Optional<String> affected = Optional.empty();
 
   TargetResolver(DraftInventory inventory) {
     this.inventory = inventory;
     this.database = SystemTerms.databaseAmong(inventory.sizes().keySet());
-    this.primary = database + "-0";
+    this.primary = database.map(role -> role + "-0").orElse(NO_PRIMARY);
     this.formerPrimary = primary;
   }
 
@@ -43,8 +46,8 @@ final class TargetResolver {
     primary = node;
   }
 
-  /** Records the group of a fault. */
-  void setAffected(String group) {
+  /** Records a fault, with its group if it names one. */
+  void setAffected(Optional<String> group) {
     hasFault = true;
     affected = group;
   }
@@ -60,7 +63,9 @@ final class TargetResolver {
     Optional<ClauseTarget> target =
         clause.has(RowToken.HOST)
             ? named(hosts, clause, rule)
-            : groupOf(mention, hosts).flatMap(group -> within(group, mention, hosts));
+            : groupOf(mention, hosts)
+                .filter(group -> !isForeign(mention) && inventory.sizes().containsKey(group))
+                .flatMap(group -> within(group, mention, hosts));
     return target
         .filter(found -> !isAboutReplica(clause, rule, found.group()) || !replicas().isEmpty())
         .filter(found -> rule.role().map(found.group()::equals).orElse(true))
@@ -68,15 +73,21 @@ final class TargetResolver {
         .filter(found -> rule.with().isEmpty() || inventory.sizes().containsKey(rule.with()));
   }
 
+  private boolean isDatabase(String group) {
+    return database.equals(Optional.of(group));
+  }
+
   private boolean isAboutReplica(Clause clause, PhraseRule rule, String group) {
-    return group.equals(database)
+    return isDatabase(group)
         && (rule.scope() == Scope.REPLICA || clause.says("replica") || clause.has("replicas"));
   }
 
   /** For a clause without hosts, given those elsewhere in its row. */
   private Optional<ClauseTarget> within(String group, Mention mention, List<String> nearHosts) {
     List<String> hosts =
-        nearHosts.stream().filter(host -> inventory.groupOfHost(host).equals(group)).toList();
+        nearHosts.stream()
+            .filter(host -> inventory.groupOfHost(host).equals(Optional.of(group)))
+            .toList();
     Optional<ClauseTarget> nearby =
         hosts.isEmpty()
             ? Optional.of(assumed(mention.rule(), group))
@@ -85,7 +96,7 @@ final class TargetResolver {
   }
 
   private Optional<ClauseTarget> named(List<String> hosts, Clause clause, PhraseRule rule) {
-    if (hosts.stream().map(inventory::groupOfHost).anyMatch(String::isEmpty)) {
+    if (hosts.stream().map(inventory::groupOfHost).anyMatch(Optional::isEmpty)) {
       return Optional.empty();
     }
     List<String> nodes = hosts.stream().map(inventory.hosts()::get).distinct().toList();
@@ -147,11 +158,11 @@ final class TargetResolver {
           .findFirst()
           .map(word -> ClauseTarget.stated(group, List.of(word)));
     }
-    if (group.equals(database) && clause.says("primary") && (!isReplica || clause.says("former"))) {
+    if (isDatabase(group) && clause.says("primary") && (!isReplica || clause.says("former"))) {
       return Optional.of(
           ClauseTarget.stated(group, List.of(clause.says("former") ? formerPrimary : primary)));
     }
-    if (group.equals(database) && clause.says("replica")) {
+    if (isDatabase(group) && clause.says("replica")) {
       return candidates.stream()
           .findFirst()
           .map(node -> ClauseTarget.assumed(group, List.of(node)));
@@ -174,13 +185,15 @@ final class TargetResolver {
   }
 
   private List<String> replicas() {
-    return inventory.nodes(database).stream().filter(node -> !node.equals(primary)).toList();
+    return database.map(inventory::nodes).orElse(List.of()).stream()
+        .filter(node -> !node.equals(primary))
+        .toList();
   }
 
   private ClauseTarget assumed(PhraseRule rule, String group) {
     List<String> nodes = inventory.nodes(group);
     String node = nodes.get(nodes.size() - 1);
-    if (group.equals(database)) {
+    if (isDatabase(group)) {
       node =
           rule.scope() == Scope.REPLICA ? replicas().stream().findFirst().orElse(primary) : primary;
     } else if (SystemTerms.of(group).has(Setting.PRIMARY) && rule.scope() != Scope.REPLICA) {
@@ -190,35 +203,47 @@ final class TargetResolver {
   }
 
   /**
-   * The group of a clause without hosts. If the clause names none, it is that of the hosts in its
-   * row, the subject of the document, or that of the latest fault.
+   * The group of a clause without hosts; empty if unknown, as for a database whose product the
+   * document does not name.
    */
   private Optional<String> groupOf(Mention mention, List<String> nearHosts) {
+    Clause clause = mention.clause();
+    List<String> systems = clause.systems();
+    Optional<SystemTerms> ruleSystem = mention.rule().role().map(SystemTerms::of);
+    boolean usesOwnWords =
+        ruleSystem.stream()
+            .flatMap(system -> system.words(Setting.OWN_WORDS).stream())
+            .anyMatch(clause::has);
+    if (usesOwnWords) {
+      return mention
+          .rule()
+          .role()
+          .filter(systems::contains)
+          .or(() -> groupFromContext(mention, nearHosts));
+    }
+    boolean isDatabaseRule = ruleSystem.filter(system -> system.has(Setting.PRIMARY)).isPresent();
+    boolean namesStore =
+        !systems.isEmpty()
+            || namesPrimary(clause)
+            || (isDatabaseRule && clause.says("database-word"));
+    return namesStore
+        ? systems.stream().filter(SystemTerms::isRole).findFirst().or(() -> database)
+        : groupFromContext(mention, nearHosts);
+  }
+
+  /**
+   * For a clause that names no data store: the group of the hosts in its row, that of the latest
+   * fault, or the subject of the document.
+   */
+  private Optional<String> groupFromContext(Mention mention, List<String> nearHosts) {
+    if (!nearHosts.isEmpty()) {
+      return inventory.groupOfHost(nearHosts.get(0));
+    }
     Clause clause = mention.clause();
     boolean namesService =
         clause.has(RowToken.SERVICE)
             || clause.positions().anyMatch(index -> isOther("service", mention, index));
-    return namedGroup(mention.rule(), clause)
-        .or(() -> nearHosts.stream().findFirst().map(inventory::groupOfHost))
-        .or(() -> namesService ? Optional.empty() : Optional.of(impliedGroup(mention.rule())))
-        .filter(group -> !isForeign(mention) && inventory.sizes().containsKey(group));
-  }
-
-  /** The empty string for a database of an unknown product. */
-  private Optional<String> namedGroup(PhraseRule rule, Clause clause) {
-    String own = rule.role().orElse("");
-    List<String> systems = clause.systems();
-    if (SystemTerms.of(own).words(Setting.OWN_WORDS).stream().anyMatch(clause::has)) {
-      return Optional.of(own).filter(systems::contains);
-    }
-    boolean isDatabase =
-        !systems.isEmpty()
-            || namesPrimary(clause)
-            || (SystemTerms.of(own).has(Setting.PRIMARY) && clause.says("database-word"));
-    return systems.stream()
-        .filter(SystemTerms::isRole)
-        .findFirst()
-        .or(() -> Optional.of(database).filter(any -> isDatabase));
+    return namesService ? Optional.empty() : impliedGroup(mention.rule());
   }
 
   private static boolean namesPrimary(Clause clause) {
@@ -227,9 +252,11 @@ final class TargetResolver {
   }
 
   /** A fault that any machine can have does not follow from an earlier fault of a data store. */
-  private String impliedGroup(PhraseRule rule) {
+  private Optional<String> impliedGroup(PhraseRule rule) {
     boolean isGeneric = rule.isFault() && rule.role().isEmpty();
-    return SystemTerms.isRole(affected) && !isGeneric ? affected : inventory.subject();
+    return affected
+        .filter(group -> SystemTerms.isRole(group) && !isGeneric)
+        .or(() -> Optional.of(inventory.subject()).filter(subject -> !subject.isEmpty()));
   }
 
   /** Whether a clause is about something other than the servers of a data store. */
