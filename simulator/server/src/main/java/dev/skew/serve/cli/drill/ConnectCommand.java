@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.drill;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.connect.LoopbackCertificate;
 import dev.skew.serve.cli.connect.ToolFiles;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,6 +43,29 @@ import picocli.CommandLine.Parameters;
           + " if you earn a medal. See docs/own-tools.md."
     })
 public final class ConnectCommand extends CliCommand {
+
+  private static final Pattern LINK = Pattern.compile("(?i)https?://.*");
+
+  /** An argument with a file extension or a directory separator. */
+  private static final Pattern FILE_PATH = Pattern.compile(".*[./\\\\].*");
+
+  private static final Pattern DIRECTORY_OR_EXTENSION = Pattern.compile(".*/|\\.ya?ml$");
+
+  private static final long DEFAULT_SCENARIO_SEED = 1;
+
+  /** Where the sandbox of a scenario runs. */
+  private enum Hosting {
+    /** On a server that outlives this command. */
+    SHARED,
+    /** In this process. */
+    PRIVATE;
+
+    String earlyExitMessage(String sandboxId) {
+      return this == SHARED
+          ? "Sandbox " + sandboxId + " stays on the server."
+          : LocalTraining.ABANDONED;
+    }
+  }
 
   @Parameters(
       paramLabel = "DRILL",
@@ -92,14 +117,14 @@ public final class ConnectCommand extends CliCommand {
 
   @Override
   public Integer call() throws IOException {
-    if (target != null && target.matches("(?i)https?://.*")) {
+    if (target != null && LINK.matcher(target).matches()) {
       remote.useLink(target);
       target = null;
     }
     validate();
     Optional<DebriefFile> debriefFile = Optional.ofNullable(report).map(DebriefFile::of);
-    Path chosen = directory == null ? TraineeOptions.dataFile("connect") : directory;
-    try (ToolFiles files = ToolFiles.reserve(chosen)) {
+    Path toolDirectory = directory == null ? TraineeOptions.dataFile("connect") : directory;
+    try (ToolFiles files = ToolFiles.reserve(toolDirectory)) {
       console.live("Starting...");
       ConnectionOutput output =
           format.isJson()
@@ -137,20 +162,25 @@ public final class ConnectCommand extends CliCommand {
     RemoteSandbox server = remote.openServer(console);
     RemoteTraining training = new RemoteTraining(server, trainee.abandons(), step);
     if (target != null && !training.syllabus().names().contains(target) && isScenario(target)) {
-      return playScenario(connection, server, Path.of(target), true);
+      return playScenario(connection, server, Path.of(target), Hosting.SHARED);
     }
     RemoteTraining.Hosted drill = training.start(request(training));
-    return connection.play(drill.sandbox(), "", step, drill.earlyExitMessage());
+    return connection.play(drill.sandbox(), Optional.empty(), step, drill.earlyExitMessage());
   }
 
-  /** The drill and its result are those of {@code skew train}, with the same progress file. */
   private @Nullable Debrief playHere(Connection connection) throws IOException {
     Course played = course == null ? Course.standard() : CourseReader.course(course, null, console);
     if (target != null && played.find(target).isEmpty() && isScenario(target)) {
       try (PrivateServer server = new PrivateServer(played, services.version())) {
-        return playScenario(connection, server.client(), Path.of(target), false);
+        return playScenario(connection, server.client(), Path.of(target), Hosting.PRIVATE);
       }
     }
+    return playLocalDrill(connection, played);
+  }
+
+  /** The drill and its result are those of {@code skew train}, with the same progress file. */
+  private @Nullable Debrief playLocalDrill(Connection connection, Course played)
+      throws IOException {
     LocalTraining local =
         new LocalTraining(played, trainee.progressFile(), console, services.wallNanos());
     AttemptRequest request = request(local);
@@ -162,7 +192,7 @@ public final class ConnectCommand extends CliCommand {
     try (PrivateServer server = new PrivateServer(onlyChosen, services.version())) {
       RemoteSandbox sandbox =
           new RemoteTraining(server.client(), false, step).start(hosted).sandbox();
-      Debrief debrief = connection.play(sandbox, "", step, LocalTraining.ABANDONED);
+      Debrief debrief = connection.play(sandbox, Optional.empty(), step, LocalTraining.ABANDONED);
       if (debrief != null) {
         local.record(request, assignment, debrief.score());
       }
@@ -177,21 +207,19 @@ public final class ConnectCommand extends CliCommand {
   }
 
   private static boolean isScenario(String argument) {
-    return argument.matches(".*[./\\\\].*") || IncidentSource.isScenario(Path.of(argument));
+    return FILE_PATH.matcher(argument).matches() || IncidentSource.isScenario(Path.of(argument));
   }
 
   private @Nullable Debrief playScenario(
-      Connection connection, RemoteSandbox server, Path scenario, boolean isShared)
+      Connection connection, RemoteSandbox server, Path scenario, Hosting hosting)
       throws IOException {
     Map<String, Object> body = RemoteDrill.scenarioFields(console, scenario, null, monitoring);
-    body.put("seed", seed == null ? 1 : seed);
+    body.put("seed", seed == null ? DEFAULT_SCENARIO_SEED : seed);
     body.putAll(step == null ? Map.of("selfPaced", true) : Map.of("step", step));
-    var created = server.post("/api/sandboxes", body);
+    JsonNode created = server.post("/api/sandboxes", body);
     String id = created.path("id").asText();
-    return connection.play(
-        server.withToken(created.at("/tokens/onCall").asText()).forSandbox(id),
-        scenario.toString().replaceAll(".*/|\\.ya?ml$", ""),
-        step,
-        isShared ? "Sandbox " + id + " stays on the server." : LocalTraining.ABANDONED);
+    RemoteSandbox sandbox = server.withToken(created.at("/tokens/onCall").asText()).forSandbox(id);
+    String name = DIRECTORY_OR_EXTENSION.matcher(scenario.toString()).replaceAll("");
+    return connection.play(sandbox, Optional.of(name), step, hosting.earlyExitMessage(id));
   }
 }

@@ -47,7 +47,8 @@ record Connection(
         sandbox.get("").path("state").asText().equals("paused")
             ? "The clock is paused. In a stepped drill, each change advances it; otherwise the trainer does."
             : "The clock is running.";
-    Debrief debrief = serve(sandbox, "", clock, Mode.JOINED, "The sandbox stays on the server.");
+    Debrief debrief =
+        serve(sandbox, Optional.empty(), clock, Mode.JOINED, "The sandbox stays on the server.");
     return debrief == null || debrief.passes() ? ExitCode.MET : ExitCode.FAILED;
   }
 
@@ -58,7 +59,10 @@ record Connection(
    * @return null if the user leaves before the end
    */
   @Nullable Debrief play(
-      RemoteSandbox sandbox, String scenario, @Nullable String step, String earlyExitMessage)
+      RemoteSandbox sandbox,
+      Optional<String> scenario,
+      @Nullable String step,
+      String earlyExitMessage)
       throws IOException {
     String clock =
         step == null
@@ -70,14 +74,18 @@ record Connection(
   }
 
   private @Nullable Debrief serve(
-      RemoteSandbox sandbox, String scenario, String clock, Mode mode, String earlyExitMessage)
+      RemoteSandbox sandbox,
+      Optional<String> scenario,
+      String clock,
+      Mode mode,
+      String earlyExitMessage)
       throws IOException {
     JsonNode state = sandbox.get("");
     boolean isDrill = state.path("drill").asBoolean();
     Briefing briefing = Briefing.read(sandbox.get("/drill").path("course"));
     // A role that must not know the name gets the title, if there is one.
     String name =
-        Stream.of(briefing.name(), scenario, briefing.title(), state.path("id").asText())
+        Stream.of(briefing.name(), scenario.orElse(""), briefing.title(), state.path("id").asText())
             .filter(each -> !each.isEmpty())
             .findFirst()
             .orElse("");
