@@ -15,12 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A service or a data store of the draft. The steps of drafting fill in its fields. */
 final class Node {
 
-  /** What it is in the scenario. */
+  /** What a node becomes in the scenario. */
   enum Role {
     APPLICATION,
     INGRESS,
@@ -39,7 +40,9 @@ final class Node {
     TRAFFIC,
     ADDRESS,
     START_ORDER,
-    /** An address in a set of variables that also has the caller's own. */
+    /**
+     * An address in a shared set of variables, which may list services that the caller never uses.
+     */
     DIRECTORY,
     ASSUMED
   }
@@ -52,10 +55,10 @@ final class Node {
     double share = 1;
     boolean isOptional;
 
-    /** Whether only the name of a setting suggests it, without an address. */
+    /** Whether only the name of a setting suggests the call, without an address. */
     boolean isByName;
 
-    /** Whether the user has stated its share. */
+    /** Whether the user has stated the share of requests that make this call. */
     boolean hasShare;
 
     /** The measured requests per second; 0 if they are unknown. */
@@ -90,17 +93,29 @@ final class Node {
       hasShare = other.hasShare;
     }
 
-    /** Whether a guess must not change it. */
+    /** Whether the user stated the call or traffic shows it, so that no guess may change it. */
     boolean isCertain() {
       return basis == Basis.CORRECTION || basis == Basis.TRAFFIC;
     }
   }
 
-  /** The part of the requests that send mail, or reload their configuration. */
+  /** The assumed share of requests that call an auxiliary product, such as a mail server. */
   static final double OCCASIONAL_SHARE = 0.01;
 
   /** A longer command is a script, whose words can mean anything. */
   private static final int MAX_COMMAND_LENGTH = 500;
+
+  /**
+   * An option with its value, as in {@code --workers=4} or {@code --workers 4}. A shell's {@code
+   * -c} is excluded, because its value is the command.
+   */
+  private static final String OPTION = "\\s-(?!c\\s)(\\S*=\\S*|\\S+(\\s+[^-\\s]\\S*)?)";
+
+  private static final String PARENT_DIRECTORIES = "\\S*/";
+
+  /** The parts of a command that do not say what kind of program it runs. */
+  private static final Pattern OPTIONS_AND_DIRECTORIES =
+      Pattern.compile(OPTION + "|" + PARENT_DIRECTORIES);
 
   final String name;
   final Component component;
@@ -110,45 +125,48 @@ final class Node {
   /** The variables that hold the plain address of a callee. */
   final Map<String, String> addresses = new TreeMap<>();
 
-  /** The instances of each product that it represents, by title. */
+  /** The instances of each product that this node represents, by title. */
   final Map<String, Integer> products = new TreeMap<>();
 
-  /** The configuration of all components that it represents. */
+  /** The configuration of all components that this node represents. */
   final List<Setting> settings = new ArrayList<>();
 
-  /** The nodes that it is known not to call. */
+  /** The nodes that this node is known not to call. */
   final Set<Node> excluded = new HashSet<>(); // never iterated
 
-  /** The brokers whose messages it is known to consume. */
+  /** The brokers whose messages this node is known to consume. */
   final Set<Node> subscriptions = new LinkedHashSet<>();
 
-  /** Whether users are known to call it. */
+  /** Whether users are known to call this node. */
   boolean isEntry;
 
-  /** Whether the user has left it out. */
+  /** Whether the user has left this node out of the draft. */
   boolean isRemoved;
 
   /** The settings of a simulated system, by top-level key. */
   Map<String, Object> sections = Map.of();
 
-  /** Whether the servers of another system need it, so that it can do without callers. */
+  /** Whether the servers of another system need this node, so that it needs no callers. */
   boolean isUsedBySystem;
 
   Optional<RuntimeDraft> runtime = Optional.empty();
 
-  /** For a queue, the node of its broker, which is also the queue of the first consumer. */
+  /**
+   * The broker that holds this queue. A broker's own node serves as the queue of its first
+   * consumer.
+   */
   Node broker = this;
 
   Role role;
   int replicas;
   String host = "";
 
-  /** That of the routes of an ingress. */
+  /** For an ingress, the namespace of its routes. */
   String namespace = "";
 
   boolean hasTls;
 
-  /** Whether no request reaches it, so that it makes its calls on a schedule. */
+  /** Whether no request reaches this node, so that it makes its calls on a schedule. */
   boolean isBackground;
 
   Node(String name, Component component, Optional<Product> product, Role role) {
@@ -170,7 +188,7 @@ final class Node {
     return product.filter(each -> each.kind().holdsData()).isPresent();
   }
 
-  /** Whether requests succeed without it. */
+  /** Whether requests succeed while this node is down. */
   boolean isAuxiliary() {
     return is(Product.Kind.FLAGS) || is(Product.Kind.AUXILIARY);
   }
@@ -193,23 +211,23 @@ final class Node {
         && !isNamedOrRuns(Words.SCHEDULER);
   }
 
-  /** The options of a command and their values say nothing, as in {@code --workers 4}. */
+  /** Whether the node's name or its command has one of the words. */
   private boolean isNamedOrRuns(Words words) {
     String command =
         component.settings().stream()
             .filter(each -> each.origin() == Setting.Origin.ARGUMENTS)
-            .map(
-                each ->
-                    each.value().substring(0, Math.min(each.value().length(), MAX_COMMAND_LENGTH)))
+            .map(Setting::value)
             .findFirst()
             .orElse("");
     return words.areIn(name)
         || (command.length() < MAX_COMMAND_LENGTH
-            && words.areIn(
-                command.replaceAll("\\s-(?!c\\s)(\\S*=\\S*|\\S+(\\s+[^-\\s]\\S*)?)|\\S*/", " ")));
+            && words.areIn(OPTIONS_AND_DIRECTORIES.matcher(command).replaceAll(" ")));
   }
 
-  /** Whether a platform runs it. Queues and data stores need machines. */
+  /**
+   * Whether this node runs as a container on a platform. Queues and data stores run on machines
+   * instead.
+   */
   boolean isHosted() {
     return component.container().isPresent()
         && role != Role.QUEUE
@@ -221,7 +239,7 @@ final class Node {
     return role == Role.QUEUE ? 1 : replicas;
   }
 
-  /** With those that an autoscaler and a rollout can add. */
+  /** The highest number of instances, including those that an autoscaler and a rollout can add. */
   int mostInstances() {
     return Math.max(
         replicas, component.container().map(Component.Container::mostReplicas).orElse(0));
@@ -232,7 +250,8 @@ final class Node {
   }
 
   /**
-   * Adds a call, unless it has one with evidence that is as strong. Returns the one that counts.
+   * Adds a call and returns it. If an existing call to the same node has evidence that is at least
+   * as strong, keeps and returns that call instead.
    */
   Call call(Node to, Basis basis, String evidence) {
     return add(new Call(to, basis, evidence));
