@@ -9,6 +9,7 @@ import dev.skew.alerts.backtest.History;
 import dev.skew.alerts.backtest.RuleResult;
 import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.alerts.backtest.TimeRanges;
+import dev.skew.kernel.text.Paint;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.SkippedRule;
 import dev.skew.observe.pager.Page;
@@ -102,7 +103,7 @@ public final class BacktestText {
       String painted =
           Pattern.compile("█+")
               .matcher(row)
-              .replaceAll(run -> printer.paint(Printer.Paint.BAD, run.group()));
+              .replaceAll(run -> printer.paint(Paint.BAD, run.group()));
       printer.println(column(name(each), names) + painted + "  " + status(each));
     }
     if (!history.excluded().isEmpty()) {
@@ -232,7 +233,7 @@ public final class BacktestText {
   }
 
   private void heading(String text) {
-    printer.paragraph(printer.paint(Printer.Paint.STRONG, printable(text)));
+    printer.paragraph(printer.paint(Paint.STRONG, printable(text)));
   }
 
   private void line(String text) {

@@ -5,7 +5,7 @@ import dev.skew.alerts.ledger.ConflictCounts;
 import dev.skew.alerts.ledger.Decision;
 import dev.skew.alerts.ledger.Estimate;
 import dev.skew.alerts.ledger.Ledger;
-import dev.skew.alerts.text.Printer.Paint;
+import dev.skew.kernel.text.Paint;
 import dev.skew.world.fault.Quantities;
 import java.time.LocalDate;
 import java.util.Locale;

@@ -3,6 +3,7 @@ package dev.skew.alerts.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.errorprone.annotations.FormatMethod;
+import dev.skew.kernel.text.Paint;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.Locale;
@@ -14,15 +15,6 @@ import java.util.function.Consumer;
  * @param columns the width of the terminal; 0 for a file, a pipe or a response
  */
 public record Printer(PrintStream out, int columns, Painter painter) {
-
-  /** What a piece of text means to the reader. */
-  public enum Paint {
-    GOOD,
-    BAD,
-    WORST,
-    FAINT,
-    STRONG
-  }
 
   /** Highlights text, for example with the colors of a terminal. */
   public interface Painter {

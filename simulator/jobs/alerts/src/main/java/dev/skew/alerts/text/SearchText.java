@@ -3,7 +3,7 @@ package dev.skew.alerts.text;
 import dev.skew.alerts.search.Finding;
 import dev.skew.alerts.search.SearchResult;
 import dev.skew.alerts.search.SilentAlert;
-import dev.skew.alerts.text.Printer.Paint;
+import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.runs.result.DisplayText;

@@ -7,7 +7,7 @@ import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.TuneSection;
 import dev.skew.alerts.report.TuneSections;
 import dev.skew.alerts.report.TuneSummary;
-import dev.skew.alerts.text.Printer.Paint;
+import dev.skew.kernel.text.Paint;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

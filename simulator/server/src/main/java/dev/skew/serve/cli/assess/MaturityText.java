@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.assess;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.Paint;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.Console.Paint;
 import java.util.Locale;
 
 /** Prints a maturity score with each item's evidence and next step. */

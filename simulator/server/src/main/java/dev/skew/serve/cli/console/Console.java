@@ -2,6 +2,7 @@ package dev.skew.serve.cli.console;
 
 import com.google.errorprone.annotations.FormatMethod;
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.runs.input.InputMessages;
 import java.io.InputStream;
@@ -103,21 +104,17 @@ public record Console(
   }
 
   public String paint(Paint paint, String text) {
-    return colors ? "\u001b[" + paint.code + "m" + text + "\u001b[0m" : text;
+    return colors ? "\u001b[" + ansiCode(paint) + "m" + text + "\u001b[0m" : text;
   }
 
   /** Colors that are legible on dark and light backgrounds. */
-  public enum Paint {
-    GOOD("32"),
-    BAD("31"),
-    WORST("1;31"),
-    FAINT("2"),
-    STRONG("1");
-
-    private final String code;
-
-    Paint(String code) {
-      this.code = code;
-    }
+  private static String ansiCode(Paint paint) {
+    return switch (paint) {
+      case GOOD -> "32";
+      case BAD -> "31";
+      case WORST -> "1;31";
+      case FAINT -> "2";
+      case STRONG -> "1";
+    };
   }
 }

@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.console;
 
+import dev.skew.kernel.text.Paint;
 import dev.skew.observe.dashboard.DashboardText;
 import dev.skew.observe.dashboard.Severity;
-import dev.skew.serve.cli.console.Console.Paint;
 
 /** Colors dashboard text for the console. */
 public record ConsoleInk(Console console) implements DashboardText.Styler {

@@ -31,18 +31,7 @@ public final class LocalJob implements JobObserver, AutoCloseable {
 
   /** Prints reports to standard output. */
   public static Printer printer(Console console) {
-    return new Printer(
-        console.out(), console.columns(), (paint, text) -> console.paint(color(paint), text));
-  }
-
-  private static Console.Paint color(Printer.Paint paint) {
-    return switch (paint) {
-      case GOOD -> Console.Paint.GOOD;
-      case BAD -> Console.Paint.BAD;
-      case WORST -> Console.Paint.WORST;
-      case FAINT -> Console.Paint.FAINT;
-      case STRONG -> Console.Paint.STRONG;
-    };
+    return new Printer(console.out(), console.columns(), console::paint);
   }
 
   public JobContext context() {

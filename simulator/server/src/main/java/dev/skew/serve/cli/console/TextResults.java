@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.console;
 
 import dev.skew.kernel.text.JsonNumbers;
+import dev.skew.kernel.text.Paint;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.pager.Page;
@@ -22,7 +23,6 @@ import dev.skew.runs.result.DisplayText;
 import dev.skew.runs.result.FinishedRun;
 import dev.skew.runs.result.ResultWriter;
 import dev.skew.runs.result.SweepSummary;
-import dev.skew.serve.cli.console.Console.Paint;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

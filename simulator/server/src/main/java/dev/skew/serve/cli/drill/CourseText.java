@@ -1,10 +1,10 @@
 package dev.skew.serve.cli.drill;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.training.course.Level;
 import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.progress.Attempt;

@@ -1,9 +1,9 @@
 package dev.skew.serve.cli.drill;
 
+import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.review.DrillText;
 

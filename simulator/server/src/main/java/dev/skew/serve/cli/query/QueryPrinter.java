@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.query;
 
+import dev.skew.kernel.text.Paint;
 import dev.skew.observe.exposition.QueryJson;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlParseException;
@@ -27,7 +28,7 @@ record QueryPrinter(Console console, boolean isJson, boolean showsExpressions) {
       return;
     }
     if (showsExpressions) {
-      console.println(console.paint(Console.Paint.STRONG, expression));
+      console.println(console.paint(Paint.STRONG, expression));
     }
     if (result instanceof Scalar scalar) {
       console.println(FloatText.plain(scalar.value()));
@@ -79,7 +80,7 @@ record QueryPrinter(Console console, boolean isJson, boolean showsExpressions) {
 
   private void noteIfEmpty(boolean isEmpty) {
     if (isEmpty) {
-      console.println(console.paint(Console.Paint.FAINT, "no series"));
+      console.println(console.paint(Paint.FAINT, "no series"));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.query;
 
+import dev.skew.kernel.text.Paint;
 import dev.skew.observe.sql.CsvText;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlAnswer.Column;
@@ -43,8 +44,7 @@ record SqlResultPrinter(Console console) {
       printTable(result);
     }
     String rows = Sentences.count(result.rows().size(), "row");
-    console.println(
-        console.paint(Console.Paint.FAINT, result.isCut() ? "truncated to " + rows : rows));
+    console.println(console.paint(Paint.FAINT, result.isCut() ? "truncated to " + rows : rows));
     result.hints().forEach(hint -> console.println("hint: " + hint));
   }
 
@@ -60,7 +60,7 @@ record SqlResultPrinter(Console console) {
     }
     for (int i = 0; i < lines.size(); i++) {
       String line = line(lines.get(i), widths, result);
-      console.println(i == 0 ? console.paint(Console.Paint.STRONG, line) : line);
+      console.println(i == 0 ? console.paint(Paint.STRONG, line) : line);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Criterion;
@@ -15,7 +16,6 @@ import dev.skew.rehearse.whatif.ScheduledAction;
 import dev.skew.runs.report.ReportText;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.Console.Paint;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.run;
 
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.recording.Recording;
@@ -13,7 +14,6 @@ import dev.skew.runs.result.DivergenceText;
 import dev.skew.runs.result.FinishedRun;
 import dev.skew.runs.result.RunJson;
 import dev.skew.serve.cli.console.CliCommand;
-import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.TextOrJson;
@@ -107,8 +107,8 @@ public final class ReplayCommand extends CliCommand {
     new TextResults(console, "").writeSingle(run);
     String verdict =
         comparison.isEqual()
-            ? console.paint(Console.Paint.GOOD, "replay matches the recording")
-            : console.paint(Console.Paint.WORST, DivergenceText.of(comparison));
+            ? console.paint(Paint.GOOD, "replay matches the recording")
+            : console.paint(Paint.WORST, DivergenceText.of(comparison));
     String matched = Sentences.count(comparison.equalCheckpoints(), "checkpoint");
     console.paragraph(verdict + " (" + matched + " verified)");
   }

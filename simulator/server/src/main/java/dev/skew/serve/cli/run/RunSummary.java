@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.kernel.text.Paint;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.rehearse.scenario.Assumptions;
@@ -16,7 +17,6 @@ import dev.skew.runs.report.UserImpact;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.runs.result.FinishedRun;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.Console.Paint;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -10,6 +10,7 @@ import dev.skew.alerts.report.CheckedRules;
 import dev.skew.alerts.report.Explanations;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.kernel.text.Paint;
 import dev.skew.observe.lint.Finding;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.ReferenceSeries;
@@ -17,7 +18,6 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.runs.input.FileKind;
 import dev.skew.serve.cli.console.CliCommand;
-import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.AdoptOption;
@@ -203,7 +203,7 @@ public final class CheckCommand extends CliCommand {
     drill.ifPresent(
         each -> each.lines(checked.file(), services.program()).forEach(console::println));
     if (checked.isClean() && drill.filter(DrillChecks.Result::fails).isEmpty()) {
-      console.println(checked.file() + ": " + console.paint(Console.Paint.GOOD, "ok"));
+      console.println(checked.file() + ": " + console.paint(Paint.GOOD, "ok"));
     }
   }
 

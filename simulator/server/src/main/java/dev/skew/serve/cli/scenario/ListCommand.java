@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.scenario;
 
+import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.DrillPart;
@@ -8,7 +9,6 @@ import dev.skew.runs.input.BuiltIns;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.CliCommand;
-import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ public final class ListCommand extends CliCommand {
   }
 
   private void writeText(String kind, List<Catalog.Entry> entries) {
-    console.println(console.paint(Console.Paint.STRONG, kind + " (" + entries.size() + ")"));
+    console.println(console.paint(Paint.STRONG, kind + " (" + entries.size() + ")"));
     int width = entries.stream().mapToInt(entry -> entry.name().length()).max().orElse(1);
     for (Catalog.Entry entry : entries) {
       String row =

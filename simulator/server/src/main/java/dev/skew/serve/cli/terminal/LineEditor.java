@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.terminal;
 
+import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.shell.Foreground;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.serve.cli.console.Console;
@@ -153,8 +154,7 @@ public final class LineEditor {
   private void announce(Notice notice) {
     boolean isPage = notice.kind() == Notice.Kind.PAGE;
     reader.printAbove(
-        console.paint(
-            isPage ? Console.Paint.WORST : Console.Paint.STRONG, Console.printable(notice.line())));
+        console.paint(isPage ? Paint.WORST : Paint.STRONG, Console.printable(notice.line())));
     if (isPage) {
       terminal.writer().print('\u0007');
       terminal.flush();
