@@ -81,8 +81,8 @@ public final class ExampleSignals {
       signals.addQueries(stores);
     }
     Stack.ofBindings(bindings)
-        .map(match -> match.stack().healthPath())
-        .filter(path -> !path.isEmpty() && has.test(Signal.REQUEST_DURATION))
+        .flatMap(match -> match.stack().healthPath())
+        .filter(path -> has.test(Signal.REQUEST_DURATION))
         .ifPresent(
             path ->
                 signals.add(

@@ -23,7 +23,12 @@ import java.util.regex.Pattern;
  * @param signs the strongest first
  */
 public record Stack(
-    String runtime, String healthPath, int workers, int pool, List<Sign> signs, Sizes sizes) {
+    String runtime,
+    Optional<String> healthPath,
+    int workers,
+    int pool,
+    List<Sign> signs,
+    Sizes sizes) {
 
   public static final List<Stack> ALL = read();
 
@@ -87,7 +92,7 @@ public record Stack(
   }
 
   public static boolean isHealthPath(String value) {
-    return !value.isEmpty() && ALL.stream().anyMatch(each -> each.healthPath.equals(value));
+    return ALL.stream().flatMap(each -> each.healthPath.stream()).anyMatch(value::equals);
   }
 
   private static List<Stack> read() {
@@ -115,7 +120,7 @@ public record Stack(
     String pool = entry.textAt("pool");
     return new Stack(
         entry.textAt("runtime"),
-        entry.textAt("health"),
+        Optional.of(entry.textAt("health")).filter(path -> !path.isEmpty()),
         Integer.parseInt(entry.textAt("workers")),
         pool.isEmpty() ? 0 : Integer.parseInt(pool),
         List.copyOf(signs),

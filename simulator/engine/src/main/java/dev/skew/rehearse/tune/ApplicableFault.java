@@ -30,9 +30,9 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
   }
 
   /** The damage that requests do not show; empty for none. */
-  public String risk() {
+  public Optional<String> risk() {
     Optional<String> loss = fault.hurtsUsers() ? target.loss() : Optional.empty();
-    return entry.risk().or(() -> loss).orElse("");
+    return entry.risk().or(() -> loss);
   }
 
   /** Whether it has its effect within a run, unlike the failure of a nightly job. */

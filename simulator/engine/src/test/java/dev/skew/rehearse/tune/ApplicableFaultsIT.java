@@ -151,7 +151,7 @@ class ApplicableFaultsIT {
   @Test
   void losingAQueueIsDamageThatRequestsDoNotShow() {
     Map<String, ApplicableFault> all = faults(APPLICATION);
-    assertThat(named(all, "app-backends-down-mails").risk())
+    assertThat(named(all, "app-backends-down-mails").risk().orElseThrow())
         .isEqualTo("messages are not published");
     assertThat(named(all, "app-backends-down-front").risk()).isEmpty();
   }
@@ -164,8 +164,10 @@ class ApplicableFaultsIT {
             "{ name: worker, endpoints: [{ name: POST /, calls: [smtp] }] }\n    - { name: smtp, external: {} }");
     Map<String, ApplicableFault> all = faults(text);
 
-    assertThat(named(all, "app-dependency-down-smtp").risk()).contains("messages or jobs");
-    assertThat(named(all, "app-wrong-address-worker-smtp").risk()).contains("messages or jobs");
+    assertThat(named(all, "app-dependency-down-smtp").risk().orElseThrow())
+        .contains("messages or jobs");
+    assertThat(named(all, "app-wrong-address-worker-smtp").risk().orElseThrow())
+        .contains("messages or jobs");
     assertThat(named(all, "app-dependency-down-bank").risk()).isEmpty();
   }
 

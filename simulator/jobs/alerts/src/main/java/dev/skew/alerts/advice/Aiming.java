@@ -29,6 +29,23 @@ import java.util.stream.Collectors;
 /** Matches the aims of planned faults with what one alert reads. */
 final class Aiming {
 
+  /** How closely an aim must fit the alert. */
+  private enum Matching {
+    /** Ignores fallback aims, and tests a prediction only with a fault that grows steadily. */
+    STRICT,
+    /** Includes fallback aims, and assumes that any change can set off a prediction. */
+    LOOSE;
+
+    boolean allows(Aim aim) {
+      return this == LOOSE || !aim.isFallback();
+    }
+
+    /** The trend that an aim must cause for an alert that fires on the given one. */
+    Trend requiredTrend(Trend trend) {
+      return this == LOOSE && trend == Trend.PREDICTED ? Trend.DIFFERS : trend;
+    }
+  }
+
   /**
    * What an alert reads, and how that must change.
    *
@@ -158,13 +175,13 @@ final class Aiming {
 
   /** Those of some faults that are aimed at the alert. */
   List<Hit> hits(List<PlannedFault> faults) {
-    List<Hit> hits = hits(faults, false);
-    return hits.isEmpty() ? hits(faults, true) : hits;
+    List<Hit> hits = hits(faults, Matching.STRICT);
+    return hits.isEmpty() ? hits(faults, Matching.LOOSE) : hits;
   }
 
   /** The faults of a system that the alert may notice, whether they are aimed at it or not. */
   List<PlannedFault> noticed(PlannedSystem system) {
-    return hits(system.faults(), true).stream().map(Hit::fault).toList();
+    return hits(system.faults(), Matching.LOOSE).stream().map(Hit::fault).toList();
   }
 
   /**
@@ -177,7 +194,7 @@ final class Aiming {
   /** Whether any of some aims fits the alert. */
   boolean fits(List<Aim> aims) {
     return aims.stream()
-        .anyMatch(aim -> targets.stream().anyMatch(target -> fits(aim, target, true)));
+        .anyMatch(aim -> targets.stream().anyMatch(target -> fits(aim, target, Matching.LOOSE)));
   }
 
   /** The selectors at which none of some faults is aimed. */
@@ -188,7 +205,7 @@ final class Aiming {
       Optional<List<Aim>> aims = hit.fault().use().map(FaultUse::aims);
       for (Target each : targets) {
         boolean isAimed =
-            aims.isEmpty() || aims.get().stream().anyMatch(it -> fits(it, each, true));
+            aims.isEmpty() || aims.get().stream().anyMatch(it -> fits(it, each, Matching.LOOSE));
         if (isAimed || each.isAuxiliary()) {
           open.remove(PromqlEngine.format(each.reading.selector()));
         }
@@ -199,10 +216,10 @@ final class Aiming {
 
   /** Whether only the fallback aims of a system, if any, fit the alert. */
   boolean needsFallback(PlannedSystem system) {
-    return hits(system.faults(), false).isEmpty();
+    return hits(system.faults(), Matching.STRICT).isEmpty();
   }
 
-  private List<Hit> hits(List<PlannedFault> faults, boolean isFallback) {
+  private List<Hit> hits(List<PlannedFault> faults, Matching matching) {
     List<Hit> hits = new ArrayList<>();
     Map<String, String> familyByGroup = new HashMap<>(); // never iterated
     for (PlannedFault fault : faults) {
@@ -215,7 +232,7 @@ final class Aiming {
         continue;
       }
       boolean suitsRuntime = use.runtime().isEmpty() || use.runtime().equals(runtime);
-      Optional<Hit> hit = hit(fault, use, isFallback);
+      Optional<Hit> hit = hit(fault, use, matching);
       if (suitsRuntime && hit.isPresent()) {
         // The first family that fits takes its choice group.
         Optional<String> chosen =
@@ -230,11 +247,11 @@ final class Aiming {
   }
 
   /** Of several limits, the farthest counts. */
-  private Optional<Hit> hit(PlannedFault fault, FaultUse use, boolean isFallback) {
+  private Optional<Hit> hit(PlannedFault fault, FaultUse use, Matching matching) {
     List<Hit> hits = new ArrayList<>();
     for (Aim aim : use.aims()) {
       for (Target target : targets) {
-        if ((isFallback || !aim.isFallback()) && fits(aim, target, isFallback)) {
+        if (matching.allows(aim) && fits(aim, target, matching)) {
           hits.add(
               new Hit(
                   fault,
@@ -250,10 +267,9 @@ final class Aiming {
     return growth > 0 && Double.isFinite(limit) ? limit / growth : 0;
   }
 
-  /** Without a fault that grows steadily, any change can set off a prediction. */
-  private boolean fits(Aim aim, Target target, boolean isFallback) {
+  private boolean fits(Aim aim, Target target, Matching matching) {
     Trend trend = target.trigger.trend();
-    return aim.causes(isFallback && trend == Trend.PREDICTED ? Trend.DIFFERS : trend)
+    return aim.causes(matching.requiredTrend(trend))
         && target.metric().matches(aim.metric())
         && target.signal().matches(aim.signal())
         && target.reading.job().matches(aim.job())

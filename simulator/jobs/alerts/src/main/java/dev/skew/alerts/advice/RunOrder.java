@@ -181,7 +181,7 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
   }
 
   private boolean posesRisk(FaultRun run) {
-    return !faultOf(run).risk().isEmpty();
+    return faultOf(run).risk().isPresent();
   }
 
   private ApplicableFault faultOf(FaultRun run) {

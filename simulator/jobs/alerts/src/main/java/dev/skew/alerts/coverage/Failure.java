@@ -98,8 +98,8 @@ public record Failure(
   }
 
   /** The damage that requests do not show, such as messages that wait; empty for none. */
-  public String risk() {
-    return hurts() ? "" : fault.risk();
+  public Optional<String> risk() {
+    return hurts() ? Optional.empty() : fault.risk();
   }
 
   /** Whether it hurts users, and cannot be relied on to page. */
@@ -109,7 +109,7 @@ public record Failure(
 
   /** Whether it does other damage, and notifies nobody. */
   public boolean isUnnoticedRisk() {
-    return !risk().isEmpty() && response() == Response.SILENT;
+    return risk().isPresent() && response() == Response.SILENT;
   }
 
   /** Whether the team should add a rule for it. */

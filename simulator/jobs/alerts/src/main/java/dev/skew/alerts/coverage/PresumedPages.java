@@ -131,17 +131,19 @@ public final class PresumedPages {
    * The file for a new project without a routing, in which the team's own severities page; empty if
    * it has none. Otherwise no drill would begin with the team's alerts.
    */
-  public static String routingFile(List<RuleGroup> groups) {
+  public static Optional<String> routingFile(List<RuleGroup> groups) {
     List<String> severities =
         presumedAmong(groups, Routing.usual()).stream()
             .map(PresumedPages::severityOf)
             .filter(severity -> severity.matches("[\\w.-]+"))
             .distinct()
             .toList();
-    return severities.isEmpty()
-        ? ""
-        : "# Assumed by skew init, whose inputs have no routing and no urgent severity. Replace it with yours.\n"
-            + ROUTING.formatted("'severity=~\"" + String.join("|", severities) + "\"'");
+    if (severities.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "# Assumed by skew init, whose inputs have no routing and no urgent severity. Replace it with yours.\n"
+            + ROUTING.formatted("'severity=~\"" + String.join("|", severities) + "\"'"));
   }
 
   /** Whether the alerts of a rule are presumed to page. */

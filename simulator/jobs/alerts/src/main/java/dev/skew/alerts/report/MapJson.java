@@ -85,7 +85,7 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
         .put("pagedRuns", failure.pagedRuns())
         .put("pagesAtOnce", failure.burst())
         .put("namesComponent", MapText.namesComponent(failure))
-        .put("risk", failure.risk().isEmpty() ? null : failure.risk())
+        .put("risk", failure.risk().orElse(null))
         .put("findings", findings(failure))
         .put("alike", failure.alike().stream().map(ApplicableFault::name).toList())
         .putObjects("alerts", failure.alerts(), MapJson::alert)

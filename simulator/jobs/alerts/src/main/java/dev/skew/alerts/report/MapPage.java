@@ -185,7 +185,7 @@ final class MapPage {
         anchor(failure.name()).orElseThrow(),
         failure.name(),
         mark(finding, finding.label().replace('-', ' ')),
-        MapText.description(failure) + (failure.risk().isEmpty() ? "" : ", so " + failure.risk()),
+        MapText.description(failure) + failure.risk().map(risk -> ", so " + risk).orElse(""),
         MapText.harm(failure.harm()),
         response(failure),
         namesComponent(failure),

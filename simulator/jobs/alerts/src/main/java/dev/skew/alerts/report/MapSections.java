@@ -106,7 +106,7 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
             section.row(
                 each.name(),
                 MapText.catcher(each),
-                MapText.description(each) + ", so " + each.risk()));
+                MapText.description(each) + ", so " + each.risk().orElseThrow()));
     addCatchers(cut(section, MAX_OTHER_ROWS), risks, map.gaps());
     if (!risks.isEmpty() && !report.untested().isEmpty()) {
       section.addParagraph("Rules that were not tested might notice some of it.");

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -35,19 +36,30 @@ final class CatalogKinds {
    * @param roles those on whose nodes the search tries the generic faults anyway
    */
   static List<FaultKind> of(Scenario scenario, List<String> roles) {
-    Map<String, String> chosen = new HashMap<>(); // by choice; never iterated
-    List<ApplicableFault> faults = new ArrayList<>();
-    for (ApplicableFault each : ApplicableFaults.of(scenario).faults()) {
-      // The families of a choice differ only in a detail, such as a status. The first stands for
-      // all.
-      String choice = each.entry().fault().use().map(FaultUse::choice).orElse("");
-      if (isSearched(each, roles)
-          && (choice.isEmpty()
-              || chosen.computeIfAbsent(choice, key -> each.kind()).equals(each.kind()))) {
-        faults.add(each);
+    List<ApplicableFault> searched =
+        ApplicableFaults.of(scenario).faults().stream()
+            .filter(each -> isSearched(each, roles))
+            .toList();
+    return group(firstFamilyOfEachChoice(searched), ApplicableFault::kind).values().stream()
+        .map(CatalogKinds::kind)
+        .toList();
+  }
+
+  /**
+   * The families of a choice group differ only in a detail, such as a status, so the first stands
+   * for all. Faults outside any group are kept.
+   */
+  private static List<ApplicableFault> firstFamilyOfEachChoice(List<ApplicableFault> faults) {
+    Map<String, String> familyByGroup = new HashMap<>(); // never iterated
+    List<ApplicableFault> kept = new ArrayList<>();
+    for (ApplicableFault each : faults) {
+      Optional<String> group = each.entry().fault().use().flatMap(FaultUse::choiceGroup);
+      group.ifPresent(name -> familyByGroup.putIfAbsent(name, each.kind()));
+      if (group.isEmpty() || each.kind().equals(familyByGroup.get(group.get()))) {
+        kept.add(each);
       }
     }
-    return group(faults, ApplicableFault::kind).values().stream().map(CatalogKinds::kind).toList();
+    return kept;
   }
 
   /** A search needs faults that end, and tries neither lying nodes nor a generic fault twice. */

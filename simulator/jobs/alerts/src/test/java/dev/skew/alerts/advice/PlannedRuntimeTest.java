@@ -124,7 +124,8 @@ class PlannedRuntimeTest {
               .services();
 
       Server.Health health = graph.application().serverOf("web").health();
-      assertThat(health.counted() ? health.path() : "").isEqualTo(stack.healthPath());
+      assertThat(Optional.of(health.path()).filter(path -> health.counted()))
+          .isEqualTo(stack.healthPath());
       assertThat(graph.services().get(0).concurrency()).isEqualTo(stack.workers());
       assertThat(graph.application().pools().values().stream().mapToInt(Pool::size).sum())
           .isEqualTo(stack.pool());

@@ -77,7 +77,8 @@ record SpringSettings(SpringProperties properties) {
       keys.put("scrapesNeedWorker", false);
     }
     if (isSeparate || !checksDatabase) {
-      Map<String, Object> health = Entries.of("path", stack.healthPath(), "counted", !isSeparate);
+      Map<String, Object> health =
+          Entries.of("path", stack.healthPath().orElseThrow(), "counted", !isSeparate);
       health.put("calls", checksDatabase ? List.of("databases") : List.of());
       keys.put("health", health);
     }

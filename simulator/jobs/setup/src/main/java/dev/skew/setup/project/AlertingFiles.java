@@ -68,7 +68,7 @@ public record AlertingFiles(
   /** A routing in which the team's own severities page, if nothing would page without it. */
   public static Optional<String> assumedRouting(Inputs inputs) {
     return inputs.routingFiles().isEmpty()
-        ? Optional.of(PresumedPages.routingFile(inputs.rules())).filter(text -> !text.isEmpty())
+        ? PresumedPages.routingFile(inputs.rules())
         : Optional.empty();
   }
 
