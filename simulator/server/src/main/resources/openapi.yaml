@@ -3401,6 +3401,43 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "413": { $ref: "#/components/responses/TooLarge" }
 
+  /api/tuning-plans:
+    post:
+      tags: [Sweeps]
+      operationId: planTuning
+      summary: List the plan of an alert tuning
+      description: Lists the faults that a tuning without a `scenario` would run, as `skew tune --dry-run` does. No job is started.
+      security: [{ server: [] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/TuningOrder" }
+            examples:
+              clocks:
+                summary: Plan the faults for one rule
+                value:
+                  rules: "groups: [{name: clocks, interval: 15s, rules: [{alert: ClockSkewHigh, expr: abs(node_ntp_offset_seconds) > 0.2, for: 5m}]}]"
+      responses:
+        "200":
+          description: The plan.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [plan, formatted]
+                properties:
+                  plan: { $ref: "#/components/schemas/TuningPlan" }
+                  formatted: { type: string, description: The output of `skew tune --dry-run`. }
+                  notes: { $ref: "#/components/schemas/Notes" }
+                  skippedRules: { $ref: "#/components/schemas/SkippedRules" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "429": { $ref: "#/components/responses/TooMany" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+
   /api/tunings:
     post:
       tags: [Sweeps]
@@ -3425,18 +3462,6 @@ paths:
                   baseline: "off"
                   lastSeed: 2
       responses:
-        "200":
-          description: With `dryRun`, the plan. No job is started.
-          content:
-            application/json:
-              schema:
-                type: object
-                required: [plan, formatted]
-                properties:
-                  plan: { $ref: "#/components/schemas/TuningPlan" }
-                  formatted: { type: string, description: The output of `skew tune --dry-run`. }
-                  notes: { $ref: "#/components/schemas/Notes" }
-                  skippedRules: { $ref: "#/components/schemas/SkippedRules" }
         "201":
           description: The job was started.
           headers:
@@ -5111,7 +5136,6 @@ components:
         history: { $ref: "#/components/schemas/RecordedHistory" }
         firstQuietSeed: { type: integer, description: "With `lastQuietSeed`, up to 1,000 additional seeds that run with no fault." }
         lastQuietSeed: { type: integer }
-        dryRun: { type: boolean, description: Responds with the automatic plan instead of running it. }
         cache: { type: boolean, description: Whether the server's cache of runs is used. The default is `true`. }
         jobs: { type: integer, minimum: 1, description: "The most runs at a time (default: as many as the server allows). It does not affect the result." }
         format: { enum: [text, json, html, junit, markdown], description: Adds the report in this format as `formatted`. }

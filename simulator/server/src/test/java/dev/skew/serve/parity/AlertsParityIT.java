@@ -158,7 +158,7 @@ class AlertsParityIT {
         Terminal.real().type("tune", file("rules.yml", RULES), "--dry-run", "--no-adopt").out();
 
     JsonNode plan =
-        server.post("/api/tunings", rules().put("dryRun", true).put("adopt", false).toString());
+        server.post("/api/tuning-plans", rules().put("adopt", false).toString());
 
     assertThat(plan.get("formatted").asText()).contains("clock").isEqualTo(local);
   }

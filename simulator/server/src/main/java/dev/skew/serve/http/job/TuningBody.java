@@ -47,7 +47,6 @@ record TuningBody(
     @Nullable Long firstQuietSeed,
     @Nullable Long lastQuietSeed,
     @Nullable JsonNode history,
-    @Nullable Boolean dryRun,
     @Nullable Boolean cache,
     @Nullable Integer jobs,
     @Nullable String format,
@@ -79,12 +78,6 @@ record TuningBody(
     }
     if (scenario != null && faults != null) {
       throw HttpProblem.badRequest("faults selects automatic faults; remove it or the scenario");
-    }
-    if (scenario != null && Boolean.TRUE.equals(dryRun)) {
-      throw HttpProblem.badRequest("dryRun lists the automatic plan; remove it or the scenario");
-    }
-    if (Boolean.TRUE.equals(dryRun) && (require != null || format != null)) {
-      throw HttpProblem.badRequest("dryRun has no results; remove require and format");
     }
     if (againstSystem != null && system == null) {
       throw HttpProblem.badRequest("againstSystem is an earlier version of a system; add system");
@@ -129,7 +122,6 @@ record TuningBody(
         firstQuietSeed,
         lastQuietSeed,
         HistoryField.of(history).map(HistoryField::stored).orElse(null),
-        dryRun,
         cache,
         jobs,
         format,

@@ -41,6 +41,7 @@ public record TuningEndpoints(
   public List<Endpoint> all() {
     return List.of(
         Access.SERVER.post("/api/tunings", this::start),
+        Access.SERVER.post("/api/tuning-plans", this::plan),
         JobResponses.route(GET, "/api/tunings/{tuning}", id -> jobs.status(TuningTask.name(id))),
         JobResponses.route(
             DELETE, "/api/tunings/{tuning}", id -> jobs.cancel(TuningTask.name(id))));
@@ -50,34 +51,50 @@ public record TuningEndpoints(
     return call.json(TuningBody.class).thenComposeAsync(body -> submit(call, body), blocking);
   }
 
-  private CompletionStage<HttpResponse> submit(Call call, TuningBody body) {
+  private CompletionStage<HttpResponse> plan(Call call) {
+    return call.json(TuningBody.class).thenComposeAsync(body -> listPlan(call, body), blocking);
+  }
+
+  /** A request, and the job that has planned its runs. */
+  private record Planned(TuningReader.Parsed parsed, TuneJob job) {}
+
+  private Planned prepare(Call call, TuningBody body) {
     TuningReader reader =
         new TuningReader(scenarios, factory, call.context().settings().historySources());
-    TuningReader.Parsed parsed;
-    TuneJob job;
     // Planning a large system takes a while, so it counts as a job.
     Runnable release = call.acquire(Quotas.Kind.JOBS);
     try {
-      parsed = reader.read(body);
-      job = new TuneJob(parsed.request());
+      TuningReader.Parsed parsed = reader.read(body);
+      return new Planned(parsed, new TuneJob(parsed.request()));
     } catch (IllegalArgumentException e) {
       throw HttpProblem.badRequest(e);
     } finally {
       release.run();
     }
-    MonitoringNotes notes = parsed.order().notes();
-    if (Boolean.TRUE.equals(body.dryRun())) {
-      return plan(job.plan().orElseThrow(), notes);
-    }
+  }
+
+  private CompletionStage<HttpResponse> submit(Call call, TuningBody body) {
+    Planned planned = prepare(call, body);
+    TuningReader.Parsed parsed = planned.parsed();
+    TuneJob job = planned.job();
     requireWithinLimit(job);
     return Responses.startJob(
         call,
         "/api/tunings",
-        notes,
+        parsed.order().notes(),
         id -> jobs.start(new TuningTask(id, parsed.order(), resources, job, parsed.options())));
   }
 
-  private static CompletionStage<HttpResponse> plan(TuningPlan plan, MonitoringNotes notes) {
+  private CompletionStage<HttpResponse> listPlan(Call call, TuningBody body) {
+    if (body.scenario() != null) {
+      throw HttpProblem.badRequest("a scenario has its own faults and needs no plan; remove it");
+    }
+    if (body.require() != null || body.format() != null) {
+      throw HttpProblem.badRequest("a plan has no results; remove require and format");
+    }
+    Planned planned = prepare(call, body);
+    TuningPlan plan = planned.job().plan().orElseThrow();
+    MonitoringNotes notes = planned.parsed().order().notes();
     String text =
         Printer.plainText(printer -> new TuneText(printer).write(TuneSections.plan(plan)));
     return Responses.json(

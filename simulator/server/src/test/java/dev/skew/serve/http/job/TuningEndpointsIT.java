@@ -148,7 +148,6 @@ class TuningEndpointsIT {
             Map.of("format", "pdf"), "format must be text",
             Map.of("format", "junit"), "add require",
             Map.of("firstQuietSeed", 5), "lastQuietSeed is required",
-            Map.of("dryRun", true), "remove it or the scenario",
             Map.of("againstSystem", SCENARIO), "add system",
             Map.of("scenario", List.of(SCENARIO, SCENARIO)), "rename one",
             Map.of("history", Map.of()), "history needs either source",
@@ -156,6 +155,14 @@ class TuningEndpointsIT {
         .forEach(
             (change, remedy) ->
                 assertThat(submit(change).path("detail").asText()).contains(remedy));
+  }
+
+  @Test
+  void aPlanTakesNoScenarioAndNoRequirements() {
+    assertThat(server.post("/api/tuning-plans", "{\"scenario\": \"time-jump\"}").toString())
+        .contains("needs no plan");
+    assertThat(server.post("/api/tuning-plans", "{\"require\": \"recall>=1\"}").toString())
+        .contains("remove require");
   }
 
   @Test
