@@ -19,6 +19,7 @@ const KINDS = {
   cause: "Replay of the recorded cause.",
   symptom: "Symptom replay: it reproduces what users saw, not the cause.",
   none: "The replay has no fault, so it does not reproduce the incident.",
+  unknown: "The scenario does not say whether it replays the cause or only the symptom.",
 };
 
 const ASPECTS = { start: "Start", end: "End", size: "Size" };
