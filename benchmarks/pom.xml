@@ -11,6 +11,11 @@
   <artifactId>skew-benchmarks</artifactId>
   <name>Skew benchmarks</name>
 
+  <properties>
+    <!-- lint.pom.xml lacks the other simulators that these sources use. -->
+    <lint.phase>verify</lint.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.skew</groupId>

@@ -157,8 +157,7 @@ class AlertsParityIT {
     String local =
         Terminal.real().type("tune", file("rules.yml", RULES), "--dry-run", "--no-adopt").out();
 
-    JsonNode plan =
-        server.post("/api/tuning-plans", rules().put("adopt", false).toString());
+    JsonNode plan = server.post("/api/tuning-plans", rules().put("adopt", false).toString());
 
     assertThat(plan.get("formatted").asText()).contains("clock").isEqualTo(local);
   }

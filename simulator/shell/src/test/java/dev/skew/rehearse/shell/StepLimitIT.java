@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,7 +77,7 @@ class StepLimitIT {
 
   @Test
   void paddingDoesNotMultiplyALongValue() {
-    List<List<Object>> rows = new ArrayList<>(Collections.nCopies(999, List.of("x")));
+    List<List<@Nullable Object>> rows = new ArrayList<>(Collections.nCopies(999, List.of("x")));
     rows.add(List.of("x".repeat(10_000)));
     SqlAnswer answer =
         new SqlAnswer(List.of(new SqlAnswer.Column("a", "VARCHAR")), rows, false, false, List.of());

@@ -81,12 +81,14 @@ final class Grep {
   /** Turns a leading look-behind and a final look-ahead into context around the shown group. */
   private static String withoutLookarounds(String pattern) {
     Matcher parts = LOOKAROUNDS.matcher(pattern);
-    if (!parts.matches()
-        || (parts.group(1) == null && parts.group(3) == null)
-        || parts.group(2).replaceAll("\\([^()]*\\)", "").contains("|")) {
+    if (!parts.matches() || (parts.group(1) == null && parts.group(3) == null)) {
       return pattern;
     }
-    String[] body = parts.group(2).split("\\\\K", 2);
+    String middle = Objects.requireNonNull(parts.group(2));
+    if (middle.replaceAll("\\([^()]*\\)", "").contains("|")) {
+      return pattern;
+    }
+    String[] body = middle.split("\\\\K", 2);
     return "(?:%s)%s(?P<shown>%s)(?:%s)"
         .formatted(
             Objects.toString(parts.group(1), ""),

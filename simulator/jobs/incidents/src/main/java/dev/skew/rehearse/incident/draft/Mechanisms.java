@@ -77,7 +77,7 @@ final class Mechanisms {
 
   /** The kinds of component in which a cause is looked for, the likeliest first. */
   private enum Suspect {
-    AFFECTED_SERVICE,
+    AFFECTED_COMPONENT,
     PROVIDER,
     /** A database or a cluster. */
     BACKEND,
@@ -88,7 +88,7 @@ final class Mechanisms {
         return PROVIDER;
       }
       if (fault.component().equals(affected)) {
-        return AFFECTED_SERVICE;
+        return AFFECTED_COMPONENT;
       }
       return backends.contains(fault.component()) ? BACKEND : OTHER;
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Replays the golden transcripts in {@code src/test/resources/transcripts}. {@code -Dupdate}
  * regenerates them, and the changes must be reviewed.
  */
-class TranscriptIT {
+class TranscriptTest {
 
   private static final Path DIRECTORY = Path.of("src", "test", "resources", "transcripts");
 

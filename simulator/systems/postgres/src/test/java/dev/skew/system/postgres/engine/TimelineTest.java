@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
  * Which positions belong to a history, as in PostgreSQL's {@code tliOfPointInHistory}. Others need
  * a rewind.
  */
-class TimelineIT {
+class TimelineTest {
 
   private final Timeline first = new Timeline(1, null, 0, 0, new NodeId(0, "a"), 0);
   private final Timeline second = new Timeline(2, first, 100, 0, new NodeId(1, "b"), 0);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class UnitsIT {
+class UnitsTest {
 
   @Test
   void wholeSecondsAreRounded() {

@@ -14,7 +14,7 @@ import dev.skew.world.quorum.StoreSettings.Trees;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class RepairIT {
+class RepairTest {
 
   private static final String KEY = "k1";
   private static final long GRACE = 864_000 * SimTime.SECOND;

@@ -9,7 +9,7 @@ import dev.skew.rehearse.simulation.Report;
 import org.junit.jupiter.api.Test;
 
 /** The client sends about 600 requests after the fault, 200 to each member. */
-class ClientFailoverIT {
+class ClientFailoverTest {
 
   private static final String KILL = "chaos node crash --kind kill --nodes etcd-2";
 
