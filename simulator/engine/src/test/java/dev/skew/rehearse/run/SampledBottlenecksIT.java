@@ -124,8 +124,12 @@ class SampledBottlenecksIT {
     Result frozen = run("model: 4\n" + sampled, 1);
 
     // Between half and all of the requests fail, depending on the seed.
-    assertAgreementOverSeeds(full, sampled);
-    assertThat(frozen.distanceTo(run(full, 1))).isGreaterThan(TOLERANCE);
+    assertThat(run(full, 1).failed()).isGreaterThan(0.5);
+    assertThat(run(sampled, 1).failed()).isGreaterThan(0.5);
+    if (Soak.ENABLED) {
+      assertAgreementOverSeeds(full, sampled);
+    }
+    assertThat(frozen.failed()).isLessThan(0.1);
     assertThat(frozen.report().warnings()).anyMatch(warning -> warning.contains("the link from"));
   }
 
