@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune;
 
 import static dev.skew.kernel.Checks.check;
 
+import dev.skew.world.fault.grammar.ChaosLine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,16 +41,15 @@ public final class RoutineCatalog {
    *     the variables of the target.
    * @param needs variables that the target must have, besides those in the commands
    */
-  public record Action(String description, List<String> commands, List<String> needs) {
+  public record Action(String description, ChaosLine commands, List<String> needs) {
 
-    public static Action of(String description, String... commands) {
-      return new Action(description, List.of(commands), List.of());
+    public static Action of(String description, ChaosLine commands) {
+      return new Action(description, commands, List.of());
     }
 
     /** The same action after some commands that prepare the system. */
-    public Action after(String... preparation) {
-      return new Action(
-          description, Stream.concat(Stream.of(preparation), commands.stream()).toList(), needs);
+    public Action after(ChaosLine preparation) {
+      return new Action(description, preparation.then(commands), needs);
     }
 
     /** The same action, only for targets that have all of some variables. */
@@ -122,7 +122,7 @@ public final class RoutineCatalog {
 
   private RoutineCatalog add(String name, CatalogEvent.Scope scope, Action action) {
     Facts facts = Objects.requireNonNull(factsByName.get(name), "no facts about the event " + name);
-    String command = String.join(" && ", action.commands);
+    String command = action.commands.toString();
     PlannedFault fault = PlannedFault.once(name, action.description, command).withUse(facts.use);
     CatalogEntry entry =
         new CatalogEntry(

@@ -1,8 +1,16 @@
 package dev.skew.system.kubernetes;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
+import dev.skew.rehearse.monitor.ScrapeQuirk;
 import dev.skew.rehearse.tune.CatalogEvent;
 import dev.skew.rehearse.tune.RoutineCatalog;
 import dev.skew.rehearse.tune.RoutineCatalog.Action;
+import dev.skew.system.kubernetes.fault.KubeAction;
+import dev.skew.system.kubernetes.fault.KubeFaults;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.grammar.ChaosLine;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -14,39 +22,46 @@ final class KubernetesRoutines {
   /** Where an event adds its objects. */
   private enum Namespace {
     /** The namespace of the built-in cluster that rules adopt. Its quota is lifted to make room. */
-    ADOPTED("default", "chaos kube delete --object resourcequota/pods"),
+    ADOPTED("default"),
     /** A new namespace, because a team's description is the truth about its existing ones. */
-    SEPARATE(
-        "extra",
-        "chaos kube apply --manifest '{apiVersion: v1, kind: Namespace, metadata: {name: extra}}'");
+    SEPARATE("extra");
 
     private final String label;
-    private final String preparation;
 
-    Namespace(String label, String preparation) {
+    Namespace(String label) {
       this.label = label;
-      this.preparation = preparation;
     }
 
-    Action action(String description, String... commands) {
-      return Action.of(description, commands)
-          .after("chaos kube publish --image extra:v1", preparation);
+    Action action(String description, ChaosLine commands) {
+      ChaosLine publish = chaos(KubeFaults.Publish.class).with("image", "extra:v1");
+      return Action.of(description, commands).after(publish.then(preparation()));
     }
 
-    String apply(String apiVersion, String kind, String spec) {
+    private ChaosLine preparation() {
+      return switch (this) {
+        case ADOPTED -> chaos(KubeAction.Delete.class).with("object", "resourcequota/pods");
+        case SEPARATE ->
+            chaos(KubeAction.Apply.class)
+                .with("manifest", "{apiVersion: v1, kind: Namespace, metadata: {name: extra}}");
+      };
+    }
+
+    ChaosLine apply(String apiVersion, String kind, String spec) {
       String manifest =
           "{apiVersion: %s, kind: %s, metadata: {name: extra}, spec: {%s}}"
               .formatted(apiVersion, kind, spec);
-      return "chaos kube apply --namespace %s --manifest '%s'".formatted(label, manifest);
+      return chaos(KubeAction.Apply.class).with("namespace", label).with("manifest", manifest);
     }
 
-    String deploy(String spec) {
+    ChaosLine deploy(String spec) {
       return apply("apps/v1", "Deployment", spec);
     }
 
-    String patch(String object, String patch) {
-      return "chaos kube patch --namespace %s --object %s --patch '%s'"
-          .formatted(label, object, patch);
+    ChaosLine patch(String object, String patch) {
+      return chaos(KubeAction.Patch.class)
+          .with("namespace", label)
+          .with("object", object)
+          .with("patch", patch);
     }
   }
 
@@ -60,8 +75,13 @@ final class KubernetesRoutines {
   /**
    * Makes the built-in cron job keep a finished job for over an hour, like one that runs rarely.
    */
-  private static final String KEEP_JOBS =
-      "chaos kube patch --object cronjob/report --patch '{spec: {successfulJobsHistoryLimit: 20}}'";
+  private static final ChaosLine KEEP_JOBS =
+      chaos(KubeAction.Patch.class)
+          .with("object", "cronjob/report")
+          .with("patch", "{spec: {successfulJobsHistoryLimit: 20}}");
+
+  /** Expands to the name of the target, and the flag for its namespace if it needs one. */
+  private static final String TARGET = "${object}${namespace}";
 
   private KubernetesRoutines() {}
 
@@ -97,12 +117,14 @@ final class KubernetesRoutines {
   private static Action pinnedAutoscaler(Namespace namespace) {
     return namespace.action(
         "the minimum of an autoscaler equals its maximum",
-        namespace.deploy("replicas: 2, " + pods("extra", ON_ANY_NODE + CONTAINER_WITH_REQUESTS)),
-        "sleep 45s",
-        namespace.apply(
-            "autoscaling/v2",
-            "HorizontalPodAutoscaler",
-            "scaleTargetRef: {kind: Deployment, name: extra}, minReplicas: 2, maxReplicas: 2"));
+        namespace
+            .deploy("replicas: 2, " + pods("extra", ON_ANY_NODE + CONTAINER_WITH_REQUESTS))
+            .then(
+                Duration.ofSeconds(45),
+                namespace.apply(
+                    "autoscaling/v2",
+                    "HorizontalPodAutoscaler",
+                    "scaleTargetRef: {kind: Deployment, name: extra}, minReplicas: 2, maxReplicas: 2")));
   }
 
   /** Ten pods of each kind are replaced one at a time, and each takes 100s to become ready. */
@@ -118,11 +140,11 @@ final class KubernetesRoutines {
             + " readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 100}}]}}}}";
     return namespace.action(
         "a rollout replaces one of ten pods at a time for 17m",
-        namespace.deploy(deployment),
-        namespace.apply("apps/v1", "StatefulSet", statefulSet),
-        "sleep 30s",
-        namespace.patch("deployment/extra", slowStart),
-        namespace.patch("statefulset/extra", slowStart));
+        namespace
+            .deploy(deployment)
+            .then(namespace.apply("apps/v1", "StatefulSet", statefulSet))
+            .then(Duration.ofSeconds(30), namespace.patch("deployment/extra", slowStart))
+            .then(namespace.patch("statefulset/extra", slowStart)));
   }
 
   private static Action scaledToZero(Namespace namespace) {
@@ -138,35 +160,45 @@ final class KubernetesRoutines {
   }
 
   private static Action retriedJob(String description) {
-    return Action.of(
-            description,
-            "chaos kube trigger --object ${object}${namespace} --job ${workload}-retry",
-            "chaos kube kill --object ${object}${namespace} --after 0s --once --duration ${duration}")
-        .needing("retries");
+    ChaosLine start =
+        chaos(KubeAction.Trigger.class).with("object", TARGET).with("job", "${workload}-retry");
+    ChaosLine failOnce =
+        chaos(KubeFaults.Kill.class)
+            .with("object", TARGET)
+            .with("after", "0s")
+            .with("once", true)
+            .with("duration", "${duration}");
+    return Action.of(description, start.then(failOnce)).needing("retries");
   }
 
   /** The drained pods need a second node. */
   private static Action nodeMaintenance() {
+    ChaosLine drain = chaos(KubeFaults.Drain.class).on("${first}").lasting(Duration.ofMinutes(21));
+    ChaosLine shutdown =
+        chaos(NodeFault.Crash.class).on("${first}").lasting(Duration.ofMinutes(18));
     return Action.of(
             "a drained node is down for maintenance for 18m",
-            "chaos kube drain --nodes ${first} --duration 21m",
-            "sleep 90s",
-            "chaos node crash --nodes ${first} --duration 18m")
+            drain.then(Duration.ofSeconds(90), shutdown))
         .needing("second");
   }
 
   private static Action secondKubeStateMetrics() {
     return Action.of(
         "two instances of kube-state-metrics are scraped",
-        "chaos scrape duplicate --duration ${duration}");
+        chaos(ScrapeQuirk.Duplicate.class).with("duration", "${duration}"));
   }
 
   private static Action containerRestart() {
+    ChaosLine kill =
+        chaos(KubeFaults.Kill.class)
+            .with("object", TARGET)
+            .with("once", true)
+            .lasting(Duration.ofMinutes(1));
     return Action.of(
         "cAdvisor's series of a restarted container and of its successor are both visible",
-        "chaos scrape linger --duration ${duration}",
-        "sleep 10s",
-        "chaos kube kill --object ${object}${namespace} --once --duration 1m");
+        chaos(ScrapeQuirk.Linger.class)
+            .with("duration", "${duration}")
+            .then(Duration.ofSeconds(10), kill));
   }
 
   /** The selector and the pod template in the spec of a workload. */

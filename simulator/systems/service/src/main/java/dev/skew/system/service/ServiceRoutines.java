@@ -1,9 +1,17 @@
 package dev.skew.system.service;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.tune.CatalogEvent;
 import dev.skew.rehearse.tune.RoutineCatalog;
 import dev.skew.rehearse.tune.RoutineCatalog.Action;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.Mitigation;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.ServiceFault;
+import dev.skew.world.fault.grammar.ChaosLine;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,7 +21,8 @@ import java.util.stream.Stream;
  */
 final class ServiceRoutines {
 
-  private static final String FAIL_ONCE = "chaos service fail-once --service ${service}";
+  private static final ChaosLine FAIL_ONCE =
+      chaos(SingleFailure.class).with("service", "${service}");
 
   /** The variable of a service that serves requests, and does not only consume a queue. */
   private static final String REQUESTS = "requests";
@@ -27,7 +36,7 @@ final class ServiceRoutines {
   private static List<CatalogEvent> ofApplications() {
     // One instance of each tier is left, so that the errors share a series.
     Action builtInQuietHour =
-        quietHour("0.005").after(cordon("gateway-1,web-1"), pauseProbes("15m"));
+        quietHour("0.005").after(cordon("gateway-1,web-1").then(pauseProbes("15m")));
     Action firstError =
         Action.of("a single request fails, the first since the instance started", FAIL_ONCE);
     return new RoutineCatalog(ServiceRoutines.class, "application-routine.yaml", "application")
@@ -59,18 +68,16 @@ final class ServiceRoutines {
   private static Action quietHour(String trafficFactor) {
     return Action.of(
         "two requests fail while there are only a few in 5m",
-        FAIL_ONCE,
-        "sleep 10",
-        "chaos workload --factor " + trafficFactor + " --duration 15m",
-        "sleep 320",
-        FAIL_ONCE,
-        "sleep 150",
-        FAIL_ONCE);
+        FAIL_ONCE
+            .then(
+                Duration.ofSeconds(10), scaleTraffic(trafficFactor).lasting(Duration.ofMinutes(15)))
+            .then(Duration.ofSeconds(320), FAIL_ONCE)
+            .then(Duration.ofSeconds(150), FAIL_ONCE));
   }
 
   private static Action idleEndpoint() {
     return Action.of(
-        "an endpoint gets no request for 10m", "chaos workload --factor 0 --duration ${duration}");
+        "an endpoint gets no request for 10m", scaleTraffic("0").with("duration", "${duration}"));
   }
 
   /** The latency must stay within the timeouts of the service's callers, or requests would fail. */
@@ -78,15 +85,22 @@ final class ServiceRoutines {
     String factor = "${" + latencyMillis + "/work}";
     return Action.of(
         "requests take " + Durations.format(latencyMillis) + " for 10s",
-        "chaos service slow --service ${service} --factor " + factor + " --duration ${duration}");
+        chaos(ServiceFault.Slow.class)
+            .with("service", "${service}")
+            .with("factor", factor)
+            .with("duration", "${duration}"));
   }
 
-  private static String cordon(String nodes) {
-    return "chaos node cordon --nodes " + nodes + " --duration 15m";
+  private static ChaosLine scaleTraffic(String factor) {
+    return chaos(Fault.Workload.class).with("factor", factor);
+  }
+
+  private static ChaosLine cordon(String nodes) {
+    return chaos(Mitigation.Cordon.class).on(nodes).lasting(Duration.ofMinutes(15));
   }
 
   /** At low traffic, the probes of the built-in application would outnumber its users. */
-  private static String pauseProbes(String duration) {
-    return "chaos node pause --nodes prober-0 --duration " + duration;
+  private static ChaosLine pauseProbes(String duration) {
+    return chaos(NodeFault.Pause.class).on("prober-0").with("duration", duration);
   }
 }

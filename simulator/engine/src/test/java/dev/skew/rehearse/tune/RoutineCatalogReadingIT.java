@@ -1,15 +1,18 @@
 package dev.skew.rehearse.tune;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.rehearse.tune.RoutineCatalog.Action;
+import dev.skew.world.fault.NodeFault;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class RoutineCatalogReadingTest {
-  private static final Action ACTION = Action.of("something happens", "second", "third");
+class RoutineCatalogReadingIT {
+  private static final Action ACTION =
+      Action.of("something happens", chaos(NodeFault.Crash.class).on("b"));
 
   private final RoutineCatalog catalog =
       new RoutineCatalog(getClass(), "test-routine.yaml", "test");
@@ -18,11 +21,12 @@ class RoutineCatalogReadingTest {
   void anEventCombinesItsFactsWithItsAction() {
     List<CatalogEvent> events =
         catalog
-            .onBuiltInSystem("backup", ACTION.after("first"))
+            .onBuiltInSystem("backup", ACTION.after(chaos(NodeFault.Pause.class).on("a")))
             .onOwnSystems("spare-disk", ACTION)
             .events();
 
-    assertThat(events.get(0).entry().fault().command()).isEqualTo("first && second && third");
+    assertThat(events.get(0).entry().fault().command())
+        .isEqualTo("chaos node pause --nodes a && chaos node crash --nodes b");
     assertThat(events.get(0).duration()).contains(Duration.ofMinutes(20));
     assertThat(events).extracting(CatalogEvent::isStanding).containsExactly(false, true);
     assertThat(events).extracting(CatalogEvent::isOnOwnSystems).containsExactly(false, true);
