@@ -314,7 +314,9 @@ soakTest("the faults in a real dump are changed and fitted", async ({ open }) =>
   const page = await open("/incidents");
   await page
     .getByLabel("Metrics files")
-    .setInputFiles("../simulator/jobs/incidents/src/test/resources/incidents/real-etcd/incident.json.gz");
+    .setInputFiles(
+      "../simulator/jobs/incidents/src/test/resources/incidents/real-etcd/incident.json.gz",
+    );
   await page.getByRole("button", { name: "Import" }).click();
   await page.getByRole("button", { name: "Change for row 2" }).click();
   const command = page.getByLabel("Command of row 2").first();

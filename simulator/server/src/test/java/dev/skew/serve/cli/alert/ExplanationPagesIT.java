@@ -38,7 +38,7 @@ class ExplanationPagesIT {
   /** The first argument of a call that reports a finding, or a constant for it. */
   private static final Pattern REPORTED =
       Pattern.compile(
-          "(?:(?:new Flaw|new Finding|findings\\.(?:add|note))\\(\\s*|String CHECK = )\"([a-z0-9-]+)\"");
+          "(?:(?:new Flaw|new Finding|findings\\.(?:add|note))\\(\\s*|String CHECK = )\"([a-z0-9-]+)\"[,;]");
 
   private final TuneFixture skew;
 
