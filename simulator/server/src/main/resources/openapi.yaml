@@ -2908,7 +2908,7 @@ paths:
                 type: object
                 required: [rows]
                 properties:
-                  rows: { type: array, items: { type: object } }
+                  rows: { type: array, items: { type: object, additionalProperties: true } }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -4684,22 +4684,22 @@ components:
             A draft has the fields from `steps` to `metrics`, and a comparison those from `scenario` to `moments`.
             `incident` is missing only from a comparison without analyses. It is not stored, so its `id` is empty unless it is built in.
           properties:
-            steps: { type: array, items: { type: object }, description: The rows that have a command. }
+            steps: { type: array, items: { type: object, additionalProperties: true }, description: The rows that have a command. }
             replay: { enum: [cause, symptom, none] }
             impactCommand: { type: string }
-            facts: { type: array, items: { type: object } }
+            facts: { type: array, items: { type: object, additionalProperties: true } }
             questions: { type: array, items: { type: string }, description: The options of `skew import` that give the open facts. }
-            trials: { type: array, items: { type: object }, description: The causes that were simulated. }
-            causes: { type: array, items: { type: object }, description: Other possible causes. }
+            trials: { type: array, items: { type: object, additionalProperties: true }, description: The causes that were simulated. }
+            causes: { type: array, items: { type: object, additionalProperties: true }, description: Other possible causes. }
             contradictions: { type: array, items: { type: string } }
-            metrics: { type: object, description: "What the metrics show, and how well the fit reproduces each series." }
+            metrics: { type: object, additionalProperties: true, description: "What the metrics show, and how well the fit reproduces each series." }
             scenario: { type: string, description: Its name. }
             seed: { type: integer }
             traceHash: { type: string }
             warnings: { type: array, items: { type: string }, description: Where sampled traffic may mislead. }
             caveats: { type: array, items: { type: string }, description: "What was not checked or tested, and pages that were not delivered." }
-            check: { type: [object, "null"], description: How the run compares with the record. }
-            moments: { type: array, items: { type: object }, description: "The rows and the events of the run, in time order." }
+            check: { type: [object, "null"], additionalProperties: true, description: How the run compares with the record. }
+            moments: { type: array, items: { type: object, additionalProperties: true }, description: "The rows and the events of the run, in time order." }
             assumptions: { type: array, items: { type: string } }
             outcomes: { type: array, items: { $ref: "#/components/schemas/IncidentOutcome" } }
             incident: { $ref: "#/components/schemas/Incident" }
@@ -4707,9 +4707,9 @@ components:
               type: object
               description: Those that were asked for.
               properties:
-                replay: { type: object, description: As the result of `/replay`. }
-                whatIf: { type: object, description: As the result of `/what-if`. }
-                rules: { type: object, description: As the result of `/rules`. }
+                replay: { type: object, additionalProperties: true, description: As the result of `/replay`. }
+                whatIf: { type: object, additionalProperties: true, description: As the result of `/what-if`. }
+                rules: { type: object, additionalProperties: true, description: As the result of `/rules`. }
                 regressionCheck: { type: string, description: A scenario file for `skew run`. }
                 suggestedItems: { type: array, items: { type: string } }
     IncidentOutcome:
