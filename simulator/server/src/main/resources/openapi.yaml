@@ -2834,7 +2834,7 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                scenario: { type: [string, object], description: "The name or the contents of a scenario, such as an edited draft. The incident must have no metrics." }
+                scenario: { type: [string, object], additionalProperties: true, description: "The name or the contents of a scenario, such as an edited draft. The incident must have no metrics." }
                 model: { type: integer, description: The model version of `scenario`. }
                 begins: { type: string, description: "The virtual time at which the incident starts in `scenario`, such as 30s." }
                 causes: { type: boolean, description: "List the causes of a draft, and try the likeliest." }
