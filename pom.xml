@@ -138,11 +138,12 @@
     </error-prone.inapplicable>
     <argLine/>
     <!-- As in the launcher. Otherwise optimizing takes two fifths of a test process's time. -->
-    <jit.argLine>-XX:FreqInlineSize=80 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</jit.argLine>
+    <!-- Compiled code is kept, because later tests need what has become cold. -->
+    <jit.argLine>-XX:ReservedCodeCacheSize=512m -XX:-UseCodeCacheFlushing -XX:FreqInlineSize=80 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</jit.argLine>
     <!-- Most garbage dies young. The option for huge pages exists only on Linux. -->
     <heap.argLine>-Xms2g -Xmx3g -Xmn1g -XX:MetaspaceSize=256m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</heap.argLine>
     <!-- Module tests end before the optimizing compiler pays for itself. -->
-    <module.argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xmn256m</module.argLine>
+    <module.argLine>-XX:TieredStopAtLevel=1 -Xmn256m</module.argLine>
     <skipTests>${maven.test.skip}</skipTests>
     <skipModuleTests>${skipTests}</skipModuleTests>
     <skipITs>${skipTests}</skipITs>

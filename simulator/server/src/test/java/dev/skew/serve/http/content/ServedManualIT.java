@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Reads the manual without a token, from a server that has one and a base path. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ManualIT {
+class ServedManualIT {
 
   private static final String HOME = "/tools/skew/manual/";
 
