@@ -579,7 +579,8 @@
       </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.8.0</version>
+        <!-- Version 3.8 needs Maven 3.9. -->
+        <version>3.6.2</version>
         <executions>
           <execution>
             <id>versions</id>
