@@ -13,6 +13,9 @@ updates:
         versions: ["[2.43,)"]
       - dependency-name: org.opensearch.test:framework
         versions: ["[3,)"]
+      # These versions do not run on Maven 3.8.
+      - dependency-name: org.apache.maven.plugins:maven-enforcer-plugin
+        versions: ["[3.8,)"]
       # The Java API exposes Pekko for Scala 2.13, and the testkit is an extension of JUnit 5.
       - dependency-name: org.scala-lang:*
         update-types: [version-update:semver-major]
