@@ -2,6 +2,8 @@ package dev.skew.serve.cache;
 
 import dev.skew.runs.file.OutputFile;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -10,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Keeps a cache directory within its limit, by deleting the least recently used entries. */
-final class CacheSpace {
+public final class CacheSpace {
 
   /** Entries and unfinished writes. Other files in the directory are left alone. */
   private static final Pattern OWN_FILE =
@@ -21,17 +23,22 @@ final class CacheSpace {
   private final Path directory;
   private final long maxBytes;
   private boolean isListed;
+  private boolean isClosed;
 
   /** The size at the last listing, plus the writes of this process since. */
   private long usedBytes;
 
-  CacheSpace(Path directory, long maxBytes) {
+  public CacheSpace(Path directory, long maxBytes) {
     this.directory = directory;
     this.maxBytes = maxBytes;
   }
 
   static boolean isCacheFile(String name) {
     return OWN_FILE.matcher(name).matches();
+  }
+
+  boolean isDisabled() {
+    return maxBytes == 0;
   }
 
   Path directory() {
@@ -43,8 +50,26 @@ final class CacheSpace {
     return maxBytes / 10 * 9;
   }
 
+  /** Writes an entry, unless the space is closed. */
+  synchronized void write(Path file, byte[] bytes) throws IOException {
+    if (isClosed) {
+      return;
+    }
+    Files.createDirectories(directory);
+    try (OutputFile output = OutputFile.generated(file)) {
+      output.write(bytes);
+      output.commit();
+    }
+    add(bytes.length);
+  }
+
+  /** Waits for a write in progress and drops all later ones, so the directory can be removed. */
+  public synchronized void close() {
+    isClosed = true;
+  }
+
   /** Counts an entry that has just been written, and evicts others if it exceeds the limit. */
-  synchronized void add(long bytes) {
+  private void add(long bytes) {
     usedBytes += bytes;
     if (isListed && usedBytes <= maxBytes) {
       return;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.skew.alerts.trial.RunCache;
 import dev.skew.runs.file.OutputException;
-import dev.skew.runs.file.OutputFile;
 import dev.skew.serve.sandbox.AccessTokens;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,9 +41,8 @@ public final class DiskCache implements RunCache {
    * Supplies a cache for each tuning. All of them share the directory and its limit. They keep
    * nothing if the files of the running program cannot be read.
    */
-  public static Supplier<RunCache> in(Path directory, long maxBytes) {
-    CacheSpace space = new CacheSpace(directory, maxBytes);
-    Optional<String> build = maxBytes == 0 ? Optional.empty() : BuildDigest.ofThisProgram();
+  public static Supplier<RunCache> in(CacheSpace space) {
+    Optional<String> build = space.isDisabled() ? Optional.empty() : BuildDigest.ofThisProgram();
     return () -> build.<RunCache>map(digest -> new DiskCache(space, digest)).orElse(RunCache.NONE);
   }
 
@@ -77,14 +75,8 @@ public final class DiskCache implements RunCache {
     }
     Path file = fileOf(key);
 
-    byte[] bytes = sealed(file, entry);
     try {
-      Files.createDirectories(directory);
-      try (OutputFile output = OutputFile.generated(file)) {
-        output.write(bytes);
-        output.commit();
-      }
-      space.add(bytes.length);
+      space.write(file, sealed(file, entry));
     } catch (IOException | OutputException e) {
       // The run is simulated again the next time.
 

@@ -172,7 +172,7 @@ public final class HttpServer {
   private List<Endpoint> alertValidation(
       Jobs jobs, MemoryBudget budget, ScenarioDirectory scenarios, SandboxFactory factory) {
     Executor blocking = system.dispatchers().lookup(LONG_WORK);
-    JobResources resources = new JobResources(system, budget);
+    JobResources resources = new JobResources(system, jobs, budget);
     return Stream.of(
             new RuleFileEndpoints(scenarios, factory, blocking).all(),
             new TuningEndpoints(jobs, resources, scenarios, factory, blocking).all(),

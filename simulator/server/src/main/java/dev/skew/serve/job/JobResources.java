@@ -3,9 +3,10 @@ package dev.skew.serve.job;
 import com.typesafe.config.Config;
 import dev.skew.alerts.context.JobContext;
 import dev.skew.alerts.context.JobObserver;
-import dev.skew.alerts.context.Workers;
 import dev.skew.alerts.trial.RunCache;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.runs.parallel.Workers;
+import dev.skew.serve.cache.CacheSpace;
 import dev.skew.serve.cache.DiskCache;
 import dev.skew.serve.sandbox.HistoryMemory;
 import dev.skew.serve.sandbox.MemoryBudget;
@@ -31,17 +32,19 @@ public final class JobResources {
   private final Executor threads;
   private final CompletableFuture<Supplier<RunCache>> caches;
 
-  public JobResources(ActorSystem<?> system, MemoryBudget budget) {
+  public JobResources(ActorSystem<?> system, Jobs jobs, MemoryBudget budget) {
     this.system = system;
     this.budget = budget;
     this.threads =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("skew.compute-dispatcher"));
     Config config = system.settings().config();
     Path directory = Path.of(config.getString("skew.journal.folder"), "run-cache");
-    long maxBytes = config.getBytes("skew.limits.run-cache");
+    CacheSpace space = new CacheSpace(directory, config.getBytes("skew.limits.run-cache"));
+    // Runs that are in progress can finish after the server has stopped.
+    jobs.onShutdown("close-run-cache", space::close);
     // The cache identifies the program by its files, so it reads them before an upgrade can replace
     // them.
-    this.caches = CompletableFuture.supplyAsync(() -> DiskCache.in(directory, maxBytes), threads);
+    this.caches = CompletableFuture.supplyAsync(() -> DiskCache.in(space), threads);
   }
 
   /** The cache for one tuning. */

@@ -136,9 +136,13 @@ public final class Jobs {
     }
   }
 
-  /** Runs an action, which may block, after a delay. */
+  /** Runs an action, which may block, after a delay. Does nothing once the server stops. */
   public void schedule(Duration delay, Runnable action) {
-    system.scheduler().scheduleOnce(delay, action, blocking);
+    try {
+      system.scheduler().scheduleOnce(delay, action, blocking);
+    } catch (IllegalStateException schedulerHasStopped) {
+      LOG.debug("the server is stopping, so an action is not scheduled", schedulerHasStopped);
+    }
   }
 
   /** Runs an action, which may block, when the server stops. */

@@ -21,6 +21,7 @@ import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.result.DisplayText;
+import dev.skew.serve.cache.CacheSpace;
 import dev.skew.serve.cache.DiskCache;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
@@ -293,7 +294,7 @@ public final class TuneCommand extends CliCommand {
     return Optional.ofNullable(cacheDirectory)
         .or(services::cacheDirectory)
         .filter(each -> !skipsCache)
-        .map(each -> DiskCache.in(each, DiskCache.DEFAULT_MAX_BYTES).get())
+        .map(each -> DiskCache.in(new CacheSpace(each, DiskCache.DEFAULT_MAX_BYTES)).get())
         .orElse(RunCache.NONE);
   }
 
