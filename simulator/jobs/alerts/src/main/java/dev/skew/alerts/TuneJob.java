@@ -27,6 +27,7 @@ import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
+import dev.skew.runs.parallel.FailedSeedException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,22 +39,6 @@ import java.util.Optional;
  * can list the plan, or refuse one that is too large, before anything runs.
  */
 public final class TuneJob {
-
-  /** A simulation ended with an internal error, which is the cause. */
-  public static final class FailedRunException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    private final long seed;
-
-    FailedRunException(long seed, Throwable cause) {
-      super("seed " + seed + " failed", cause);
-      this.seed = seed;
-    }
-
-    public long seed() {
-      return seed;
-    }
-  }
 
   private final TuneRequest request;
   private final RuleSet rules;
@@ -256,11 +241,7 @@ public final class TuneJob {
 
   private static TrialOutcome outcome(Tuner tuner, TuningTrial trial, JobObserver observer) {
     observer.stopIfCanceled();
-    try {
-      return tuner.run(trial);
-    } catch (RuntimeException | AssertionError e) {
-      throw new FailedRunException(trial.seed(), e);
-    }
+    return FailedSeedException.attributeTo(trial.seed(), () -> tuner.run(trial));
   }
 
   private static Progress progress(Tuner tuner, Version version) {

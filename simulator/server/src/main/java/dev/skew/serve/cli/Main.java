@@ -8,6 +8,7 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.runs.file.OutputException;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.parallel.FailedSeedException;
 import dev.skew.runs.result.BuildInfo;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.alert.BacktestCommand;
@@ -21,7 +22,6 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Services;
-import dev.skew.serve.cli.console.Sweep;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.drill.ConnectCommand;
 import dev.skew.serve.cli.drill.DrillCommand;
@@ -272,7 +272,7 @@ public final class Main {
         return reject(List.of(String.valueOf(cause.getMessage())));
       }
     }
-    if (e instanceof Sweep.RunFailedException failed && failed.getCause() != null) {
+    if (e instanceof FailedSeedException failed && failed.getCause() != null) {
       return internalError(failed.getCause(), "seed " + failed.seed() + ": ");
     }
     return internalError(e, "");

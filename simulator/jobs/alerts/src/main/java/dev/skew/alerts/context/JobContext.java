@@ -2,6 +2,7 @@ package dev.skew.alerts.context;
 
 import dev.skew.alerts.backtest.MemoryLimit;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.runs.parallel.Workers;
 import java.time.Instant;
 
 /**

@@ -27,7 +27,6 @@ import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.SeedRange;
-import dev.skew.serve.cli.console.Sweep;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.setup.project.Project;
 import java.nio.file.Files;
@@ -35,7 +34,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -253,11 +251,9 @@ public final class TuneCommand extends CliCommand {
         requirements, routing != null, allowsUntested, allowsUndelivered, allowsAssumed);
   }
 
-  private TuneReport run(TuneJob job) throws Sweep.RunFailedException {
+  private TuneReport run(TuneJob job) {
     try (LocalJob local = new LocalJob(services, console, Threads.count(jobs))) {
       return job.run(local.context(), openCache(), new TuneProgress(console, services.wallNanos()));
-    } catch (TuneJob.FailedRunException e) {
-      throw new Sweep.RunFailedException(e.seed(), Objects.requireNonNullElse(e.getCause(), e));
     }
   }
 

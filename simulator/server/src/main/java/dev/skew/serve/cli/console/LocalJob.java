@@ -3,30 +3,23 @@ package dev.skew.serve.cli.console;
 import dev.skew.alerts.backtest.MemoryLimit;
 import dev.skew.alerts.context.JobContext;
 import dev.skew.alerts.context.JobObserver;
-import dev.skew.alerts.context.Workers;
 import dev.skew.alerts.text.Printer;
 import java.time.Instant;
-import java.util.concurrent.ExecutorService;
 
 /** Lends the threads, the heap and the console of this process to a job, until it is closed. */
 public final class LocalJob implements JobObserver, AutoCloseable {
-
-  /** Runs that wait behind the oldest unfinished one, enough to keep every thread busy. */
-  private static final int RUNS_PER_THREAD = 8;
 
   /** A longer progress line could wrap, and would then not be overwritten. */
   private static final int ACTIVITY_COLUMNS = 79;
 
   private final Services services;
   private final Console console;
-  private final int threadCount;
-  private final ExecutorService threads;
+  private final Threads threads;
 
   public LocalJob(Services services, Console console, int threadCount) {
     this.services = services;
     this.console = console;
-    this.threadCount = threadCount;
-    this.threads = Threads.daemons(threadCount, "job");
+    this.threads = new Threads(threadCount);
   }
 
   /** Prints reports to standard output. */
@@ -35,8 +28,8 @@ public final class LocalJob implements JobObserver, AutoCloseable {
   }
 
   public JobContext context() {
-    Workers workers = new Workers(threads, threadCount * RUNS_PER_THREAD);
-    return new JobContext(services.runner(), workers, MemoryLimit.ofHeap(), Instant.now(), this);
+    return new JobContext(
+        services.runner(), threads.workers(), MemoryLimit.ofHeap(), Instant.now(), this);
   }
 
   @Override
@@ -60,7 +53,7 @@ public final class LocalJob implements JobObserver, AutoCloseable {
 
   @Override
   public void close() {
-    threads.shutdownNow();
+    threads.close();
     console.clearLive();
   }
 }

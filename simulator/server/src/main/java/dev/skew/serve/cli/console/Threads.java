@@ -1,26 +1,26 @@
 package dev.skew.serve.cli.console;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.skew.alerts.search.BatchExecutor;
 import dev.skew.runs.input.BadInputException;
-import java.util.List;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
+import dev.skew.runs.parallel.Workers;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A thread pool for the parallel runs of a search. */
-public final class Threads implements BatchExecutor, AutoCloseable {
+/** A thread pool for the parallel runs of a command. */
+public final class Threads implements AutoCloseable {
 
   private static final int MAX_JOBS = 256;
 
+  /** Runs that wait behind the oldest unfinished one, enough to keep every thread busy. */
+  private static final int RUNS_PER_THREAD = 8;
+
   private final ExecutorService threads;
+  private final int count;
 
   public Threads(int count) {
-    threads = daemons(count, "search");
+    this.threads = Executors.newFixedThreadPool(count, Threads::daemon);
+    this.count = count;
   }
 
   /** The number of threads for the value of {@code --jobs}. */
@@ -41,31 +41,14 @@ public final class Threads implements BatchExecutor, AutoCloseable {
     }
   }
 
-  static ExecutorService daemons(int count, String name) {
-    return Executors.newFixedThreadPool(
-        count,
-        task -> {
-          Thread thread = new Thread(task, name);
-          thread.setDaemon(true);
-          return thread;
-        });
+  private static Thread daemon(Runnable task) {
+    Thread thread = new Thread(task, "job");
+    thread.setDaemon(true);
+    return thread;
   }
 
-  @Override
-  public <T> List<T> runAll(List<Supplier<T>> tasks) {
-    List<Future<T>> pending = tasks.stream().map(each -> threads.submit(each::get)).toList();
-    return pending.stream().map(Threads::result).toList();
-  }
-
-  private static <T> T result(Future<T> pending) {
-    try {
-      return pending.get();
-    } catch (ExecutionException e) {
-      throw new CompletionException(e.getCause());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CompletionException(e);
-    }
+  public Workers workers() {
+    return new Workers(threads, count * RUNS_PER_THREAD);
   }
 
   @Override

@@ -105,7 +105,8 @@ public final class ScoreCommand extends CliCommand {
             console, request.plays().assignments().size(), "play", services.wallNanos());
     try (Threads threads = new Threads(Threads.count(jobs))) {
       progress.show();
-      return ScoreJob.run(request, threads::runAll, play -> progress.onDone(play.drill()));
+      return ScoreJob.run(
+          request, threads.workers()::runAll, play -> progress.onDone(play.drill()));
     } finally {
       console.clearLive();
     }

@@ -13,6 +13,7 @@ import dev.skew.runs.SeedRequest;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
+import dev.skew.runs.parallel.FailedSeedException;
 import dev.skew.runs.report.RunOverview;
 import dev.skew.runs.report.RunPage;
 import dev.skew.runs.report.UserImpact;
@@ -24,7 +25,6 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.OutputFormat;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.SeedRange;
-import dev.skew.serve.cli.console.Sweep;
 import dev.skew.serve.cli.console.TextResults;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.console.Until;
@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -300,8 +301,7 @@ public final class RunCommand extends CliCommand {
     }
   }
 
-  private int sweep(ScenarioFile file, SeedRange range, int threads)
-      throws Sweep.RunFailedException, InterruptedException {
+  private int sweep(ScenarioFile file, SeedRange range, int threads) {
     AlertingConfig alerting = monitoringOptions.read(file.scenario(), console);
     Calibration.warningsOf(request(file, range.first())).forEach(console::warn);
     SweepSummary summary = new SweepSummary(range.count());
@@ -310,12 +310,13 @@ public final class RunCommand extends CliCommand {
             format.results(console, replayCommand()), summary, console, services.wallNanos());
     Thread printPartialSummary = new Thread(output::close, "interrupted");
     Runtime.getRuntime().addShutdownHook(printPartialSummary);
-    try {
+    try (Threads pool = new Threads(threads)) {
       output.showProgress();
-      new Sweep(range, threads)
-          .run(
-              seed -> runSeed(SeedRequest.inSweep(request(file, seed), alerting), RunListener.NONE),
-              result -> {
+      pool.workers()
+          .forEachWhile(
+              LongStream.rangeClosed(range.first(), range.last()).boxed().toList(),
+              seed -> runInSweep(file, seed, alerting),
+              (seed, result) -> {
                 output.add(result.run());
                 output.showProgress();
                 return !console.out().checkError();
@@ -325,6 +326,11 @@ public final class RunCommand extends CliCommand {
       Threads.removeShutdownHook(printPartialSummary);
     }
     return summary.isMet() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private SeedReport runInSweep(ScenarioFile file, long seed, AlertingConfig alerting) {
+    return FailedSeedException.attributeTo(
+        seed, () -> runSeed(SeedRequest.inSweep(request(file, seed), alerting), RunListener.NONE));
   }
 
   private String replayCommand() {

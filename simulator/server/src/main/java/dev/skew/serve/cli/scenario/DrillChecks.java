@@ -153,6 +153,7 @@ final class DrillChecks {
     try (Threads threads = new Threads(Threads.count(null))) {
       Iterator<CauseCheck> done =
           threads
+              .workers()
               .runAll(
                   all.stream()
                       .<Supplier<CauseCheck>>map(each -> () -> check(each, progress))

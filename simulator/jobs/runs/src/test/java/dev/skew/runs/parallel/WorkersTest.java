@@ -1,4 +1,4 @@
-package dev.skew.alerts.context;
+package dev.skew.runs.parallel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -39,6 +39,16 @@ class WorkersTest {
 
     assertThat(finished).containsExactly(3, 2, 1);
     assertThat(delivered).containsExactly(10, 20, 30);
+  }
+
+  @Test
+  void nothingFurtherStartsOnceTheCallerHasEnough() {
+    List<Integer> started = new ArrayList<>();
+
+    new Workers(Runnable::run, 2)
+        .forEachWhile(List.of(1, 2, 3, 4, 5), started::add, (input, result) -> input < 2);
+
+    assertThat(started).containsExactly(1, 2, 3);
   }
 
   @Test

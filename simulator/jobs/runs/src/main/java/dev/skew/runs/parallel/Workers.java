@@ -1,4 +1,4 @@
-package dev.skew.alerts.context;
+package dev.skew.runs.parallel;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -33,6 +34,17 @@ public record Workers(Executor threads, int window) {
 
   /** Computes a result for each input, and delivers it on the calling thread. */
   public <T, R> void forEach(List<T> inputs, Function<T, R> task, BiConsumer<T, R> deliver) {
+    forEachWhile(
+        inputs,
+        task,
+        (input, result) -> {
+          deliver.accept(input, result);
+          return true;
+        });
+  }
+
+  /** Like {@link #forEach}, but stops when {@code deliver} returns false. */
+  public <T, R> void forEachWhile(List<T> inputs, Function<T, R> task, BiPredicate<T, R> deliver) {
     Deque<Future<R>> pending = new ArrayDeque<>();
     Iterator<T> unsubmitted = inputs.iterator();
     try {
@@ -41,7 +53,9 @@ public record Workers(Executor threads, int window) {
           T next = unsubmitted.next();
           pending.add(submit(() -> task.apply(next)));
         }
-        deliver.accept(input, await(pending.remove()));
+        if (!deliver.test(input, await(pending.remove()))) {
+          return;
+        }
       }
     } finally {
       pending.forEach(each -> each.cancel(false));
