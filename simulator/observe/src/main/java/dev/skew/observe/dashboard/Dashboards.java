@@ -34,7 +34,7 @@ public final class Dashboards {
   /** Returns the dashboard titles by name, in the order in which to check them on call. */
   public static Map<String, String> titles() {
     Map<String, String> titles = new LinkedHashMap<>();
-    DashboardFile.BUILT_IN.forEach((name, file) -> titles.put(name, file.title()));
+    DashboardDefinition.BUILT_IN.forEach(each -> titles.put(each.name(), each.title()));
     return titles;
   }
 
@@ -68,7 +68,7 @@ public final class Dashboards {
   /** Builds a dashboard from stored values, keyed by their current or former queries. */
   static DashboardView fromStored(String name, Map<String, Double> figures, long atMillis) {
     Map<String, Double> values = new LinkedHashMap<>(figures);
-    for (PanelDefinition panel : file(name).panels()) {
+    for (PanelDefinition panel : named(name).panels()) {
       for (PanelDefinition.Query query : panel.queries()) {
         values.putIfAbsent(query.text(), figures.getOrDefault(query.formerly(), Double.NaN));
       }
@@ -82,24 +82,25 @@ public final class Dashboards {
   }
 
   private static DashboardView view(String name, DashboardQuerier querier, long atMillis) {
-    DashboardFile file = file(name);
+    DashboardDefinition dashboard = named(name);
     List<Panel> panels = new ArrayList<>();
-    for (PanelDefinition definition : file.panels()) {
+    for (PanelDefinition definition : dashboard.panels()) {
       Panel panel = new PanelEvaluator(definition, querier).evaluate();
       if (!definition.isOptional() || !panel.rows().isEmpty()) {
         panels.add(panel);
       }
     }
-    return new DashboardView(name, file.title(), atMillis, panels);
+    return new DashboardView(name, dashboard.title(), atMillis, panels);
   }
 
-  private static DashboardFile file(String name) {
-    DashboardFile file = DashboardFile.BUILT_IN.get(name);
-    if (file == null) {
-      throw new IllegalArgumentException(
-          "unknown dashboard \"%s\"; expected one of %s"
-              .formatted(name, String.join(", ", titles().keySet())));
+  private static DashboardDefinition named(String name) {
+    for (DashboardDefinition dashboard : DashboardDefinition.BUILT_IN) {
+      if (dashboard.name().equals(name)) {
+        return dashboard;
+      }
     }
-    return file;
+    throw new IllegalArgumentException(
+        "unknown dashboard \"%s\"; expected one of %s"
+            .formatted(name, String.join(", ", titles().keySet())));
   }
 }

@@ -38,24 +38,24 @@ public final class GrafanaFiles {
   /** Takes the output directory. */
   public static void main(String[] args) throws IOException {
     Path directory = Files.createDirectories(Path.of(args[0]));
-    for (Map.Entry<String, DashboardFile> each : DashboardFile.BUILT_IN.entrySet()) {
-      ObjectNode dashboard = dashboard(each.getKey(), each.getValue());
+    for (DashboardDefinition each : DashboardDefinition.BUILT_IN) {
+      ObjectNode dashboard = dashboard(each);
       Files.writeString(
-          directory.resolve(each.getKey() + ".json"),
+          directory.resolve(each.name() + ".json"),
           JSON.writerWithDefaultPrettyPrinter().writeValueAsString(dashboard) + "\n");
     }
   }
 
-  private static ObjectNode dashboard(String name, DashboardFile file) {
+  private static ObjectNode dashboard(DashboardDefinition definition) {
     ObjectNode dashboard = JSON.createObjectNode();
-    dashboard.put("uid", "skew-" + name).put("title", file.title());
+    dashboard.put("uid", "skew-" + definition.name()).put("title", definition.title());
     dashboard.putArray("tags").add("skew");
     dashboard.put("schemaVersion", 39).put("refresh", "5s").put("timezone", "utc");
     dashboard.putObject("time").put("from", "now-15m").put("to", "now");
     ObjectNode source = dashboard.putObject("templating").putArray("list").addObject();
     source.put("name", "datasource").put("type", "datasource").put("query", "prometheus");
     ArrayNode panels = dashboard.putArray("panels");
-    for (PanelDefinition each : file.panels()) {
+    for (PanelDefinition each : definition.panels()) {
       charts(each).forEach((title, chart) -> panels.add(panel(title, each, chart, panels.size())));
       if (each.type() == PanelDefinition.Type.CHANGES) {
         CHANGES.forEach(annotation -> annotate(dashboard, annotation));
@@ -75,7 +75,8 @@ public final class GrafanaFiles {
           chartPerColumn(panel, queries.stream().map(PanelEvaluator::withFullWindow).toList());
       // The other queries are past values, which are already points of the series.
       case HEATMAP -> Map.of(panel.title(), List.of(queries.get(queries.size() - 1)));
-      case CIRCUIT_BREAKERS -> Map.of(panel.title(), List.of(queries.get(0)));
+      case CIRCUIT_BREAKERS ->
+          Map.of(panel.title(), List.of(panel.query(PanelDefinition.Input.FAILURE_RATE)));
       case CHANGES -> Map.of();
     };
   }

@@ -42,10 +42,33 @@ public record Limits(Side side, double warn, double alert, double page) {
           case "below" -> Side.BELOW;
           default -> Side.AWAY_FROM_ZERO;
         };
+    Limits limits = warning(side, Double.parseDouble(parts.group(2)));
+    if (parts.group(3) != null) {
+      limits = limits.withAlert(Double.parseDouble(parts.group(3)));
+    }
+    return parts.group(4) == null ? limits : limits.withPage(Double.parseDouble(parts.group(4)));
+  }
+
+  static Limits warnAbove(double threshold) {
+    return warning(Side.ABOVE, threshold);
+  }
+
+  static Limits warnBelow(double threshold) {
+    return warning(Side.BELOW, threshold);
+  }
+
+  private static Limits warning(Side side, double threshold) {
     double never = side == Side.BELOW ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
-    double page = parts.group(4) == null ? never : Double.parseDouble(parts.group(4));
-    double alert = parts.group(3) == null ? page : Double.parseDouble(parts.group(3));
-    return new Limits(side, Double.parseDouble(parts.group(2)), alert, page);
+    return new Limits(side, threshold, never, never);
+  }
+
+  Limits withAlert(double threshold) {
+    return new Limits(side, warn, threshold, page);
+  }
+
+  /** Without a threshold for alerts, a value goes straight from a warning to a page. */
+  Limits withPage(double threshold) {
+    return new Limits(side, warn, Double.isInfinite(alert) ? threshold : alert, threshold);
   }
 
   /** Whether any threshold is set. */

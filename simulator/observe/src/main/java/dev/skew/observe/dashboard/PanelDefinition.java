@@ -1,10 +1,11 @@
 package dev.skew.observe.dashboard;
 
-import dev.skew.kernel.Checks;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * A panel as its file describes it.
+ * A panel, before its queries are evaluated. It has one query for each input of its type, and none
+ * for other inputs.
  *
  * @param isOptional whether it is omitted if it has no rows
  * @param subjects for {@link Type#WINDOWS}, a query for the series that get rows
@@ -18,6 +19,41 @@ record PanelDefinition(
     String subjects,
     List<Query> queries) {
 
+  /** The latest releases and configuration changes. */
+  static final PanelDefinition RECENT_CHANGES =
+      of("changes", "Changes", Type.CHANGES, List.of()).optional();
+
+  PanelDefinition {
+    List<Input> supplied =
+        queries.stream().map(Query::input).filter(input -> input != Input.NONE).toList();
+    if (supplied.size() != type.inputs().size() || !supplied.containsAll(type.inputs())) {
+      throw new IllegalArgumentException(
+          "panel %s needs the inputs %s, got %s".formatted(id, type.inputs(), supplied));
+    }
+  }
+
+  static PanelDefinition of(String id, String title, Type type, List<Query> queries) {
+    return new PanelDefinition(id, title, type, "", /* isOptional= */ false, "", queries);
+  }
+
+  /** A table whose rows are named by the {@link NameTemplate} {@code row}. */
+  static PanelDefinition table(String id, String title, String row, Query... columns) {
+    return of(
+        id, title, Type.TABLE, Stream.of(columns).map(column -> column.withRow(row)).toList());
+  }
+
+  PanelDefinition optional() {
+    return new PanelDefinition(id, title, type, target, /* isOptional= */ true, subjects, queries);
+  }
+
+  PanelDefinition withTarget(String other) {
+    return new PanelDefinition(id, title, type, other, isOptional, subjects, queries);
+  }
+
+  PanelDefinition withSubjects(String other) {
+    return new PanelDefinition(id, title, type, target, isOptional, other, queries);
+  }
+
   /** How {@link PanelEvaluator} turns the results of the queries into rows. */
   enum Type {
     FIGURES,
@@ -26,13 +62,26 @@ record PanelDefinition(
     TABLE,
     HEATMAP,
     MATRIX,
+    /** Has rows for each subject. A query has no value until there is data for its window. */
     WINDOWS,
     CHANGES,
     LATENCY_DISTRIBUTION,
     TIMEOUT_SUMMARY,
     TIMEOUT_OUTCOMES,
     TIMEOUT_LADDER,
-    CIRCUIT_BREAKERS
+    CIRCUIT_BREAKERS;
+
+    /** What {@link CallRows} computes the rows from; empty for the other types. */
+    List<Input> inputs() {
+      return switch (this) {
+        case LATENCY_DISTRIBUTION -> List.of(Input.BUCKETS, Input.LATE, Input.NEVER);
+        case TIMEOUT_SUMMARY -> List.of(Input.WITHIN_TIMEOUT, Input.SUCCESS_RATE);
+        case TIMEOUT_OUTCOMES -> List.of(Input.SUCCESS_RATE);
+        case TIMEOUT_LADDER -> List.of(Input.CONFIGURED_TIMEOUT, Input.RECOMMENDED_TIMEOUT);
+        case CIRCUIT_BREAKERS -> List.of(Input.FAILURE_RATE, Input.BREAKER_STATES);
+        case FIGURES, BARS, LIST, TABLE, HEATMAP, MATRIX, WINDOWS, CHANGES -> List.of();
+      };
+    }
   }
 
   /** What a query supplies to a panel whose rows {@link CallRows} computes. */
@@ -52,9 +101,7 @@ record PanelDefinition(
 
   /** The only query that supplies an input. */
   Query query(Input input) {
-    List<Query> found = queries.stream().filter(each -> each.input() == input).toList();
-    Checks.check(found.size() == 1, "panel %s has %d queries for %s", id, found.size(), input);
-    return found.get(0);
+    return queries.stream().filter(each -> each.input() == input).findFirst().orElseThrow();
   }
 
   /** The index of an input's row or column, in a panel that has one for each query. */
@@ -63,7 +110,7 @@ record PanelDefinition(
   }
 
   /**
-   * A query with all fragments expanded.
+   * A query, and how its values are shown.
    *
    * @param row the {@link NameTemplate} for the row of each series
    * @param window for {@link Type#WINDOWS}, how much data it needs
@@ -78,6 +125,22 @@ record PanelDefinition(
       String window,
       String formerly,
       Input input) {
+
+    static Query of(String title, Unit unit, String text) {
+      return new Query(title, "", unit, Limits.NONE, text, "", "", Input.NONE);
+    }
+
+    Query withRow(String other) {
+      return new Query(title, other, unit, limits, text, window, formerly, input);
+    }
+
+    Query withLimits(Limits other) {
+      return new Query(title, row, unit, other, text, window, formerly, input);
+    }
+
+    Query withWindow(String other) {
+      return new Query(title, row, unit, limits, text, other, formerly, input);
+    }
 
     Query withText(String other) {
       return new Query(title, row, unit, limits, other, window, formerly, input);

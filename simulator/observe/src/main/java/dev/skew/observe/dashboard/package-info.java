@@ -1,9 +1,9 @@
 /**
  * Dashboards as data: the value, severity and query of every figure at one time.
  *
- * <p>{@link Dashboards} looks them up by name. Each is a YAML resource, which {@code DashboardFile}
- * reads and {@code PanelEvaluator} evaluates. They read only time series, and must not depend on
- * the simulated world, its checkers or any renderer.
+ * <p>{@link Dashboards} looks them up by name. Each is a {@code DashboardDefinition}, whose panels
+ * {@code PanelEvaluator} evaluates. They read only time series, and must not depend on the
+ * simulated world, its checkers or any renderer.
  */
 @NullMarked
 package dev.skew.observe.dashboard;

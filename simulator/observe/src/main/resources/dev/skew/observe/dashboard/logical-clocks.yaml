@@ -25,5 +25,5 @@ panels:
             (vector_clock_counter - vector_clock_counter offset 15s)[1h:15s]))
       - title: HLC ahead of wall clock
         unit: seconds
-        limits: $hlcLimits
+        limits: warn above 0.1, page 0.5
         query: max by (instance) (hlc_ahead_seconds)

@@ -6,12 +6,15 @@ panels:
     type: figures
     target: within 100 ms
     queries:
+      # clock-skew.yaml explains how offsets are measured.
       - title: max clock offset
         unit: seconds
-        limits: $offsetLimits
-        query: $maxOffset
+        limits: warn beyond 0.1, alert 0.2, page 0.5
+        query: >-
+          max(abs((node_time_seconds - timestamp(node_time_seconds))
+          - scalar(quantile(0.5, (node_time_seconds - timestamp(node_time_seconds))))))
       - title: unsynchronized clocks
-        limits: $mustBeZero
+        limits: warn above 0, page 0
         query: count(node_timex_sync_status == 0) or vector(0)
 
   - id: messages
@@ -24,8 +27,10 @@ panels:
         query: histogram_quantile(0.99, sum by (le) (rate(http_request_duration_seconds_bucket[5m])))
       - title: message loss
         unit: share
-        limits: $lossLimits
-        query: $lost(sum)
+        limits: warn above 0.001, page 0.01
+        query: |-
+          clamp_min(1 - sum(rate(messages_received_total[5m]))
+            / sum(rate(messages_sent_total[5m])), 0)
 
   - id: ordering
     title: Ordering Verification
@@ -37,7 +42,7 @@ panels:
         query: sum(etcd_server_is_leader)
       - title: HLC ahead of wall clock
         unit: seconds
-        limits: $hlcLimits
+        limits: warn above 0.1, page 0.5
         query: max(hlc_ahead_seconds)
 
   - id: timeouts
@@ -50,13 +55,21 @@ panels:
         input: within-timeout
         unit: share
         limits: warn below 0.7, page 0.5
-        query: $withinTimeout(sum)
+        query: |-
+          clamp((sum(increase(messages_sent_total[1h]) - increase(request_timeouts_total[1h]))
+            < sum(increase(messages_received_total[1h]))
+            or sum(increase(messages_received_total[1h])))
+          / sum(increase(messages_sent_total[1h])), 0, 1)
       - title: retry rate multiplier
         unit: factor
-        limits: $multiplierLimits
-        query: $retryMultiplier([1m])
+        limits: warn above 1.25, alert 1.5, page 2
+        query: |-
+          max(sum by (layer) (rate(requests_total[1m]))
+            / (sum by (layer) (rate(requests_total{retry="false"}[1m])) > 0))
       - title: lowest success (1m)
         input: success-rate
         unit: share
-        limits: $successLimits
-        query: min($outcomeShare(success; 1m))
+        limits: warn below 0.95, page 0.7
+        query: |-
+          min(sum by (service, destination) (rate(request_outcomes_total{outcome=~"success"}[1m]))
+            / sum by (service, destination) (rate(request_outcomes_total[1m])))

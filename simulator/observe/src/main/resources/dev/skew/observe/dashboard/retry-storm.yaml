@@ -6,10 +6,14 @@ panels:
     type: figures
     target: at most 1.25x the first attempts
     queries:
+      # The requests of a layer as a multiple of its first attempts. An earlier rate is no baseline,
+      # because a sustained storm becomes its own. Above 2, most requests are retries.
       - title: worst layer
         unit: factor
-        limits: $multiplierLimits
-        query: $retryMultiplier([1m])
+        limits: warn above 1.25, alert 1.5, page 2
+        query: |-
+          max(sum by (layer) (rate(requests_total[1m]))
+            / (sum by (layer) (rate(requests_total{retry="false"}[1m])) > 0))
 
   - id: storm-components
     title: Storm Components

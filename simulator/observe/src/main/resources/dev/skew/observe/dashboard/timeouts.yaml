@@ -7,27 +7,37 @@ panels:
     row: "{service} -> {destination}"
     queries:
       - title: sent (1h)
-        query: $sumByPath(increase(messages_sent_total[1h]))
+        query: sum by (service, destination) (increase(messages_sent_total[1h]))
       # It has no limits, because a fast error is also within the timeout.
+      # Responses are capped by the attempts that did not time out, because late ones are received too.
       - title: within timeout
         unit: share
-        query: $withinTimeout($sumByPath)
+        query: |-
+          clamp((sum by (service, destination) (increase(messages_sent_total[1h]) - increase(request_timeouts_total[1h]))
+            < sum by (service, destination) (increase(messages_received_total[1h]))
+            or sum by (service, destination) (increase(messages_received_total[1h])))
+          / sum by (service, destination) (increase(messages_sent_total[1h])), 0, 1)
       - title: succeeded (1m)
         input: success-rate
         unit: share
-        limits: $successLimits
-        query: $outcomeShare(success; 1m)
+        limits: warn below 0.95, page 0.7
+        query: |-
+          sum by (service, destination) (rate(request_outcomes_total{outcome=~"success"}[1m]))
+            / sum by (service, destination) (rate(request_outcomes_total[1m]))
       # Models 1 and 2 export no outcomes, but count timeouts.
       - title: timed out (1m)
         unit: share
         limits: warn above 0.3, page 0.5
         query: |-
-          $outcomeShare(timeout; 1m)
-          or clamp_max($sumByPath(rate(request_timeouts_total[1m]))
-            / $sumByPath(rate(messages_sent_total[1m])), 1)
+          sum by (service, destination) (rate(request_outcomes_total{outcome=~"timeout"}[1m]))
+            / sum by (service, destination) (rate(request_outcomes_total[1m]))
+          or clamp_max(sum by (service, destination) (rate(request_timeouts_total[1m]))
+            / sum by (service, destination) (rate(messages_sent_total[1m])), 1)
       - title: failed (1m)
         unit: share
-        query: $outcomeShare(failure; 1m)
+        query: |-
+          sum by (service, destination) (rate(request_outcomes_total{outcome=~"failure"}[1m]))
+            / sum by (service, destination) (rate(request_outcomes_total[1m]))
 
   - id: timeout-ladder
     title: Timeout Ladder

@@ -6,7 +6,7 @@ panels:
     title: Any partitioned nodes?
     type: figures
     target: 0
-    limits: $mustBeZero
+    limits: warn above 0, page 0
     queries:
       - title: etcd members without a leader
         query: count(etcd_server_has_leader == 0) or vector(0)
@@ -34,7 +34,7 @@ panels:
       - title: most stale replica
         unit: seconds
         limits: warn above 3, page 5
-        query: max($lags)
+        query: max(mysql_slave_lag_seconds or store_replication_lag_seconds)
         formerly: max(mysql_slave_lag_seconds)
 
   - id: conflict-backlog

@@ -1,20 +1,5 @@
 # The consistency of the cluster, with an overall score.
 title: Truth Health Monitor
-fragments:
-  storeFailures: |-
-    (sum(increase(quorum_writes_total{result!="ok"}[5m])) or vector(0))
-      / sum(increase(quorum_writes_total[5m]))
-  writes: grpc_method=~"Put|Txn|DeleteRange"
-  etcdFailures: |-
-    (sum(increase(grpc_server_handled_total{$writes, grpc_code!="OK"}[5m])) or vector(0))
-      / sum(increase(grpc_server_handled_total{$writes}[5m]))
-  quarantined: count(count by (node) (quarantined_node))
-  # The factors of the score. Each is a healthy fraction, and is 1 if its system is absent.
-  storeSuccess: 1 - (($storeFailures) >= 0 or vector(0))
-  etcdSuccess: 1 - (($etcdFailures) >= 0 or vector(0))
-  hasLeader: avg(etcd_server_has_leader) or vector(1)
-  freshness: 1 - clamp_max(max($lags) / 30, 1) or vector(1)
-  notQuarantined: 1 - $quarantined / count(app_info) or vector(1)
 panels:
   - id: quorum-failures
     title: Write Quorum Failures
@@ -24,9 +9,13 @@ panels:
     limits: warn above 0.005, page 0.01
     queries:
       - title: quorum store
-        query: $storeFailures
+        query: |-
+          (sum(increase(quorum_writes_total{result!="ok"}[5m])) or vector(0))
+            / sum(increase(quorum_writes_total[5m]))
       - title: etcd
-        query: $etcdFailures
+        query: |-
+          (sum(increase(grpc_server_handled_total{grpc_method=~"Put|Txn|DeleteRange", grpc_code!="OK"}[5m])) or vector(0))
+            / sum(increase(grpc_server_handled_total{grpc_method=~"Put|Txn|DeleteRange"}[5m]))
 
   - id: consistency-lag
     title: P99 Consistency Lag
@@ -36,10 +25,10 @@ panels:
       - title: replica lag
         unit: seconds
         limits: warn above 3, page 5
-        query: quantile(0.99, $lags)
+        query: quantile(0.99, mysql_slave_lag_seconds or store_replication_lag_seconds)
       # A replica with a stopped SQL thread reports no lag, which is worse than high lag.
       - title: stopped MySQL replicas
-        limits: $mustBeZero
+        limits: warn above 0, page 0
         query: sum((mysql_slave_status_slave_sql_running or mysql_slave_status_replica_sql_running) == bool 0)
 
   - id: fork-length
@@ -59,7 +48,7 @@ panels:
     queries:
       - title: quarantined nodes
         limits: warn above 0, page 1
-        query: $quarantined or vector(0)
+        query: count(count by (node) (quarantined_node)) or vector(0)
 
   - id: conflict-resolution
     title: Conflict Resolution
@@ -67,12 +56,12 @@ panels:
     target: at most 10 manual per day
     queries:
       - title: conflicts (24h)
-        query: $conflicts
+        query: sum(increase(conflicts_total[24h]))
       - title: auto-resolved
         query: sum(increase(conflicts_resolved_total{by!="operator"}[24h]))
       - title: manual
         limits: warn above 10, page 50
-        query: $manualMerges
+        query: sum(increase(conflicts_manual_total[24h]))
 
   - id: versions
     title: Version Distribution
@@ -91,20 +80,27 @@ panels:
     unit: share
     limits: warn below 0.99, page 0.9
     queries:
+      # The product of the factors below. Each is a healthy fraction, and is 1 if its system is absent.
       - title: overall score
         query: |-
-          ($storeSuccess)
-            * ($etcdSuccess)
-            * ($hasLeader)
-            * ($freshness)
-            * ($notQuarantined)
+          (1 - (((sum(increase(quorum_writes_total{result!="ok"}[5m])) or vector(0))
+            / sum(increase(quorum_writes_total[5m]))) >= 0 or vector(0)))
+            * (1 - (((sum(increase(grpc_server_handled_total{grpc_method=~"Put|Txn|DeleteRange", grpc_code!="OK"}[5m])) or vector(0))
+            / sum(increase(grpc_server_handled_total{grpc_method=~"Put|Txn|DeleteRange"}[5m]))) >= 0 or vector(0)))
+            * (avg(etcd_server_has_leader) or vector(1))
+            * (1 - clamp_max(max(mysql_slave_lag_seconds or store_replication_lag_seconds) / 30, 1) or vector(1))
+            * (1 - count(count by (node) (quarantined_node)) / count(app_info) or vector(1))
       - title: store write success rate
-        query: $storeSuccess
+        query: |-
+          1 - (((sum(increase(quorum_writes_total{result!="ok"}[5m])) or vector(0))
+            / sum(increase(quorum_writes_total[5m]))) >= 0 or vector(0))
       - title: etcd write success rate
-        query: $etcdSuccess
+        query: |-
+          1 - (((sum(increase(grpc_server_handled_total{grpc_method=~"Put|Txn|DeleteRange", grpc_code!="OK"}[5m])) or vector(0))
+            / sum(increase(grpc_server_handled_total{grpc_method=~"Put|Txn|DeleteRange"}[5m]))) >= 0 or vector(0))
       - title: etcd members with a leader
-        query: $hasLeader
+        query: avg(etcd_server_has_leader) or vector(1)
       - title: replica freshness
-        query: $freshness
+        query: 1 - clamp_max(max(mysql_slave_lag_seconds or store_replication_lag_seconds) / 30, 1) or vector(1)
       - title: nodes not quarantined
-        query: $notQuarantined
+        query: 1 - count(count by (node) (quarantined_node)) / count(app_info) or vector(1)

@@ -1,37 +1,28 @@
 # The replicas, containers, jobs, volumes and nodes of a container cluster.
 title: Workloads
-fragments:
-  saturationLimits: warn above 0.85, alert 0.95
-  perWorkload(query): |-
-    max by (namespace, deployment, statefulset)
-      ($query)
-  desired: $perWorkload(kube_deployment_spec_replicas or kube_statefulset_replicas)
-  cpu: rate(container_cpu_usage_seconds_total{container!=""}[2m])
-  memory: container_memory_working_set_bytes{container!=""}
-  highestShare(usage; setting; resource): |-
-    max by (namespace, container) (max by (namespace, pod, container) ($usage)
-      / max by (namespace, pod, container) (kube_pod_container_resource_$setting{resource="$resource"}))
-  requested(resource): |-
-    sum by (node) (kube_pod_container_resource_requests{resource="$resource"}
-      and on (namespace, pod) kube_pod_status_phase{phase=~"Pending|Running"} == 1)
-    / sum by (node) (kube_node_status_allocatable{resource="$resource"})
 panels:
   - id: replicas
     title: Replicas
     row: "{namespace}/{deployment statefulset}"
     queries:
       - title: desired
-        query: $desired
+        query: |-
+          max by (namespace, deployment, statefulset)
+            (kube_deployment_spec_replicas or kube_statefulset_replicas)
       - title: up to date
-        query: $perWorkload(kube_deployment_status_replicas_updated or kube_statefulset_status_replicas_updated)
+        query: |-
+          max by (namespace, deployment, statefulset)
+            (kube_deployment_status_replicas_updated or kube_statefulset_status_replicas_updated)
       - title: ready
         unit: share
         limits: warn below 1, page 0.5
         query: |-
-          $perWorkload(kube_deployment_status_replicas_ready or kube_statefulset_status_replicas_ready)
-          / ($desired > 0)
+          max by (namespace, deployment, statefulset)
+            (kube_deployment_status_replicas_ready or kube_statefulset_status_replicas_ready)
+          / (max by (namespace, deployment, statefulset)
+            (kube_deployment_spec_replicas or kube_statefulset_replicas) > 0)
       - title: rollout stuck
-        limits: $alertAboveZero
+        limits: warn above 0, alert 0
         query: |-
           max by (namespace, deployment)
             (kube_deployment_status_condition{condition="Progressing", status="false"})
@@ -60,19 +51,27 @@ panels:
         limits: warn above 0
         query: round(sum by (namespace, container) (increase(kube_pod_container_status_restarts_total[1h])))
       - title: CPU of request
-        query: $highestShare($cpu; requests; cpu)
+        query: |-
+          max by (namespace, container) (max by (namespace, pod, container) (rate(container_cpu_usage_seconds_total{container!=""}[2m]))
+            / max by (namespace, pod, container) (kube_pod_container_resource_requests{resource="cpu"}))
       - title: CPU of limit
-        query: $highestShare($cpu; limits; cpu)
+        query: |-
+          max by (namespace, container) (max by (namespace, pod, container) (rate(container_cpu_usage_seconds_total{container!=""}[2m]))
+            / max by (namespace, pod, container) (kube_pod_container_resource_limits{resource="cpu"}))
       - title: throttled
         limits: warn above 0.25
         query: |-
           max by (namespace, container) (rate(container_cpu_cfs_throttled_periods_total{container!=""}[2m])
             / (rate(container_cpu_cfs_periods_total[2m]) > 0))
       - title: memory of request
-        query: $highestShare($memory; requests; memory)
+        query: |-
+          max by (namespace, container) (max by (namespace, pod, container) (container_memory_working_set_bytes{container!=""})
+            / max by (namespace, pod, container) (kube_pod_container_resource_requests{resource="memory"}))
       - title: memory of limit
-        limits: $saturationLimits
-        query: $highestShare($memory; limits; memory)
+        limits: warn above 0.85, alert 0.95
+        query: |-
+          max by (namespace, container) (max by (namespace, pod, container) (container_memory_working_set_bytes{container!=""})
+            / max by (namespace, pod, container) (kube_pod_container_resource_limits{resource="memory"}))
 
   - id: autoscalers
     title: Autoscalers
@@ -116,7 +115,7 @@ panels:
     optional: true
     row: "{namespace}/{persistentvolumeclaim}"
     unit: share
-    limits: $saturationLimits
+    limits: warn above 0.85, alert 0.95
     queries:
       - title: space used
         query: |-
@@ -134,7 +133,7 @@ panels:
     queries:
       - title: used
         unit: share
-        limits: $saturationLimits
+        limits: warn above 0.85, alert 0.95
         query: |-
           max by (namespace, resourcequota, resource) (kube_resourcequota{type="used"})
           / (max by (namespace, resourcequota, resource) (kube_resourcequota{type="hard"}) > 0)
@@ -145,7 +144,7 @@ panels:
     row: "{node}"
     queries:
       - title: not ready
-        limits: $alertAboveZero
+        limits: warn above 0, alert 0
         query: 1 - max by (node) (kube_node_status_condition{condition="Ready", status="true"})
       - title: pressure
         limits: warn above 0
@@ -154,7 +153,13 @@ panels:
         query: max by (node) (kube_node_spec_unschedulable)
       - title: CPU requested
         unit: share
-        query: $requested(cpu)
+        query: |-
+          sum by (node) (kube_pod_container_resource_requests{resource="cpu"}
+            and on (namespace, pod) kube_pod_status_phase{phase=~"Pending|Running"} == 1)
+          / sum by (node) (kube_node_status_allocatable{resource="cpu"})
       - title: memory requested
         unit: share
-        query: $requested(memory)
+        query: |-
+          sum by (node) (kube_pod_container_resource_requests{resource="memory"}
+            and on (namespace, pod) kube_pod_status_phase{phase=~"Pending|Running"} == 1)
+          / sum by (node) (kube_node_status_allocatable{resource="memory"})

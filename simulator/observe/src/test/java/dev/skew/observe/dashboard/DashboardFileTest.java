@@ -3,15 +3,71 @@ package dev.skew.observe.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.skew.observe.dashboard.PanelDefinition.Input;
+import dev.skew.observe.dashboard.PanelDefinition.Query;
 import dev.skew.observe.telemetry.Labels;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DashboardFileTest {
 
   @Test
-  void fragmentsNestAndLeaveCaptureGroupsAlone() {
-    assertThat(query("query: $divide(sum by (a, b) ($all); $divide(1; 2)) $1").text())
-        .isEqualTo("sum by (a, b) (up) / 1 / 2 $1");
+  void anInputIsFoundByItsNameAndNotByItsPosition() {
+    PanelDefinition panel =
+        ladder(
+            "{query: a}, {query: b, input: recommended-timeout}, {query: c, input: configured-timeout}");
+
+    assertThat(panel.query(Input.RECOMMENDED_TIMEOUT).text()).isEqualTo("b");
+    assertThat(panel.indexOf(Input.CONFIGURED_TIMEOUT)).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{input: configured-timeout}",
+        "{input: configured-timeout}, {input: configured-timeout}",
+        "{input: configured-timeout}, {input: recommended-timeout}, {input: late}"
+      })
+  void aMissingRepeatedOrUnusedInputIsRejected(String queries) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> ladder(queries))
+        .withMessageStartingWith(
+            "panel ladder needs the inputs [CONFIGURED_TIMEOUT, RECOMMENDED_TIMEOUT], got");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pillars, max clock offset, standup, current",
+    "pillars, retry rate multiplier, retry-storm, worst layer"
+  })
+  void aFigureOnTwoDashboardsHasTheSameQueryAndLimits(
+      String dashboard, String title, String otherDashboard, String otherTitle) {
+    Query one = builtIn(dashboard, title);
+    Query other = builtIn(otherDashboard, otherTitle);
+
+    assertThat(one.text()).isEqualTo(other.text());
+    assertThat(one.limits()).isEqualTo(other.limits());
+  }
+
+  @Test
+  void theConfidenceScoreIsTheProductOfTheFactorsThatAreShown() {
+    List<Query> queries =
+        DashboardFile.read("truth-health").panels().stream()
+            .filter(panel -> panel.id().equals("confidence"))
+            .findFirst()
+            .orElseThrow()
+            .queries();
+    String product =
+        queries.stream()
+            .skip(1)
+            .map(factor -> "(" + factor.text() + ")")
+            .collect(Collectors.joining(" * "));
+
+    assertThat(queries.get(0).text()).isEqualToIgnoringWhitespace(product);
   }
 
   @Test
@@ -37,14 +93,22 @@ class DashboardFileTest {
 
   @Test
   void mistakesAreRejected() {
-    assertRejected("query: $none", "$none is not defined");
-    assertRejected("query: $divide(1)", "$divide needs the arguments [a, b]");
-    assertRejected("query: $divide(1; (2)", "missing )");
     assertRejected("limits: above 1", "expected limits such as");
     assertRejected("limit: warn above 1", "unknown key");
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> DashboardFile.read("test", "fragments: {offset: up}"))
-        .withMessage("$offset is already defined");
+    assertRejected("input: late", "needs the inputs [], got [LATE]");
+  }
+
+  private static PanelDefinition ladder(String queries) {
+    String text = "panels: [{id: ladder, type: timeout-ladder, queries: [" + queries + "]}]";
+    return DashboardFile.read("test", text).panels().get(0);
+  }
+
+  private static Query builtIn(String dashboard, String title) {
+    return DashboardFile.read(dashboard).panels().stream()
+        .flatMap(panel -> panel.queries().stream())
+        .filter(query -> query.title().equals(title))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static void assertRejected(String entry, String message) {
@@ -53,12 +117,9 @@ class DashboardFileTest {
         .withMessageContaining(message);
   }
 
-  private static PanelDefinition.Query query(String entry) {
+  private static Query query(String entry) {
     String text =
         """
-        fragments:
-          all: up
-          divide(a; b): $a / $b
         panels:
           - unit: share
             queries:
