@@ -11,8 +11,15 @@ import java.util.List;
  *
  * @param isDone false if it was refused or failed
  * @param said the failure reason, the process's response or the selected nodes; may be empty
+ * @param isUnanswered whether it has reached its nodes, and no process has responded. Many actions
+ *     never get a response.
  */
-public record Outcome(boolean isDone, String said) {
+public record Outcome(boolean isDone, String said, boolean isUnanswered) {
+
+  /** A response or a refusal. */
+  public Outcome(boolean isDone, String said) {
+    this(isDone, said, /* isUnanswered= */ false);
+  }
 
   /** A refusal, with a reason such as {@code only the trainer can inject faults}. */
   public static Outcome refused(String reason) {
@@ -29,7 +36,7 @@ public record Outcome(boolean isDone, String said) {
         outcome = new Outcome(answered.done(), answered.answer());
       } else if (event instanceof FaultEvent.Injected injected) {
         String nodes = injected.nodes().stream().map(NodeId::name).collect(joining(", "));
-        outcome = new Outcome(true, nodes);
+        outcome = new Outcome(true, nodes, /* isUnanswered= */ true);
       }
     }
     return outcome;

@@ -2,6 +2,7 @@ package dev.skew.system.postgres.psql;
 
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.Outcome;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.postgres.engine.Database;
 import dev.skew.system.postgres.engine.Parameter;
@@ -216,20 +217,25 @@ final class Connection {
     return new Turn.Sleep(POLL, () -> await(isDone, then, waited.plus(POLL)));
   }
 
-  /** Performs an operator action on this host. */
+  /** Performs an operator action on this host, and continues if it has succeeded. */
   Turn act(PostgresAction action, Supplier<Turn> then) {
     return Acts.of(
         ChaosLine.chaos(action).on(node),
         outcome -> {
-          if (!outcome.isDone()) {
-            throw SqlError.of(outcome.said());
-          }
-          // Without an answer, the outcome names the host.
-          if (FaultTypes.of(action).isAnswered() && outcome.said().equals(node.name())) {
-            throw new SqlError("the statement is still running, and psql waits no longer in Skew")
-                .hint("pg_stat_activity shows its progress.");
-          }
+          requireSuccess(action, outcome);
           return then.get();
         });
+  }
+
+  /** The shell waits only a limited time for the server's response to a statement. */
+  private static void requireSuccess(PostgresAction action, Outcome outcome) {
+    if (!outcome.isDone()) {
+      throw SqlError.of(outcome.said());
+    }
+    boolean expectsResponse = FaultTypes.of(action).isAnswered();
+    if (expectsResponse && outcome.isUnanswered()) {
+      throw new SqlError("the statement is still running, and psql waits no longer in Skew")
+          .hint("pg_stat_activity shows its progress.");
+    }
   }
 }
