@@ -2,6 +2,7 @@ package dev.skew.system.kubernetes.api;
 
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /** A replica set. */
 public final class ReplicaSet extends ApiObject<ReplicaSet.Spec> implements Scalable {
@@ -29,6 +30,7 @@ public final class ReplicaSet extends ApiObject<ReplicaSet.Spec> implements Scal
   public record Status(int replicas, int ready, int available) {}
 
   private Status status = new Status(0, 0, 0);
+  private OptionalLong revisedNanos = OptionalLong.empty();
 
   ReplicaSet(Manifest manifest) {
     super(manifest, fields -> Spec.read(fields.at("spec")));
@@ -50,6 +52,16 @@ public final class ReplicaSet extends ApiObject<ReplicaSet.Spec> implements Scal
 
   public int revision() {
     return number(REVISION);
+  }
+
+  /** When its revision began. That is later than its creation if a rollback has reused it. */
+  public long revisedNanos() {
+    return revisedNanos.orElse(createdNanos());
+  }
+
+  /** Only views read this time, so setting it is no change that controllers react to. */
+  public void markRevised(long atNanos) {
+    revisedNanos = OptionalLong.of(atNanos);
   }
 
   /** The revisions that it was before its template returned. */

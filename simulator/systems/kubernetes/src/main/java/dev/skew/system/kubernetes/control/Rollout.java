@@ -118,6 +118,7 @@ final class Rollout {
     Manifest next = set.manifest();
     if (set.revision() < nextRevision()) {
       next = annotated(next, ReplicaSet.REVISION, nextRevision());
+      set.markRevised(api.store().nowNanos());
       if (set.revision() > 0 && api.recordsCauses()) {
         List<String> history = new ArrayList<>(set.earlierRevisions());
         history.add(Integer.toString(set.revision()));

@@ -6,7 +6,6 @@ import dev.skew.rehearse.shell.kubectl.WorkloadOverview.Listing;
 import dev.skew.rehearse.shell.kubectl.WorkloadOverview.PodRow;
 import dev.skew.system.kubernetes.api.ApiObject;
 import dev.skew.system.kubernetes.api.ChangeCause;
-import dev.skew.system.kubernetes.api.Events;
 import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Pod;
 import dev.skew.system.kubernetes.api.PodSpec;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** The pods and revisions of all workloads, from the objects that kubectl reads. */
 record Overview(ObjectStore store, Times times) {
@@ -25,14 +23,18 @@ record Overview(ObjectStore store, Times times) {
 
   static Listing of(Hosts hosts) {
     View view = Kubectl.view(hosts, Map.of());
-    if (view instanceof MachineView
-        && Workload.all(hosts).stream()
-            .noneMatch(each -> each.status().isDeployment() && !each.pods().isEmpty())) {
+    if (view instanceof MachineView && !runsApplication(hosts)) {
       return Listing.EMPTY;
     }
     Overview overview = new Overview(view.store(), new Times(hosts.premises()));
     return new Listing(
         view.store().all(Pod.class).stream().map(overview::row).toList(), overview.changes());
+  }
+
+  /** On machines, data stores are stateful sets, and the deployments of clients have no pods. */
+  private static boolean runsApplication(Hosts hosts) {
+    return Workload.all(hosts).stream()
+        .anyMatch(each -> each.status().isDeployment() && !each.pods().isEmpty());
   }
 
   private PodRow row(Pod pod) {
@@ -77,32 +79,22 @@ record Overview(ObjectStore store, Times times) {
     return new Dated(atNanos, row);
   }
 
-  private long startNanos(ApiObject<?> workload, Revision revision) {
+  private static long startNanos(ApiObject<?> workload, Revision revision) {
     return workload.dependents(ReplicaSet.class).stream()
         .filter(set -> set.revision() == revision.number())
         .findFirst()
-        .map(this::lastStartNanos)
+        .map(ReplicaSet::revisedNanos)
         .orElseGet(() -> firstPodNanos(workload, revision));
-  }
-
-  /** A rollback reuses a replica set, so only its events tell when that revision began. */
-  private long lastStartNanos(ReplicaSet set) {
-    Pattern started =
-        Pattern.compile(
-            "Scaled up replica set " + Pattern.quote(set.name()) + "( from 0 .*| to \\d+)?");
-    return store.events().list().stream()
-        .filter(each -> started.matcher(each.event().message()).matches())
-        .mapToLong(Events.Entry::lastNanos)
-        .reduce(set.createdNanos(), Math::max);
   }
 
   /** A stateful set does not date its revisions, so the oldest pod with a revision's image does. */
   private static long firstPodNanos(ApiObject<?> workload, Revision revision) {
+    if (revision.number() <= 1) {
+      return workload.createdNanos();
+    }
+    String image = image(revision.template().spec());
     return workload.dependents(Pod.class).stream()
-        .filter(
-            pod ->
-                revision.number() > 1
-                    && image(pod.spec()).equals(image(revision.template().spec())))
+        .filter(pod -> image(pod.spec()).equals(image))
         .mapToLong(Pod::createdNanos)
         .min()
         .orElse(workload.createdNanos());
@@ -112,6 +104,7 @@ record Overview(ObjectStore store, Times times) {
     return spec.containers().get(0).image();
   }
 
+  /** The removed and added lines, without context and without the headers of hunks. */
   private static List<String> difference(Map<String, Object> before, Revision after) {
     return Differences.of(Yaml.write(before), Yaml.write(after.deployed()), steps -> {})
         .unified(0)

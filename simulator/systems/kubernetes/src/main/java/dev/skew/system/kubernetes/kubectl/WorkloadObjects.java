@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** Mirrors one workload on machines, with its revisions, pods, claims and service. */
@@ -82,6 +83,15 @@ record WorkloadObjects(ObjectStore store, Workload workload, List<KubeEvents.Eve
     ReplicaSet set =
         (ReplicaSet) store.mirror(manifest, owner, replicaSetCreatedNanos(owner, name));
     set.setStatus(status);
+    lastScaledUpNanos(set).ifPresent(set::markRevised);
+  }
+
+  private OptionalLong lastScaledUpNanos(ReplicaSet set) {
+    return events.stream()
+        .filter(each -> each.cause() == KubeEvents.Cause.SCALED_UP)
+        .filter(each -> each.container().equals(set.name()))
+        .mapToLong(KubeEvents.Event::atNanos)
+        .max();
   }
 
   /**
