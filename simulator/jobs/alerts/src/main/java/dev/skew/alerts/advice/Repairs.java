@@ -54,7 +54,7 @@ final class Repairs {
             written.routing());
     this.shapes = RuleShape.of(repaired);
     this.evaluator =
-        RuleEvaluator.of(
+        new RuleEvaluator(
             repaired,
             false,
             rule -> Optional.empty(),

@@ -223,7 +223,7 @@ public final class Tuner {
       Function<Rule.Alerting, Optional<String>> untested,
       Optional<Adoption> adopted) {
     var sampled = SampledRules.in(rules, setup.experiments);
-    return RuleEvaluator.of(
+    return new RuleEvaluator(
         rules,
         variesThresholds,
         rule -> untested.apply(rule).or(() -> sampled.apply(rule)),

@@ -5,12 +5,8 @@ import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.MetricDemand;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.alert.RuleReplay;
-import dev.skew.observe.alert.RuleSetup;
-import dev.skew.observe.alert.TransitionSink;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.lint.SelectorCoverage;
-import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.adopt.RuleView;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.tune.rule.Candidates;
@@ -26,264 +22,269 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
- * Evaluates a rule set and its candidate thresholds on a finished run. Thread-safe.
+ * Evaluates a rule set and its candidate thresholds on finished runs. Thread-safe.
  *
- * @param untested for each alert, the reason why it must not be evaluated, if any
- * @param views each alert is in one of them
- * @param definitions for each alert, a value that is equal for alerts that behave the same in a
- *     run; absent if it interacts with other alerts. Never iterated
- * @param settings the candidates by alert. Never iterated
+ * <p>The alerts are evaluated view by view, since each view gives the series its own names. They
+ * are then routed together, since one alert can inhibit another.
+ *
+ * <p>Equal alerts can be in different groups, so maps and sets compare rules by identity. Their
+ * order affects no result.
  */
-public record RuleEvaluator(
-    RuleSet ruleSet,
-    List<Candidates> candidates,
-    List<Optional<String>> untested,
-    List<RuleView> views,
-    IdentityHashMap<Rule, AlertDefinition> definitions,
-    IdentityHashMap<Rule, Candidates> settings,
-    MetricDemand demand) {
+public final class RuleEvaluator {
+  private final RuleSet ruleSet;
+  private final List<RuleView> views;
+  private final List<Optional<String>> untested;
+  private final List<Candidates> candidates;
+  private final MetricDemand demand;
+  private final IdentityHashMap<Rule, Candidates> candidatesByAlert = new IdentityHashMap<>();
 
+  /** An alert that interacts with other alerts has no definition, and never shares its behavior. */
+  private final IdentityHashMap<Rule, AlertDefinition> definitions = new IdentityHashMap<>();
+
+  /** Which selectors of an alert match the series of a run, and what it did if it was evaluated. */
+  private record AlertResult(
+      RunSeries run, RuleCoverage coverage, Optional<AlertBehavior> behavior) {
+    List<AlertTransition> transitions() {
+      return behavior.map(AlertBehavior::transitions).orElse(List.of());
+    }
+  }
+
+  /** An evaluator for rules that read the series under their simulated names. */
   public static RuleEvaluator of(
       RuleSet ruleSet,
       boolean variesThresholds,
       Function<Rule.Alerting, Optional<String>> untested) {
-    return of(ruleSet, variesThresholds, untested, List.of(RuleView.of(ruleSet.groups())));
+    return new RuleEvaluator(
+        ruleSet, variesThresholds, untested, List.of(RuleView.of(ruleSet.groups())));
   }
 
-  public static RuleEvaluator of(
+  /**
+   * Chooses the candidate settings of each alert.
+   *
+   * @param untested gives the reason if an alert must not be evaluated
+   * @param views each alert must be in one of them
+   */
+  public RuleEvaluator(
       RuleSet ruleSet,
       boolean variesThresholds,
       Function<Rule.Alerting, Optional<String>> untested,
       List<RuleView> views) {
-    IdentityHashMap<Rule, SelectorCoverage> graphs = new IdentityHashMap<>();
-    IdentityHashMap<Rule, AlertDefinition> definitions = new IdentityHashMap<>();
+    this.ruleSet = ruleSet;
+    this.views = List.copyOf(views);
+    this.untested = ruleSet.alerts().stream().map(untested).toList();
+    this.demand = new MetricDemand(ruleSet.groups(), List.of());
+
+    IdentityHashMap<Rule, Long> windows = new IdentityHashMap<>();
     for (RuleView view : views) {
-      SelectorCoverage graph = new SelectorCoverage(view.groups(), List.of());
-      view.alerts().forEach(each -> graphs.put(each, graph));
-      definitions.putAll(AlertDefinition.allIn(view, graph));
+      SelectorCoverage selectors = new SelectorCoverage(view.groups(), List.of());
+      view.alerts().forEach(alert -> windows.put(alert, windowMillis(alert, selectors)));
+      definitions.putAll(AlertDefinition.allIn(view, selectors));
     }
-    List<Candidates> candidates = new ArrayList<>();
+    this.candidates = candidatesOf(ruleSet, windows, variesThresholds);
+    candidates.forEach(each -> candidatesByAlert.put(each.rule(), each));
+  }
+
+  private static List<Candidates> candidatesOf(
+      RuleSet ruleSet, IdentityHashMap<Rule, Long> windows, boolean variesThresholds) {
+    List<Candidates> all = new ArrayList<>();
     for (RuleGroup group : ruleSet.groups()) {
       for (Rule rule : group.rules()) {
         if (rule instanceof Rule.Alerting alert) {
-          long recorded =
-              Objects.requireNonNull(graphs.get(rule)).dependencies(rule.expression()).stream()
-                  .filter(Rule.Recording.class::isInstance)
-                  .mapToLong(each -> ExpressionTraits.windowMillis(each.expression()))
-                  .max()
-                  .orElse(0);
-          long window = recorded + ExpressionTraits.windowMillis(rule.expression());
-          candidates.add(Candidates.of(alert, group, window, variesThresholds));
+          long windowMillis =
+              Objects.requireNonNull(windows.get(alert), () -> alert.name() + " is in no view");
+          all.add(Candidates.of(alert, group, windowMillis, variesThresholds));
         }
       }
     }
-    IdentityHashMap<Rule, Candidates> settings = new IdentityHashMap<>();
-    candidates.forEach(each -> settings.put(each.rule(), each));
-    return new RuleEvaluator(
-        ruleSet,
-        List.copyOf(candidates),
-        ruleSet.alerts().stream().map(untested).toList(),
-        views,
-        definitions,
-        settings,
-        new MetricDemand(ruleSet.groups(), List.of()));
+    return List.copyOf(all);
+  }
+
+  /** How far an alert looks back: its own range, plus the longest of its recording rules. */
+  private static long windowMillis(Rule.Alerting alert, SelectorCoverage selectors) {
+    long recordedMillis =
+        recordingsReadBy(alert, selectors).stream()
+            .mapToLong(each -> ExpressionTraits.windowMillis(each.expression()))
+            .max()
+            .orElse(0);
+    return ExpressionTraits.windowMillis(alert.expression()) + recordedMillis;
+  }
+
+  private static List<Rule> recordingsReadBy(Rule alert, SelectorCoverage selectors) {
+    return selectors.dependencies(alert.expression()).stream()
+        .filter(Rule.Recording.class::isInstance)
+        .toList();
+  }
+
+  public RuleSet ruleSet() {
+    return ruleSet;
+  }
+
+  public List<RuleView> views() {
+    return views;
+  }
+
+  /** For each alert, the settings that are tried. */
+  public List<Candidates> candidates() {
+    return candidates;
+  }
+
+  /** For each alert, the reason why no run evaluates it, if there is one. */
+  public List<Optional<String>> untested() {
+    return untested;
+  }
+
+  /** The metrics that a run must keep for these rules. */
+  MetricDemand demand() {
+    return demand;
   }
 
   /**
-   * The series of a run, with times since the epoch.
+   * Evaluates the alerts that the series of a run can exercise, and routes those that fire.
    *
-   * @param setup whose source includes what its sink receives
-   * @param eventMillis when the routine event starts, or else the start
-   */
-  record Input(
-      RuleSetup setup,
-      List<Labels> series,
-      Map<String, Long> scrapeMillisByJob,
-      long startMillis,
-      long eventMillis,
-      long endMillis) {}
-
-  /** What an alert did in a run. */
-  record Behavior(
-      Candidates rule,
-      List<AlertTransition> transitions,
-      List<List<Episode>> episodes,
-      ThresholdProximity proximity,
-      Optional<String> failure) {
-
-    /** For the same alert in a rule set that does not vary its threshold. */
-    Behavior asWritten(Candidates same) {
-      return new Behavior(same, transitions, List.of(episodes.get(rule.own())), proximity, failure);
-    }
-  }
-
-  /** An alert with its input, and what it did if it was evaluated. */
-  private record Evaluated(RuleCoverage coverage, Input input, Optional<Behavior> behavior) {}
-
-  /**
-   * Rules that the series cannot exercise are not evaluated.
-   *
-   * @param inputs gives the run as a view sees it
-   * @param known the alerts that were evaluated on this run, by definition; it adds its own
+   * @param isLeftOut whether this run does not test an alert
+   * @param known what alerts of other rule sets did in this run. Identical alerts are not evaluated
+   *     again, and new ones are added.
    */
   RuleSetResult evaluate(
       Predicate<Rule.Alerting> isLeftOut,
-      Function<RuleView, Input> inputs,
-      Map<AlertDefinition, Behavior> known) {
+      Function<RuleView, RunSeries> seriesOf,
+      Map<AlertDefinition, AlertBehavior> known) {
+    Set<Rule> excluded = excludedAlerts(isLeftOut);
+    IdentityHashMap<Rule, AlertResult> results = new IdentityHashMap<>();
+    for (RuleView view : views) {
+      results.putAll(new ViewEvaluation(view, seriesOf.apply(view), known).evaluate(excluded));
+    }
+    return route(
+        ruleSet.alerts().stream().map(each -> Objects.requireNonNull(results.get(each))).toList());
+  }
+
+  private Set<Rule> excludedAlerts(Predicate<Rule.Alerting> isLeftOut) {
     Set<Rule> excluded = Collections.newSetFromMap(new IdentityHashMap<>());
     for (int i = 0; i < untested.size(); i++) {
-      if (untested.get(i).isPresent() || isLeftOut.test(ruleSet.alerts().get(i))) {
-        excluded.add(ruleSet.alerts().get(i));
+      Rule.Alerting alert = ruleSet.alerts().get(i);
+      if (untested.get(i).isPresent() || isLeftOut.test(alert)) {
+        excluded.add(alert);
       }
     }
-    IdentityHashMap<Rule, Evaluated> byRule = new IdentityHashMap<>();
-    views.forEach(view -> evaluate(view, inputs.apply(view), excluded, known, byRule));
-    List<Evaluated> all =
-        ruleSet.alerts().stream().map(each -> Objects.requireNonNull(byRule.get(each))).toList();
-    List<List<AlertTransition>> transitions =
-        all.stream()
-            .map(each -> each.behavior.map(Behavior::transitions).orElse(List.of()))
-            .toList();
-    List<Observation> observations = new ArrayList<>();
-    if (all.isEmpty()) {
-      return new RuleSetResult(observations, List.of());
+    return excluded;
+  }
+
+  private RuleSetResult route(List<AlertResult> results) {
+    if (results.isEmpty()) {
+      return new RuleSetResult(List.of(), List.of());
     }
-    Input run = all.get(0).input;
+    RunSeries run = results.get(0).run(); // all views of a run have the same times
+    List<List<AlertTransition>> transitions =
+        results.stream().map(AlertResult::transitions).toList();
     Notifications notifications =
-        new Notifications(ruleSet, transitions, run.startMillis, run.endMillis);
-    for (int i = 0; i < all.size(); i++) {
-      Behavior behavior = all.get(i).behavior.orElse(null);
-      observations.add(
-          behavior != null
-              ? new Observation(
-                  all.get(i).coverage,
-                  run.endMillis - run.startMillis,
-                  FiringPeriod.of(behavior.transitions, run.startMillis),
-                  behavior.episodes,
-                  List.of(),
-                  behavior.proximity,
-                  notifications.problems(i),
-                  notifications.warnings(i),
-                  behavior.failure)
-              : Observation.untested(all.get(i).coverage, List.of()));
+        new Notifications(ruleSet, transitions, run.startMillis(), run.endMillis());
+    List<Observation> observations = new ArrayList<>();
+    for (int i = 0; i < results.size(); i++) {
+      observations.add(observation(results.get(i), notifications, i));
     }
     return new RuleSetResult(observations, notifications.delivered(), notifications.raised());
   }
 
-  private void evaluate(
-      RuleView view,
-      Input input,
-      Set<Rule> excluded,
-      Map<AlertDefinition, Behavior> known,
-      IdentityHashMap<Rule, Evaluated> results) {
-    SelectorCoverage analysis =
-        new SelectorCoverage(view.groups(), input.series, input.scrapeMillisByJob);
-    IdentityHashMap<Rule, Behavior> reused = new IdentityHashMap<>();
-    Set<Rule> needed = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (Rule.Alerting rule : AlertingConfig.of(view.groups()).alerts()) {
-      if ((!excluded.contains(rule) && analysis.of(rule).isTestable())
-          || ExpressionTraits.isHeartbeat(rule)) {
-        Behavior same = known.get(definitions.get(rule));
-        Candidates own = settings.get(rule);
-        if (same != null && own != null && own.expressions().size() == 1) {
-          reused.put(rule, same.asWritten(own));
-        } else {
-          needed.add(rule);
-          recordingsOf(rule, analysis).forEach(needed::add);
-        }
+  private static Observation observation(
+      AlertResult result, Notifications notifications, int alertIndex) {
+    if (result.behavior().isEmpty()) {
+      return Observation.untested(result.coverage(), List.of());
+    }
+    AlertBehavior behavior = result.behavior().get();
+    RunSeries run = result.run();
+    return new Observation(
+        result.coverage(),
+        run.endMillis() - run.startMillis(),
+        FiringPeriod.of(behavior.transitions(), run.startMillis()),
+        behavior.episodes(),
+        /* incidents= */ List.of(),
+        behavior.proximity(),
+        notifications.problems(alertIndex),
+        notifications.warnings(alertIndex),
+        behavior.failure());
+  }
+
+  /** The evaluation of one view on one run. */
+  private final class ViewEvaluation {
+    private final RuleView view;
+    private final RunSeries run;
+    private final Map<AlertDefinition, AlertBehavior> known;
+    private final SelectorCoverage selectors;
+
+    ViewEvaluation(RuleView view, RunSeries run, Map<AlertDefinition, AlertBehavior> known) {
+      this.view = view;
+      this.run = run;
+      this.known = known;
+      this.selectors = new SelectorCoverage(view.groups(), run.series(), run.scrapeMillisByJob());
+    }
+
+    IdentityHashMap<Rule, AlertResult> evaluate(Set<Rule> excluded) {
+      IdentityHashMap<Rule, AlertBehavior> reused = new IdentityHashMap<>();
+      Set<Rule> unknown = Collections.newSetFromMap(new IdentityHashMap<>());
+      for (Rule.Alerting alert : testedAlerts(excluded)) {
+        knownBehaviorOf(alert)
+            .ifPresentOrElse(behavior -> reused.put(alert, behavior), () -> unknown.add(alert));
       }
-    }
-    List<RuleGroup> groups =
-        view.groups().stream()
-            .map(group -> group.only(needed::contains))
-            .filter(group -> !group.rules().isEmpty())
-            .toList();
-    Replayed replayed = replay(groups, input.setup, input);
-    for (Rule.Alerting rule : view.alerts()) {
-      Behavior behavior = reused.get(rule);
-      if (needed.contains(rule)) {
-        Candidates own = Objects.requireNonNull(settings.get(rule));
-        behavior =
-            new Behavior(
-                own,
-                replayed.of(rule),
-                episodes(own, input),
-                ThresholdProximity.of(own, replayed.of(rule), input),
-                replayed.failureOf(rule, analysis));
-        if (definitions.containsKey(rule)) {
-          known.putIfAbsent(definitions.get(rule), behavior);
-        }
+
+      ReplayedRules replayed = ReplayedRules.of(groupsNeededBy(unknown), run);
+      IdentityHashMap<Rule, AlertResult> results = new IdentityHashMap<>();
+      for (Rule.Alerting alert : view.alerts()) {
+        Optional<AlertBehavior> behavior =
+            unknown.contains(alert)
+                ? Optional.of(measureAndShare(alert, replayed))
+                : Optional.ofNullable(reused.get(alert));
+        results.put(alert, new AlertResult(run, selectors.of(alert), behavior));
       }
-      results.put(rule, new Evaluated(analysis.of(rule), input, Optional.ofNullable(behavior)));
-    }
-  }
-
-  private static Stream<Rule> recordingsOf(Rule rule, SelectorCoverage analysis) {
-    return analysis.dependencies(rule.expression()).stream()
-        .filter(Rule.Recording.class::isInstance);
-  }
-
-  private static List<List<Episode>> episodes(Candidates rule, Input input) {
-    RuleSetup setup = input.setup;
-    RuleSetup readOnly =
-        new RuleSetup(
-            setup.engine(),
-            setup.source(),
-            (series, at, value) -> {},
-            setup.phases(),
-            setup.server());
-    long interval = rule.group().intervalMillis();
-    List<List<Episode>> episodes = new ArrayList<>();
-    boolean mayBeTrue = true;
-    for (Rule probe : rule.probes()) {
-
-      List<AlertTransition> transitions =
-          mayBeTrue
-              ? replay(List.of(rule.group().with(List.of(probe))), readOnly, input).of(probe)
-              : List.of();
-      episodes.add(Episode.of(transitions, input.startMillis, input.endMillis, interval));
-      // Later thresholds are less sensitive. Only a group's limit can hide a true condition.
-      mayBeTrue = !transitions.isEmpty() || rule.group().limit() > 0;
-    }
-    return List.copyOf(episodes);
-  }
-
-  private static Replayed replay(List<RuleGroup> groups, RuleSetup setup, Input input) {
-    Replayed result = new Replayed();
-    RuleReplay.run(groups, rule -> List.of(), setup, input.startMillis, input.endMillis, result);
-    return result;
-  }
-
-  /** The transitions and the first error of each rule. */
-  private static final class Replayed implements TransitionSink {
-    private final IdentityHashMap<Rule, List<AlertTransition>> transitions =
-        new IdentityHashMap<>();
-    private final IdentityHashMap<Rule, String> errors = new IdentityHashMap<>();
-
-    @Override
-    public void accept(Rule.Alerting rule, AlertTransition transition) {
-      transitions.computeIfAbsent(rule, key -> new ArrayList<>()).add(transition);
+      return results;
     }
 
-    @Override
-    public void failed(Rule rule, long atMillis, String error) {
-      errors.putIfAbsent(rule, error);
+    /**
+     * Includes the alerts of other views that can affect this one. A heartbeat is always evaluated.
+     */
+    private List<Rule.Alerting> testedAlerts(Set<Rule> excluded) {
+      Predicate<Rule.Alerting> isExercised =
+          alert -> !excluded.contains(alert) && selectors.of(alert).isTestable();
+      return AlertingConfig.of(view.groups()).alerts().stream()
+          .filter(isExercised.or(ExpressionTraits::isHeartbeat))
+          .toList();
     }
 
-    Optional<String> failureOf(Rule rule, SelectorCoverage analysis) {
-      return errors.isEmpty()
-          ? Optional.empty()
-          : Stream.concat(recordingsOf(rule, analysis), Stream.of(rule))
-              .filter(errors::containsKey)
-              .map(each -> (each.equals(rule) ? "" : "in " + each.name() + ", ") + errors.get(each))
-              .findFirst();
+    private Optional<AlertBehavior> knownBehaviorOf(Rule.Alerting alert) {
+      AlertDefinition definition = definitions.get(alert);
+      Candidates own = candidatesByAlert.get(alert);
+      if (definition == null || own == null) {
+        return Optional.empty();
+      }
+      return Optional.ofNullable(known.get(definition)).flatMap(same -> same.sharedWith(own));
     }
 
-    List<AlertTransition> of(Rule rule) {
-      return transitions.getOrDefault(rule, List.of());
+    /** The groups of the view, with only some alerts and the recording rules that they read. */
+    private List<RuleGroup> groupsNeededBy(Set<Rule> alerts) {
+      Set<Rule> needed = Collections.newSetFromMap(new IdentityHashMap<>());
+      for (Rule alert : alerts) {
+        needed.add(alert);
+        needed.addAll(recordingsReadBy(alert, selectors));
+      }
+      return view.groups().stream()
+          .map(group -> group.only(needed::contains))
+          .filter(group -> !group.rules().isEmpty())
+          .toList();
+    }
+
+    private AlertBehavior measureAndShare(Rule.Alerting alert, ReplayedRules replayed) {
+      AlertBehavior behavior =
+          AlertBehavior.measure(
+              Objects.requireNonNull(candidatesByAlert.get(alert)),
+              replayed.transitionsOf(alert),
+              replayed.failureOf(alert, recordingsReadBy(alert, selectors)),
+              run);
+      AlertDefinition definition = definitions.get(alert);
+      if (definition != null) {
+        known.putIfAbsent(definition, behavior);
+      }
+      return behavior;
     }
   }
 }

@@ -47,7 +47,7 @@ public record ThresholdProximity(
   private static final long TAIL_MILLIS = 120_000;
 
   static ThresholdProximity of(
-      Candidates rule, List<AlertTransition> transitions, RuleEvaluator.Input input) {
+      Candidates rule, List<AlertTransition> transitions, RunSeries input) {
     long endMillis = input.endMillis();
     long step = rule.group().intervalMillis();
     double worst = Double.NaN;

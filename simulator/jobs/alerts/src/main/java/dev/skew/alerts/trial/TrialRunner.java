@@ -149,16 +149,16 @@ public record TrialRunner(
     long start = trial.scenario().start().toEpochMilli();
     long event = start + trial.event().map(TuningTrial.Event::fromMillis).orElse(0L);
     Map<String, Long> scrapes = RunCoverage.scrapeMillisByJob(trial.scenario());
-    Function<RuleView, RuleEvaluator.Input> inputs =
+    Function<RuleView, RunSeries> inputs =
         view ->
-            new RuleEvaluator.Input(
+            new RunSeries(
                 telemetry.hindsight(view.groups(), scraped -> view.source(scraped, telemetry)),
                 view.labels(telemetry.series(), telemetry),
                 scrapes,
                 start,
                 event,
                 start + run.millis());
-    Map<AlertDefinition, RuleEvaluator.Behavior> known = new HashMap<>(); // never iterated
+    Map<AlertDefinition, AlertBehavior> known = new HashMap<>(); // never iterated
     List<TrialOutcome.RuleSetResult> results = new ArrayList<>();
     for (RuleEvaluator each : evaluators) {
       results.add(each.evaluate(rule -> isLeftOut.test(rule, trial), inputs, known));

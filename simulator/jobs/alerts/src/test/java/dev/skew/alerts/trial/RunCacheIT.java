@@ -180,8 +180,8 @@ class RunCacheIT {
     Monitoring live = trial.monitoring();
     new Simulation().run(trial.request(), live);
     RuleEvaluator evaluator = evaluator(rules);
-    RuleEvaluator.Input direct =
-        new RuleEvaluator.Input(
+    RunSeries direct =
+        new RunSeries(
             live.hindsight(evaluator.ruleSet().groups()),
             RunCoverage.series(live),
             RunCoverage.scrapeMillisByJob(trial.scenario()),
