@@ -30,7 +30,7 @@ public final class SearchJob {
               spec(request),
               request.scenario().scenario(),
               context.runner(),
-              context.workers()::runAll,
+              context.workers(),
               partial -> shouldContinue.test(new SearchReport(partial, request.runs())));
       return new SearchReport(result, request.runs());
     } catch (NothingToSearchException e) {

@@ -6,6 +6,7 @@ import dev.skew.rehearse.measure.Outage;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.simulation.Report.Level;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
+import dev.skew.runs.parallel.Workers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -21,13 +22,13 @@ import java.util.function.BooleanSupplier;
 final class Findings {
 
   private final TrialRunner runner;
-  private final BatchExecutor executor;
+  private final Workers workers;
   private final String scenario;
   private final List<Entry> entries = new ArrayList<>();
 
-  Findings(TrialRunner runner, BatchExecutor executor, String scenario) {
+  Findings(TrialRunner runner, Workers workers, String scenario) {
     this.runner = runner;
-    this.executor = executor;
+    this.workers = workers;
     this.scenario = scenario;
   }
 
@@ -122,7 +123,7 @@ final class Findings {
 
   private Minimizer minimizer(
       SearchProperty property, PropertyViolation violation, Schedule schedule) {
-    return new Minimizer(runner, property, violation, executor, schedule);
+    return new Minimizer(runner, property, violation, workers, schedule);
   }
 
   /** All findings, most frequent first. */

@@ -1,6 +1,7 @@
 package dev.skew.alerts.search;
 
 import dev.skew.kernel.Batches;
+import dev.skew.runs.parallel.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class Minimizer {
 
-  /** Candidates per batch, whatever the executor's parallelism. */
+  /** Candidates per batch, whatever the number of threads. */
   private static final int BATCH_SIZE = 4;
 
   /** Shrinking one dimension may allow shrinking another. */
@@ -32,7 +33,7 @@ final class Minimizer {
   private final TrialRunner runner;
   private final SearchProperty property;
   private final PropertyViolation violation;
-  private final BatchExecutor executor;
+  private final Workers workers;
   private final Schedule failing;
   private Schedule smallest;
   private boolean hasShrunk;
@@ -41,12 +42,12 @@ final class Minimizer {
       TrialRunner runner,
       SearchProperty property,
       PropertyViolation violation,
-      BatchExecutor executor,
+      Workers workers,
       Schedule failing) {
     this.runner = runner;
     this.property = property;
     this.violation = violation;
-    this.executor = executor;
+    this.workers = workers;
     this.failing = failing;
     this.smallest = failing;
   }
@@ -140,7 +141,7 @@ final class Minimizer {
     for (List<Schedule> batch : Batches.of(candidates, BATCH_SIZE)) {
       List<Supplier<Boolean>> tasks = new ArrayList<>();
       batch.forEach(each -> tasks.add(() -> reproduce(each).isPresent()));
-      int first = executor.runAll(tasks).indexOf(true);
+      int first = workers.runAll(tasks).indexOf(true);
       if (first >= 0) {
         smallest = batch.get(first);
         hasShrunk = true;

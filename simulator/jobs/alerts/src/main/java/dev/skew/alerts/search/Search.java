@@ -12,6 +12,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.runs.parallel.Workers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class Search {
   private final PropertyFactory factory;
   private final ScenarioTemplate template;
   private final TrialRunner runner;
-  private final BatchExecutor executor;
+  private final Workers workers;
   private final int seconds;
   private final ScheduleGenerator generator;
   private final Coverage coverage;
@@ -58,7 +59,7 @@ public final class Search {
   private int failedRuns;
 
   private Search(
-      SearchSpec request, Scenario scenario, SimulationRunner simulation, BatchExecutor executor)
+      SearchSpec request, Scenario scenario, SimulationRunner simulation, Workers workers)
       throws NothingToSearchException, BadFileException {
     this.request = request;
     this.scenario = scenario;
@@ -73,11 +74,11 @@ public final class Search {
     }
     AlertingConfig alerting = new AlertingConfig(request.rules(), List.of(), request.routing());
     this.runner = new TrialRunner(simulation, alerting, scenario.monitoring());
-    this.executor = executor;
+    this.workers = workers;
     this.seconds = Math.toIntExact(Math.max(1, scenario.duration().toSeconds()));
     this.generator = new ScheduleGenerator(kinds, seconds);
     this.coverage = new Coverage(kinds);
-    this.findings = new Findings(runner, executor, scenario.name());
+    this.findings = new Findings(runner, workers, scenario.name());
     this.expectations =
         factory.all(Set.of()).stream()
             .flatMap(each -> each.expectations().stream())
@@ -97,10 +98,10 @@ public final class Search {
       SearchSpec request,
       Scenario scenario,
       SimulationRunner runner,
-      BatchExecutor executor,
+      Workers workers,
       Predicate<SearchResult> shouldContinue)
       throws NothingToSearchException, BadFileException {
-    Search search = new Search(request, scenario, runner, executor);
+    Search search = new Search(request, scenario, runner, workers);
     search.checkBaseline();
     search.run(shouldContinue);
     return search.result();
@@ -113,7 +114,7 @@ public final class Search {
       Schedule baseline = new Schedule(template, request.seed() + i, seconds, List.of());
       tasks.add(() -> runner.run(baseline, expectations));
     }
-    List<SearchTrial> trials = executor.runAll(tasks);
+    List<SearchTrial> trials = workers.runAll(tasks);
     for (SearchTrial trial : trials) {
       for (AlertDelivery page : trial.paging().pages()) {
         String name = page.episode().alertName();
@@ -173,7 +174,7 @@ public final class Search {
         Schedule schedule = next(i);
         tasks.add(() -> runner.run(schedule, expectations));
       }
-      for (SearchTrial trial : executor.runAll(tasks)) {
+      for (SearchTrial trial : workers.runAll(tasks)) {
         completedRuns++;
         if (recordTrial(trial, shouldContinue) && !shouldContinue.test(result())) {
           return;

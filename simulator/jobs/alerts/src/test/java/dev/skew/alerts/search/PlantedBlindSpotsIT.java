@@ -7,6 +7,7 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.runs.parallel.Workers;
 import dev.skew.testkit.Checkout;
 import dev.skew.testkit.Soak;
 import java.io.IOException;
@@ -76,7 +77,7 @@ class PlantedBlindSpotsIT {
         request,
         ScenarioReader.read("plain-cluster.yaml", text),
         new Simulation(),
-        BatchExecutor.SEQUENTIAL,
+        Workers.CALLER,
         soFar -> soFar.findings().stream().noneMatch(Finding::isMinimal));
   }
 }

@@ -9,14 +9,14 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.runs.parallel.Workers;
 import dev.skew.testkit.Soak;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,23 +46,9 @@ class SearchIT {
           value: 10s
       """;
 
-  /** Runs tasks in reverse order. */
-  private static final BatchExecutor BACKWARDS =
-      new BatchExecutor() {
-        @Override
-        public <T> List<T> runAll(List<Supplier<T>> tasks) {
-          List<T> results = new ArrayList<>();
-          for (int i = tasks.size() - 1; i >= 0; i--) {
-            results.add(tasks.get(i).get());
-          }
-          Collections.reverse(results);
-          return results;
-        }
-      };
-
   @Test
   void findingsReproduceAsStandaloneScenarios() throws Exception {
-    SearchResult result = search(SMALL, BatchExecutor.SEQUENTIAL);
+    SearchResult result = search(SMALL, Workers.CALLER);
 
     assertThat(result.findings()).isNotEmpty();
     for (Finding each : result.findings()) {
@@ -74,7 +60,12 @@ class SearchIT {
       assertThat(each.faults()).hasSize(1);
       assertThat(report.verdict()).as(each.scenario()).isEqualTo(Report.Verdict.FAILED);
     }
-    assertThat(search(SMALL, BACKWARDS)).isEqualTo(result);
+    ExecutorService threads = Executors.newFixedThreadPool(4);
+    try {
+      assertThat(search(SMALL, new Workers(threads, 8))).isEqualTo(result);
+    } finally {
+      threads.shutdown();
+    }
   }
 
   @ParameterizedTest
@@ -90,7 +81,7 @@ class SearchIT {
     String text =
         SMALL.replace("etcd, count: 3", role + ", count: " + count).replace("consensus", target);
 
-    SearchResult result = search(text, BatchExecutor.SEQUENTIAL);
+    SearchResult result = search(text, Workers.CALLER);
 
     assertThat(result.runs()).isEqualTo(Soak.ENABLED ? 32 : 8);
     assertThat(FaultCandidates.of(ScenarioReader.read("small.yaml", text)))
@@ -99,7 +90,7 @@ class SearchIT {
         .doesNotContain("minority");
   }
 
-  private static SearchResult search(String text, BatchExecutor executor)
+  private static SearchResult search(String text, Workers workers)
       throws ScenarioException, BadFileException, NothingToSearchException {
     SearchSpec request =
         new SearchSpec(
@@ -113,10 +104,6 @@ class SearchIT {
             1,
             Optional.empty());
     return Search.run(
-        request,
-        ScenarioReader.read("small.yaml", text),
-        new Simulation(),
-        executor,
-        soFar -> true);
+        request, ScenarioReader.read("small.yaml", text), new Simulation(), workers, soFar -> true);
   }
 }
