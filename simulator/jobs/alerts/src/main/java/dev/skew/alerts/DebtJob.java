@@ -4,9 +4,13 @@ import dev.skew.alerts.context.JobContext;
 import dev.skew.alerts.ledger.ConflictCounter;
 import dev.skew.alerts.ledger.ConflictCounts;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.runs.SeedJob;
+import dev.skew.runs.SeedReport;
+import dev.skew.runs.SeedRequest;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.result.DisplayText;
 import java.util.ArrayList;
@@ -53,8 +57,11 @@ public final class DebtJob {
 
   private static ConflictCounts count(String side, RunRequest run, SimulationRunner runner) {
     ConflictCounter counter = new ConflictCounter();
-    Report report = runner.run(run, counter);
-    if (report.virtualNanos() < run.scenario().duration().toNanos()) {
+    SeedRequest request =
+        SeedRequest.inSweep(run, AlertingConfig.of(run.scenario().builtInRules()));
+    SeedReport result = SeedJob.run(request, counter, runner, /* wallNanos= */ () -> 0);
+    Report report = result.run().report();
+    if (!result.isComplete()) {
       throw new BadInputException(
           "%s the decision, seed %d stopped on an invariant violation at %s; list the violation under expect in the scenario"
               .formatted(side, report.seed(), DisplayText.clock(report.virtualNanos())));

@@ -25,7 +25,7 @@ public record DebtReport(Ledger ledger) {
           "runs must be paired by seed, got %d and %d".formatted(without.size(), with.size()));
     }
     Duration duration = request.without().scenario().duration();
-    return with.size() < 2
+    return with.size() < DebtRequest.MIN_SEED_COUNT
         ? Optional.empty()
         : Optional.of(new DebtReport(Ledger.of(request.decision(), duration, without, with)));
   }

@@ -26,8 +26,11 @@ public record DebtRequest(
 
   public static final int DEFAULT_SEED_COUNT = 10;
 
+  /** A confidence interval needs this many seeds. */
+  public static final int MIN_SEED_COUNT = 2;
+
   public DebtRequest {
-    if (lastSeed <= firstSeed) {
+    if (lastSeed - firstSeed < MIN_SEED_COUNT - 1) {
       throw style.invalid(
           "seeds", "a confidence interval requires at least two seeds, such as 1..10");
     }

@@ -1,6 +1,8 @@
 package dev.skew.alerts.ledger;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.catalog.EntryKind;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -39,6 +41,12 @@ public record Decision(
    */
   public static Decision read(String file, String text) throws BadFileException {
     return DecisionReader.read(file, text);
+  }
+
+  /** The name that its scenario has if it is a built-in one, such as {@code debt/carts}. */
+  public String builtInScenario() {
+    Path path = Path.of(EntryKind.DECISION.directory()).resolve(scenario).normalize();
+    return path.toString().replace('\\', '/').replaceFirst("\\.ya?ml$", "");
   }
 
   /**

@@ -43,6 +43,14 @@ class DecisionTest {
   }
 
   @Test
+  void aBuiltInScenarioIsFoundFromTheFolderOfDecisions() throws BadFileException {
+    String elsewhere = DECISION.replace("carts.yaml", "../store/carts.yml");
+
+    assertThat(Decision.read("a.yml", DECISION).builtInScenario()).isEqualTo("debt/carts");
+    assertThat(Decision.read("a.yml", elsewhere).builtInScenario()).isEqualTo("store/carts");
+  }
+
+  @Test
   void changesItsSettingsAndNothingElse() throws BadFileException {
     Decision decision = Decision.read("carts.yml", DECISION);
 

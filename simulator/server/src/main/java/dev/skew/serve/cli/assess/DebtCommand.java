@@ -80,7 +80,9 @@ public final class DebtCommand extends CliCommand {
     if (Files.exists(sibling)) {
       return sibling;
     }
-    String builtIn = name.replaceFirst("^(.+)\\.yaml$", "debt/$1");
-    return BuiltIns.find(builtIn, List.of(EntryKind.SCENARIO)).orElse(sibling);
+    List<EntryKind> kinds = List.of(EntryKind.SCENARIO);
+    return BuiltIns.find(decision.builtInScenario(), kinds)
+        .or(() -> BuiltIns.find(name, kinds))
+        .orElse(sibling);
   }
 }

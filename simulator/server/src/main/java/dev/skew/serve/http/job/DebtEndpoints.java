@@ -26,7 +26,6 @@ import dev.skew.serve.job.SweepSpec;
 import dev.skew.serve.job.Sweeps;
 import dev.skew.serve.job.Workload;
 import dev.skew.serve.sandbox.MonitoringNotes;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -101,15 +100,13 @@ public record DebtEndpoints(
     boolean isName = given.indexOf('\n') < 0;
     Decision decision = isName ? read(given, decisionText(given)) : read("decision", given);
     JsonNode scenario =
-        body.scenario() == null
-            ? TextNode.valueOf(scenarioName(decision.scenario()))
-            : body.scenario();
+        body.scenario() == null ? TextNode.valueOf(decision.builtInScenario()) : body.scenario();
     ScenarioDirectory.ScenarioSource source = scenarios.resolve(scenario).withModel(body.model());
     ScenarioFile workload = source.asFile(factory.read(source));
     long first = body.firstSeed() == null ? 1 : body.firstSeed();
     long last =
         body.lastSeed() == null ? first + DebtRequest.DEFAULT_SEED_COUNT - 1 : body.lastSeed();
-    SweepEndpoints.requireSeeds(first, last, 2, MAX_SEEDS);
+    SweepEndpoints.requireSeeds(first, last, DebtRequest.MIN_SEED_COUNT, MAX_SEEDS);
     return DebtRequest.of(decision, workload, first, last, OptionStyle.FIELDS);
   }
 
@@ -128,12 +125,6 @@ public record DebtEndpoints(
       throw HttpProblem.badRequest("unknown decision '" + name + "'" + hint);
     }
     return entry.get().text();
-  }
-
-  /** Resolves a decision's scenario file to a scenario name, such as {@code debt/carts}. */
-  private static String scenarioName(String file) {
-    Path path = Path.of(EntryKind.DECISION.directory()).resolve(file).normalize();
-    return path.toString().replace('\\', '/').replaceFirst("\\.ya?ml$", "");
   }
 
   private static Decision read(String file, String text) {
