@@ -4080,6 +4080,11 @@ components:
                   The report in the format of `skew tune --format json`; null until all seeds have finished.
                 anyOf: [{ $ref: "#/components/schemas/TuningReport" }, { type: "null" }]
               formatted: { type: string, description: The report in the request's `format`. }
+              export:
+                type: string
+                description: |
+                  If requested, a ZIP archive in Base64 with the files of `skew tune --export`, and the rules as
+                  `rules.yml`. Once it has 8 MiB, further runs are left out and named in `notes`.
               better:
                 type: [string, "null"]
                 description: The rule file with all recommendations applied; null if there are none, or several files.
@@ -5140,6 +5145,7 @@ components:
         jobs: { type: integer, minimum: 1, description: "The most runs at a time (default: as many as the server allows). It does not affect the result." }
         format: { enum: [text, json, html, junit, markdown], description: Adds the report in this format as `formatted`. }
         details: { type: boolean, description: "Includes the plan, all statistics, and every verdict in `formatted`." }
+        export: { type: boolean, description: "Adds the missed faults and false positives as promtool tests and OpenMetrics files, in `export`." }
         firstSeed: { type: integer, description: The default is `1`. }
         lastSeed: { type: integer, description: "The range needs at least two seeds (default: 20 seeds with a scenario, 2 with a system, otherwise 4)." }
     SearchOrder:

@@ -11,6 +11,8 @@ import dev.skew.alerts.report.MapText;
 import dev.skew.alerts.report.RuleFileUpdater;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.TuneSections;
+import dev.skew.alerts.reproduce.MistakeArchive;
+import dev.skew.alerts.reproduce.MistakeExport;
 import dev.skew.alerts.reproduce.Reproductions;
 import dev.skew.alerts.text.Printer;
 import dev.skew.alerts.text.TuneFormat;
@@ -18,7 +20,9 @@ import dev.skew.alerts.trial.RunCache;
 import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleSource;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,18 +30,22 @@ import java.util.Optional;
 
 /** A tuning on a server, and its status document. */
 public final class TuningTask extends AlertTask implements TuneListener {
+  /** An export is stored with the status, so it gets no more runs once it has this size. */
+  private static final int FULL_EXPORT_BYTES = 8 << 20;
 
   /**
    * What a request asks of the server besides the report.
    *
    * @param ruleFiles to which the recommendations are applied; empty for the built-in rules
    * @param format of an additional copy of the report
+   * @param exports whether the status includes the files that reproduce the mistakes
    */
   public record Options(
       List<RuleSource> ruleFiles,
       boolean usesCache,
       Optional<TuneFormat> format,
-      boolean isDetailed) {}
+      boolean isDetailed,
+      boolean exports) {}
 
   /**
    * What a status shows of the runs so far.
@@ -81,12 +89,15 @@ public final class TuningTask extends AlertTask implements TuneListener {
     TuneReport report =
         job.run(context, options.usesCache() ? resources.openCache() : RunCache.NONE, this);
     List<RuleSource> improved = improvedRules(report.tuning());
+    Optional<String> export =
+        options.exports() ? Optional.of(export(report, context)) : Optional.empty();
     return json -> {
       writeCounts(json, counts);
       report.writeTo(json.put("done", seeds).putObject("result"));
       json.put("better", improved.size() == 1 ? improved.get(0).text() : null)
           .put("betterFiles", improved)
           .put("reproductions", Reproductions.of(report, scenarioTexts))
+          .putIfPresent("export", export)
           .putIfPresent("formatted", options.format().map(format -> formatted(report, format)));
     };
   }
@@ -142,6 +153,14 @@ public final class TuningTask extends AlertTask implements TuneListener {
     } catch (BadFileException e) {
       return List.of(); // the report still lists the recommendations
     }
+  }
+
+  private String export(TuneReport report, JobContext context) {
+    List<MistakeExport> mistakes = MistakeExport.allOf(report);
+    List<RuleGroup> rules = job.request().rules().groups();
+    byte[] archive =
+        context.workers().run(() -> MistakeArchive.of(mistakes, rules, FULL_EXPORT_BYTES, context));
+    return Base64.getEncoder().encodeToString(archive);
   }
 
   private String formatted(TuneReport report, TuneFormat format) {

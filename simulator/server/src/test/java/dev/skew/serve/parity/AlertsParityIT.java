@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.alerts.history.ScriptedServer;
+import dev.skew.alerts.reproduce.Archives;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.http.Contract;
 import dev.skew.serve.http.RunningServer;
@@ -150,6 +151,39 @@ class AlertsParityIT {
     assertThat(status.get("runsDone").asInt())
         .isEqualTo(status.get("runs").asInt())
         .isGreaterThan(local.get("runs").asInt());
+  }
+
+  @Test
+  void export(@TempDir Path local, @TempDir Path unpacked) throws IOException {
+    String rules = RULES.replace("0.2", "5") + "  - {alert: Always, expr: up == 1}\n";
+    ObjectNode body =
+        JSON.createObjectNode()
+            .put("rules", rules)
+            .put("scenario", CLOCK)
+            .put("lastSeed", 2)
+            .put("baseline", "off")
+            .put("export", true);
+
+    command(
+        "tune",
+        Files.writeString(local.resolve("rules.yml"), rules).toString(),
+        "--scenario=" + file("clock.yaml", CLOCK),
+        "--seeds=1..2",
+        "--routine=off",
+        "--export=" + local);
+    JsonNode status = job("/api/tunings", body);
+
+    Map<String, String> served = Archives.unzip(status.get("export").binaryValue());
+    assertThat(served).containsOnlyKeys(local.toFile().list());
+    for (Map.Entry<String, String> each : served.entrySet()) {
+      Path file = Files.writeString(unpacked.resolve(each.getKey()), each.getValue());
+      if (!file.endsWith("rules.yml")) { // a server formats the rules anew
+        assertThat(file).hasSameBinaryContentAs(local.resolve(each.getKey()));
+      }
+    }
+    Path test = unpacked.resolve("site-1-clock-skew.tests.yml");
+    assertThat(Terminal.real().type("test-rules", test.toString()).exitCode()).isZero();
+    assertThat(Contract.errors("Tuning", status)).isEmpty();
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.skew.alerts.report.MapCommands;
 import dev.skew.alerts.report.Requirement;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.TuneSections;
+import dev.skew.alerts.reproduce.MistakeExport;
 import dev.skew.alerts.text.Printer;
 import dev.skew.alerts.text.TuneFormat;
 import dev.skew.alerts.text.TuneText;
@@ -220,7 +221,7 @@ public final class TuneCommand extends CliCommand {
       printValidationHint(output.write(report.tuning()), report.tuning());
     }
     if (exported != null) {
-      exported.write(report.tuning(), report.plan(), services.runner(), files, console);
+      exported.write(MistakeExport.allOf(report), services.runner(), files, console);
     }
     return report.isMet() ? ExitCode.MET : ExitCode.FAILED;
   }
@@ -252,8 +253,13 @@ public final class TuneCommand extends CliCommand {
   }
 
   private TuneReport run(TuneJob job) {
+    Optional<CacheSpace> space = cacheSpace();
+    RunCache cache = space.map(each -> DiskCache.in(each).get()).orElse(RunCache.NONE);
     try (LocalJob local = new LocalJob(services, console, Threads.count(jobs))) {
-      return job.run(local.context(), openCache(), new TuneProgress(console, services.wallNanos()));
+      return job.run(local.context(), cache, new TuneProgress(console, services.wallNanos()));
+    } finally {
+      // If a run fails, others are still in progress, and must not write after the command ends.
+      space.ifPresent(CacheSpace::close);
     }
   }
 
@@ -286,12 +292,11 @@ public final class TuneCommand extends CliCommand {
         + (routing == null ? "" : " --routing " + DisplayText.quoted(routing.toString()));
   }
 
-  private RunCache openCache() {
+  private Optional<CacheSpace> cacheSpace() {
     return Optional.ofNullable(cacheDirectory)
         .or(services::cacheDirectory)
         .filter(each -> !skipsCache)
-        .map(each -> DiskCache.in(new CacheSpace(each, DiskCache.DEFAULT_MAX_BYTES)).get())
-        .orElse(RunCache.NONE);
+        .map(each -> new CacheSpace(each, DiskCache.DEFAULT_MAX_BYTES));
   }
 
   private Map<String, Double> rates() {

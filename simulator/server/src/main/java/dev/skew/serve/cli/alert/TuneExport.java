@@ -1,11 +1,8 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.alerts.advice.Tuning;
 import dev.skew.alerts.advice.TuningPlan;
-import dev.skew.alerts.trial.TuningTrial;
-import dev.skew.kernel.text.BadFileException;
+import dev.skew.alerts.reproduce.MistakeExport;
 import dev.skew.rehearse.monitor.Monitoring;
-import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
@@ -15,14 +12,11 @@ import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.input.Export;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Exports plans, missed faults and false positives as files; the latter reproduce without Skew. */
 record TuneExport(Path directory) {
@@ -64,39 +58,30 @@ record TuneExport(Path directory) {
     }
   }
 
-  /** Writes a promtool test and the telemetry for each kind of detection error. */
   void write(
-      Tuning tuning,
-      Optional<TuningPlan> plan,
-      SimulationRunner runner,
-      RuleFiles rules,
-      Console console)
-      throws BadFileException {
-    if (tuning.detectionErrors().isEmpty()) {
+      List<MistakeExport> mistakes, SimulationRunner runner, RuleFiles rules, Console console) {
+    if (mistakes.isEmpty()) {
       console.err().println("no missed faults or false positives to export to " + directory);
     }
+    for (MistakeExport each : mistakes) {
+      each.writeTo(new LocalFiles(directory, rules), runner);
+      for (String file : List.of(each.testFile(), each.seriesFile())) {
+        console.err().println(each.description() + ": written to " + directory.resolve(file));
+      }
+    }
+  }
 
-    Set<List<String>> written = new HashSet<>();
-    for (Tuning.DetectionError each : tuning.detectionErrors()) {
-      TuningTrial trial = each.trial();
-      if (!written.add(List.of(trial.scenario().name(), trial.label()))) {
-        continue; // the first of each kind is enough
-      }
-      Optional<String> profile = plan.flatMap(planned -> planned.profileFor(each, tuning));
-      if (profile.isPresent()) {
-        trial = trial.withProfile(MonitoringProfile.read("profile.yml", profile.get()));
-      }
-      Monitoring monitoring = trial.monitoring();
-      runner.run(trial.request(), monitoring);
-      String name =
-          "%s-%d-%s"
-              .formatted(
-                  trial.scenario().name(), each.seed(), trial.label().replaceAll("[^\\w-]+", "-"));
-      for (Export.Format form : List.of(Export.Format.PROMTOOL, Export.Format.OPENMETRICS)) {
-        Path file = directory.resolve(form.fileName(name));
-        new Export(form, Optional.of(file)).write(monitoring, rules, name);
-        console.err().println("%s: written to %s".formatted(each.description(), file));
-      }
+  /** A directory whose tests refer to the user's own rule files, where promtool can load them. */
+  private record LocalFiles(Path directory, RuleFiles rules) implements MistakeExport.Destination {
+    @Override
+    public void write(String fileName, OutputFile.Contents contents) {
+      OutputFile.replace(directory.resolve(fileName), contents);
+    }
+
+    @Override
+    public void writeTest(String fileName, String testName, Monitoring run) {
+      rules.writeTest(
+          run.scrapedRun(testName), directory.resolve(fileName), run.builtInQueries()::adapt);
     }
   }
 }

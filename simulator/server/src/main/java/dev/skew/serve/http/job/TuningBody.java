@@ -50,7 +50,8 @@ record TuningBody(
     @Nullable Boolean cache,
     @Nullable Integer jobs,
     @Nullable String format,
-    @Nullable Boolean details) {
+    @Nullable Boolean details,
+    @Nullable Boolean export) {
 
   private static final long MAX_SEEDS = 1000;
 
@@ -125,7 +126,8 @@ record TuningBody(
         cache,
         jobs,
         format,
-        details);
+        details,
+        export);
   }
 
   Gate gate(boolean isRouted) {

@@ -89,8 +89,8 @@ public record TuningEndpoints(
     if (body.scenario() != null) {
       throw HttpProblem.badRequest("a scenario has its own faults and needs no plan; remove it");
     }
-    if (body.require() != null || body.format() != null) {
-      throw HttpProblem.badRequest("a plan has no results; remove require and format");
+    if (body.require() != null || body.format() != null || Boolean.TRUE.equals(body.export())) {
+      throw HttpProblem.badRequest("a plan has no results; remove require, format and export");
     }
     Planned planned = prepare(call, body);
     TuningPlan plan = planned.job().plan().orElseThrow();

@@ -80,7 +80,8 @@ record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, History
             monitoring.files().sources(),
             !Boolean.FALSE.equals(body.cache()),
             format,
-            Boolean.TRUE.equals(body.details())));
+            Boolean.TRUE.equals(body.details()),
+            Boolean.TRUE.equals(body.export())));
   }
 
   /** Only a system has default rules: the built-in ones that apply to it. */

@@ -1,0 +1,87 @@
+package dev.skew.alerts.reproduce;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.skew.alerts.context.JobContext;
+import dev.skew.observe.alert.PlainRules;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.ruletest.RuleTestWriter;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.runs.file.OutputFile;
+import java.io.BufferedWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** Exports mistakes as a ZIP archive in memory, together with the rules that their tests load. */
+public final class MistakeArchive implements MistakeExport.Destination {
+  private static final String RULE_FILE = "rules.yml";
+
+  /** All entries have this time, so that equal tunings give equal archives. */
+  private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
+
+  private final ZipOutputStream zip;
+  private final List<RuleGroup> rules;
+
+  private MistakeArchive(ZipOutputStream zip, List<RuleGroup> rules) {
+    this.zip = zip;
+    this.rules = PlainRules.withUniqueNames(rules);
+  }
+
+  /**
+   * Repeats the run of each mistake, and packs its files.
+   *
+   * @param fullBytes the size from which further mistakes are left out, each with a warning
+   */
+  public static byte[] of(
+      List<MistakeExport> mistakes, List<RuleGroup> rules, int fullBytes, JobContext context) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+      MistakeArchive archive = new MistakeArchive(zip, rules);
+      for (MistakeExport mistake : mistakes) {
+        context.observer().stopIfCanceled();
+        if (bytes.size() >= fullBytes) {
+          context
+              .observer()
+              .warn(
+                  "the export is full and lacks %s; select fewer faults, or use the command line"
+                      .formatted(mistake.name()));
+        } else {
+          mistake.writeTo(archive, context.runner());
+        }
+      }
+      archive.write(RULE_FILE, out -> out.write(PlainRules.text(archive.rules)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  @Override
+  public void writeTest(String fileName, String testName, Monitoring run) {
+    write(
+        fileName,
+        out -> RuleTestWriter.write(run.scrapedRun(testName), rules, List.of(RULE_FILE), out));
+  }
+
+  @Override
+  public void write(String fileName, OutputFile.Contents contents) {
+    ZipEntry entry = new ZipEntry(fileName);
+    entry.setTimeLocal(ENTRY_TIME);
+    try {
+      zip.putNextEntry(entry);
+      Writer out = new BufferedWriter(new OutputStreamWriter(zip, UTF_8));
+      contents.writeTo(out);
+      out.flush();
+      zip.closeEntry();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
