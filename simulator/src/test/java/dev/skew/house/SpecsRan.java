@@ -36,6 +36,11 @@ public final class SpecsRan {
       this.suffix = suffix;
       this.reports = reports;
     }
+
+    /** The top module runs the integration tests of all modules, so it has their reports. */
+    Path reportsOf(Path module, Path topModule) {
+      return (this == INTEGRATION ? topModule : module).resolve(reports);
+    }
   }
 
   private SpecsRan() {}
@@ -52,14 +57,15 @@ public final class SpecsRan {
       return;
     }
     Tier tier = Tier.valueOf(arguments[2]);
+    Path topModule = Path.of(arguments[0]);
     List<String> problems = new ArrayList<>();
-    try (Stream<Path> directories = Files.walk(Path.of(arguments[0]), 2)) {
+    try (Stream<Path> directories = Files.walk(topModule, 2)) {
       for (Path module : directories.toList()) {
         problems.addAll(
             problems(
                 tier,
                 module.resolve("src/test/scala"),
-                module.resolve(tier.reports),
+                tier.reportsOf(module, topModule),
                 Instant.parse(arguments[1])));
       }
     }

@@ -68,6 +68,18 @@ class SpecsRanTest {
         .isEmpty();
   }
 
+  @Test
+  void anIntegrationSpecificationNeedsAReportInTheTopModule() throws IOException {
+    Files.writeString(sources.resolve("dev/skew/RunIT.scala"), "class RunIT");
+
+    assertThat(SpecsRan.problems(SpecsRan.Tier.INTEGRATION, sources, reports, BUILD_START))
+        .singleElement()
+        .asString()
+        .startsWith("dev.skew.RunIT did not run");
+    assertThat(SpecsRan.Tier.INTEGRATION.reportsOf(Path.of("top/world"), Path.of("top")))
+        .isEqualTo(Path.of("top/target/failsafe-reports"));
+  }
+
   private void writeReport(int tests, Instant writtenAt) throws IOException {
     Path report = reports.resolve("TEST-dev.skew.QueueSpec.xml");
     Files.writeString(report, "<testsuite name=\"QueueSpec\" tests=\"" + tests + "\"/>");

@@ -25,6 +25,7 @@ class LauncherIT {
   @TempDir private Path checkout = Path.of("");
 
   private Path programs = Path.of("");
+  private String systemPath = System.getenv().getOrDefault("PATH", "");
 
   @BeforeEach
   void checkOut() throws IOException {
@@ -54,6 +55,20 @@ class LauncherIT {
     assertThat(start()).contains("building (the first build").endsWith("started\n");
 
     assertThat(checkout.resolve("asked")).content().contains("package", "-Dexec.skip");
+  }
+
+  @Test
+  void theWrapperBuildsIfMavenIsNotInstalled() throws Exception {
+    Files.move(programs.resolve("mvn"), checkout.resolve("mvnw"));
+    // Maven can be in the same directory as the tools that the launcher needs.
+    for (String tool :
+        List.of("cat", "dirname", "find", "ln", "mkdir", "mv", "rm", "sed", "touch", "uname")) {
+      program(tool, "PATH='%s'; exec %s \"$@\"".formatted(systemPath, tool));
+    }
+    systemPath = programs.toString();
+
+    assertThat(start()).doesNotContain("not found").endsWith("started\n");
+    assertThat(checkout.resolve("asked")).content().contains("package");
   }
 
   @Test
@@ -239,7 +254,7 @@ class LauncherIT {
             .redirectErrorStream(true);
     builder.environment().put("SKEW_CLASSPATH", classPath);
     builder.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
-    builder.environment().merge("PATH", programs + ":", (path, first) -> first + path);
+    builder.environment().put("PATH", programs + ":" + systemPath);
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
