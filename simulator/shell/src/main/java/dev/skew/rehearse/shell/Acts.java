@@ -10,6 +10,12 @@ import java.util.function.Function;
 /** Builds the operator actions by which tools change the cluster, as lines of the fault grammar. */
 public final class Acts {
 
+  private static final Outcome NO_RESPONSE =
+      new Outcome(
+          /* isDone= */ false,
+          "no response yet, and Skew waits no longer; the operation can still complete",
+          /* isUnanswered= */ true);
+
   private Acts() {}
 
   /**
@@ -41,15 +47,22 @@ public final class Acts {
     return of(line.toString(), success, errorPrefix);
   }
 
+  /** An action whose response has not arrived when the shell stops waiting is not done. */
   public static Turn of(FaultScript script, Function<Outcome, Turn> then) {
-    return act(script, false, then);
+    return act(
+        script,
+        false,
+        outcome ->
+            then.apply(expectsResponse(script) && outcome.isUnanswered() ? NO_RESPONSE : outcome));
   }
 
   private static Turn act(FaultScript script, boolean isInjection, Function<Outcome, Turn> then) {
-    boolean isAnswered =
-        script.steps().stream()
-            .anyMatch(step -> FaultTypes.of(step.command().fault()).isAnswered());
-    return new Turn.Act(FaultGrammar.render(script), isInjection, isAnswered, then);
+    return new Turn.Act(FaultGrammar.render(script), isInjection, expectsResponse(script), then);
+  }
+
+  private static boolean expectsResponse(FaultScript script) {
+    return script.steps().stream()
+        .anyMatch(step -> FaultTypes.of(step.command().fault()).isAnswered());
   }
 
   /** The {@code chaos} tool, with the same syntax as in scenarios. */

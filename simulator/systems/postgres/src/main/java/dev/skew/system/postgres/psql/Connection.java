@@ -13,7 +13,6 @@ import dev.skew.system.postgres.pooler.PgBouncer;
 import dev.skew.system.postgres.psql.ConnectionString.Target;
 import dev.skew.system.postgres.server.DatabaseHost;
 import dev.skew.world.fault.grammar.ChaosLine;
-import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.Optional;
@@ -222,20 +221,18 @@ final class Connection {
     return Acts.of(
         ChaosLine.chaos(action).on(node),
         outcome -> {
-          requireSuccess(action, outcome);
+          if (!outcome.isDone()) {
+            throw errorOf(outcome);
+          }
           return then.get();
         });
   }
 
   /** The shell waits only a limited time for the server's response to a statement. */
-  private static void requireSuccess(PostgresAction action, Outcome outcome) {
-    if (!outcome.isDone()) {
-      throw SqlError.of(outcome.said());
-    }
-    boolean expectsResponse = FaultTypes.of(action).isAnswered();
-    if (expectsResponse && outcome.isUnanswered()) {
-      throw new SqlError("the statement is still running, and psql waits no longer in Skew")
-          .hint("pg_stat_activity shows its progress.");
-    }
+  private static SqlError errorOf(Outcome outcome) {
+    return outcome.isUnanswered()
+        ? new SqlError("the statement is still running, and psql waits no longer in Skew")
+            .hint("pg_stat_activity shows its progress.")
+        : SqlError.of(outcome.said());
   }
 }
