@@ -31,7 +31,12 @@ public record Claim(
 
   /** The claim as a shell command. */
   public String line() {
+    return "claim " + words();
+  }
+
+  /** The arguments of that command, from which {@link ClaimReader} reads the same claim. */
+  public String words() {
     String label = faultClass == null ? "nothing" : faultClass.label();
-    return "claim " + label + (named.isEmpty() ? "" : " " + String.join(",", named));
+    return label + (named.isEmpty() ? "" : " " + String.join(",", named));
   }
 }

@@ -4,6 +4,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
 import dev.skew.rehearse.drill.DrillLog.HintRequest;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
+import dev.skew.rehearse.drill.Submission.RefusedException;
 import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.RunbookPack;
@@ -27,12 +28,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A drill in this process. Each participant has a shell with {@code claim} and {@code hint}. */
 public final class DrillSession implements AutoCloseable {
 
   private static final long STEP_NANOS = 10 * SimTime.MILLISECOND;
-  private static final String DRILL_ENDED = "the drill has ended";
 
   private final RunRequest request;
   private final DrillMonitor monitor;
@@ -159,34 +160,48 @@ public final class DrillSession implements AutoCloseable {
   public Shell shellOf(String who) {
     Shell shell = bastion.shellOf(who);
     if (participants.add(who)) {
-      shell.install("claim", "submit a diagnosis", ClaimReader.usage(), call -> claim(who, call));
-      shell.install("hint", "get a hint, at a time penalty", "hint", call -> hint(who));
-      shell.install(Remark.COMMAND, Remark.DESCRIPTION, Remark.USAGE, call -> post(who, call));
+      install(shell, "claim", "submit a diagnosis", ClaimReader.usage(), call -> claim(who, call));
+      install(shell, "hint", "get a hint, at a time penalty", "hint", call -> hint(who, call));
+      install(shell, Remark.COMMAND, Remark.DESCRIPTION, Remark.USAGE, call -> post(who, call));
     }
     return shell;
   }
 
+  /** Adds a command that answers {@code --help} with its usage, without submitting anything. */
+  private static void install(
+      Shell shell, String name, String summary, String usage, Function<Call, Turn> submit) {
+    shell.install(
+        name,
+        summary,
+        usage,
+        call -> call.words().equals(List.of("--help")) ? Turn.print(usage) : submit.apply(call));
+  }
+
   private Turn claim(String who, Call call) {
-    if (call.words().equals(List.of("--help"))) {
-      return Turn.print(ClaimReader.usage());
-    }
     ClaimReader reader = new ClaimReader(request.scenario());
     if (ClaimReader.isQuestion(call.words())) {
       return Turn.done(reader.answer(call.words()));
     }
     String words = String.join(" ", call.words());
-    if (isFinished()) {
-      keep(Remark.refusedClaim(who, nowNanos(), words, DRILL_ENDED));
-      return Turn.fail(1, "claim: " + DRILL_ENDED);
-    }
+    Submission submission = submissionOf(who);
     try {
-      Claim claim = reader.read(who, nowNanos(), words);
+      Claim claim = submission.claim(words);
       add(claim);
       return Turn.print(reader.receipt(claim));
-    } catch (DrillSyntaxException e) {
-      keep(Remark.refusedClaim(who, nowNanos(), words, String.join("; ", e.problems())));
-      return Turn.fail(2, "claim: " + String.join("\nclaim: ", e.problems()));
+    } catch (RefusedException e) {
+      keep(submission.refusedClaim(words, e));
+      return refuse(call, e);
     }
+  }
+
+  private Submission submissionOf(String who) {
+    return new Submission(request.scenario(), who, nowNanos(), isFinished());
+  }
+
+  /** Exits with 1 after the end of the drill, and otherwise with 2 for invalid arguments. */
+  private Turn refuse(Call call, RefusedException refusal) {
+    String prefix = call.tool() + ": ";
+    return Turn.fail(isFinished() ? 1 : 2, prefix + String.join("\n" + prefix, refusal.problems()));
   }
 
   /** The time that a paced responder takes for a command. A status update must not cost a medal. */
@@ -195,18 +210,12 @@ public final class DrillSession implements AutoCloseable {
   }
 
   private Turn post(String who, Call call) {
-    if (call.words().equals(List.of("--help"))) {
-      return Turn.print(Remark.USAGE);
-    }
-    if (isFinished()) {
-      return Turn.fail(1, Remark.COMMAND + ": " + DRILL_ENDED);
-    }
     try {
-      return keep(Remark.statusUpdate(who, nowNanos(), String.join(" ", call.words())))
+      return keep(submissionOf(who).statusUpdate(String.join(" ", call.words())))
           ? Turn.print(Remark.RECEIPT)
           : Turn.fail(1, Remark.COMMAND + ": " + Remark.limitMessage());
-    } catch (DrillSyntaxException e) {
-      return Turn.fail(2, Remark.COMMAND + ": " + e.getMessage());
+    } catch (RefusedException e) {
+      return refuse(call, e);
     }
   }
 
@@ -219,19 +228,14 @@ public final class DrillSession implements AutoCloseable {
     monitor.onClaim(claim);
   }
 
-  private Turn hint(String who) {
-    if (isFinished()) {
-      return Turn.fail(1, "hint: " + DRILL_ENDED);
+  private Turn hint(String who, Call call) {
+    try {
+      HintRequest hintRequest = submissionOf(who).hintRequest();
+      hints.add(hintRequest);
+      return Turn.print(new Hints(monitor.faults(), log()).answerTo(hintRequest).text());
+    } catch (RefusedException e) {
+      return refuse(call, e);
     }
-    HintRequest hintRequest = new HintRequest(who, nowNanos());
-    hints.add(hintRequest);
-    return Turn.print(
-        new Hints(monitor.faults(), log())
-            .given().stream()
-                .filter(each -> each.request().equals(hintRequest))
-                .reduce((earlier, later) -> later)
-                .orElseThrow()
-                .text());
   }
 
   /** What has started the clock of a course drill, if anything. */

@@ -44,6 +44,11 @@ public final class Hints {
     return List.copyOf(given);
   }
 
+  /** The hint for a request of the log. Of several equal requests, the last one is meant. */
+  public Hint answerTo(HintRequest request) {
+    return given.get(log.hints().lastIndexOf(request));
+  }
+
   private Hint hintFor(HintRequest request) {
     for (HiddenFault fault : faults) {
       int level = levelByFault.getOrDefault(fault, 0) + 1;

@@ -1,13 +1,13 @@
 package dev.skew.serve.http.sandbox;
 
 import dev.skew.rehearse.drill.Claim;
-import dev.skew.rehearse.drill.ClaimReader;
 import dev.skew.rehearse.drill.DrillLog;
-import dev.skew.rehearse.drill.DrillSyntaxException;
+import dev.skew.rehearse.drill.DrillLog.HintRequest;
 import dev.skew.rehearse.drill.Hints;
 import dev.skew.rehearse.drill.Hints.Hint;
 import dev.skew.rehearse.drill.Remark;
-import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.drill.Submission;
+import dev.skew.rehearse.drill.Submission.RefusedException;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.sandbox.ClaimOrHint;
@@ -15,105 +15,102 @@ import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
-/** Checks and stores the claims, hint requests and status updates from the API and the shell. */
+/**
+ * Stores the claims, hint requests and status updates from the API and the shell, if their {@link
+ * Submission} accepts them.
+ */
 record DrillActions(Sandboxes sandboxes) {
-
-  private record DrillState(Scenario scenario, long nanos, boolean isOver) {
-
-    static DrillState of(SandboxRun run) {
-      return new DrillState(run.request().scenario(), run.nowNanos(), run.isOver());
-    }
-
-    void requireRunning() {
-      if (isOver) {
-        throw new HttpProblem(StatusCodes.CONFLICT, "the drill has ended and its score is final");
-      }
-    }
-  }
 
   CompletionStage<Claim> claim(Call call, String who, String words) {
     return sandboxes
-        .query(
-            call.id(),
-            run -> {
-              Claim claim = readClaim(DrillState.of(run), who, words);
-              run.drill().onClaim(claim);
-              return claim;
-            })
-        .thenCompose(claim -> storeClaim(call, claim))
-        .exceptionallyCompose(failure -> noteRefusal(call, who, words, failure));
+        .query(call.id(), run -> claim(call, run, who, words))
+        .thenCompose(stored -> stored);
   }
 
-  private static Claim readClaim(DrillState state, String who, String words) {
-    state.requireRunning();
+  /** Runs on the sandbox's thread, so that the drill cannot end before it learns of the claim. */
+  private CompletionStage<Claim> claim(Call call, SandboxRun run, String who, String words) {
+    Submission submission = submissionOf(run, who);
     try {
-      return new ClaimReader(state.scenario()).read(who, state.nanos(), words);
-    } catch (DrillSyntaxException e) {
-      throw HttpProblem.badRequest(String.join("; ", e.problems()));
+      Claim claim = submission.claim(words);
+      run.drill().onClaim(claim);
+      return storeClaim(call, claim);
+    } catch (RefusedException e) {
+      // The caller gets the refusal, whether or not it can be stored for the debrief.
+      return store(call, submission.refusedClaim(words, e))
+          .handle((stored, failure) -> problem(submission, e))
+          .thenCompose(CompletableFuture::failedStage);
     }
   }
 
   private CompletionStage<Claim> storeClaim(Call call, Claim claim) {
-    String words = claim.line().replaceFirst("^claim ", "");
-    return storeSaying(call, new ClaimOrHint(claim.who(), claim.atNanos(), words))
+    return storeSaying(call, new ClaimOrHint(claim.who(), claim.atNanos(), claim.words()))
         .thenApply(
-            stored -> {
-              long atNanos = stored.sayings().get(stored.sayings().size() - 1).atNanos();
-              return new Claim(
-                  claim.who(), atNanos, claim.faultClass(), claim.nodes(), claim.named());
-            });
-  }
-
-  /** The caller gets the refusal, whether or not it can be stored for the debrief. */
-  private CompletionStage<Claim> noteRefusal(
-      Call call, String who, String words, Throwable failure) {
-    if (!(failure.getCause() instanceof HttpProblem)) {
-      return CompletableFuture.failedStage(failure);
-    }
-    return sandboxes
-        .query(call.id(), SandboxRun::nowNanos)
-        .thenCompose(
-            now -> store(call, Remark.refusedClaim(who, now, words, ShellSession.reason(failure))))
-        .handle((stored, error) -> failure)
-        .thenCompose(CompletableFuture::failedStage);
+            stored ->
+                new Claim(
+                    claim.who(),
+                    storedNanos(stored),
+                    claim.faultClass(),
+                    claim.nodes(),
+                    claim.named()));
   }
 
   CompletionStage<Hint> hint(Call call, String who) {
-    return sandboxes
-        .query(call.id(), DrillState::of)
-        .thenCompose(
-            state -> {
-              state.requireRunning();
-              return storeSaying(call, new ClaimOrHint(who, state.nanos(), ""));
-            })
-        .thenCompose(
-            activity ->
-                sandboxes.query(
-                    call.id(),
-                    run -> {
-                      DrillLog log = SandboxDrill.logOf(run, call.sandbox().plan(), activity);
-                      List<Hint> given = new Hints(run.drill().faults(), log).given();
-                      return given.get(given.size() - 1);
-                    }));
+    return submit(call, who, Submission::hintRequest)
+        .thenCompose(request -> storeSaying(call, new ClaimOrHint(who, request.atNanos(), "")))
+        .thenCompose(stored -> answerHint(call, who, stored));
+  }
+
+  private CompletionStage<Hint> answerHint(Call call, String who, ResponderActivity stored) {
+    HintRequest request = new HintRequest(who, storedNanos(stored));
+    return sandboxes.query(
+        call.id(),
+        run -> {
+          DrillLog log = SandboxDrill.logOf(run, call.sandbox().plan(), stored);
+          return new Hints(run.drill().faults(), log).answerTo(request);
+        });
+  }
+
+  /** The time of the entry that was just stored. The sandbox delays it if another overtook it. */
+  private static long storedNanos(ResponderActivity stored) {
+    return stored.sayings().get(stored.sayings().size() - 1).atNanos();
   }
 
   CompletionStage<Remark> postUpdate(Call call, String who, String text) {
+    return submit(call, who, submission -> submission.statusUpdate(text))
+        .thenCompose(update -> store(call, update));
+  }
+
+  /** One of the methods of a submission. */
+  @FunctionalInterface
+  private interface Action<T> {
+    T apply(Submission submission) throws RefusedException;
+  }
+
+  private <T> CompletionStage<T> submit(Call call, String who, Action<T> action) {
     return sandboxes
-        .query(call.id(), DrillState::of)
-        .thenCompose(
-            state -> {
-              state.requireRunning();
+        .query(call.id(), run -> submissionOf(run, who))
+        .thenApply(
+            submission -> {
               try {
-                return store(call, Remark.statusUpdate(who, state.nanos(), text));
-              } catch (DrillSyntaxException e) {
-                throw HttpProblem.badRequest(e);
+                return action.apply(submission);
+              } catch (RefusedException e) {
+                throw problem(submission, e);
               }
             });
+  }
+
+  private static Submission submissionOf(SandboxRun run, String who) {
+    return new Submission(run.request().scenario(), who, run.nowNanos(), run.isOver());
+  }
+
+  private static HttpProblem problem(Submission submission, RefusedException refusal) {
+    return submission.isLate()
+        ? new HttpProblem(StatusCodes.CONFLICT, refusal.getMessage() + " and its score is final")
+        : HttpProblem.badRequest(refusal);
   }
 
   private CompletionStage<Remark> store(Call call, Remark remark) {

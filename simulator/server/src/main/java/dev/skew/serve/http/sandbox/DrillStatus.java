@@ -37,9 +37,7 @@ final class DrillStatus {
   }
 
   private static void writeClaim(JsonObject json, Claim claim) {
-    json.putSeconds("at", claim.atNanos())
-        .put("who", claim.who())
-        .put("claim", claim.line().replaceFirst("^claim ", ""));
+    json.putSeconds("at", claim.atNanos()).put("who", claim.who()).put("claim", claim.words());
   }
 
   private static void writeHint(JsonObject json, Hint hint) {

@@ -1,0 +1,66 @@
+package dev.skew.rehearse.drill;
+
+import dev.skew.rehearse.drill.DrillLog.HintRequest;
+import dev.skew.rehearse.scenario.Scenario;
+import java.util.List;
+
+/**
+ * Decides whether a drill accepts what a responder submits at one moment: a claim, a hint request
+ * or a status update. A {@link DrillSession} keeps the result in memory, and a server in its
+ * journal.
+ *
+ * @param isLate whether the drill has ended
+ */
+public record Submission(Scenario scenario, String who, long atNanos, boolean isLate) {
+
+  /** Thrown for a submission that is late or invalid. */
+  public static final class RefusedException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final transient List<String> problems;
+
+    private RefusedException(List<String> problems) {
+      super(String.join("; ", problems));
+      this.problems = problems;
+    }
+
+    public List<String> problems() {
+      return problems;
+    }
+  }
+
+  /** Reads a diagnosis, such as {@code partition etcd-3,etcd-4}. */
+  public Claim claim(String words) throws RefusedException {
+    requireInTime();
+    try {
+      return new ClaimReader(scenario).read(who, atNanos, words);
+    } catch (DrillSyntaxException e) {
+      throw new RefusedException(e.problems());
+    }
+  }
+
+  /** What the debrief shows of a claim that was refused. */
+  public Remark refusedClaim(String words, RefusedException refusal) {
+    return Remark.refusedClaim(who, atNanos, words, String.valueOf(refusal.getMessage()));
+  }
+
+  public HintRequest hintRequest() throws RefusedException {
+    requireInTime();
+    return new HintRequest(who, atNanos);
+  }
+
+  public Remark statusUpdate(String text) throws RefusedException {
+    requireInTime();
+    try {
+      return Remark.statusUpdate(who, atNanos, text);
+    } catch (DrillSyntaxException e) {
+      throw new RefusedException(e.problems());
+    }
+  }
+
+  private void requireInTime() throws RefusedException {
+    if (isLate) {
+      throw new RefusedException(List.of("the drill has ended"));
+    }
+  }
+}

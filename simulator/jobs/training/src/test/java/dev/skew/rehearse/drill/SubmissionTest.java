@@ -1,0 +1,71 @@
+package dev.skew.rehearse.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.skew.rehearse.drill.Submission.RefusedException;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SubmissionTest {
+  private static final String SCENARIO =
+      "{name: one, duration: 5s, topology: {nodes: [{role: etcd}, {role: client}]}}";
+
+  private final Scenario scenario;
+
+  SubmissionTest() throws ScenarioException {
+    scenario = ScenarioReader.read("one.yaml", SCENARIO);
+  }
+
+  @Test
+  void theWordsOfAClaimGiveTheSameClaimAgain() throws RefusedException {
+    Submission submission = new Submission(scenario, "ann", 5, false);
+
+    Claim claim = submission.claim(" pause,  etcd-0");
+
+    assertThat(claim.words()).isEqualTo("pause etcd-0");
+    assertThat(submission.claim(claim.words())).isEqualTo(claim);
+  }
+
+  @Test
+  void aRefusedClaimIsNotedWithAllItsProblems() {
+    Submission submission = new Submission(scenario, "ann", 5, false);
+
+    RefusedException refusal =
+        assertThrows(RefusedException.class, () -> submission.claim("paws etcd-9"));
+
+    assertThat(submission.refusedClaim("paws etcd-9", refusal).refusal())
+        .containsSubsequence("unknown node", "; unknown fault class");
+  }
+
+  @Test
+  void nothingIsAcceptedAfterTheEnd() {
+    Submission late = new Submission(scenario, "ann", 5, true);
+
+    assertThatThrownBy(() -> late.claim("nothing")).hasMessage("the drill has ended");
+    assertThatThrownBy(late::hintRequest).hasMessage("the drill has ended");
+    assertThatThrownBy(() -> late.statusUpdate("Fixed.")).hasMessage("the drill has ended");
+  }
+
+  @Test
+  void askingForHelpSubmitsNothing() {
+    try (DrillSession session =
+        new DrillSession(
+            RunRequest.of(scenario, 1), AlertingConfig.of(List.of()), RunListener.NONE)) {
+      for (String tool : List.of("claim", "hint", "status-update")) {
+        assertThat(session.type("ann", tool + " --help").out()).contains(tool);
+      }
+
+      DrillLog log = session.finish().log();
+      assertThat(log.hints()).isEmpty();
+      assertThat(log.remarks()).isEmpty();
+    }
+  }
+}
