@@ -8,11 +8,14 @@ import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.server.PrivateServer;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.training.course.Course;
+import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.MemberDown;
+import dev.skew.training.progress.ProgressFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -29,6 +32,9 @@ class ConnectCommandIT {
       duration: 60s
       topology: { nodes: [{ role: etcd, count: 3 }] }
       """;
+
+  /** With so many, a choice that ignores the progress file rarely finds the unseen one. */
+  private static final int CAUSES = 20;
 
   private final Path directory;
   private final Path kubeconfig;
@@ -76,6 +82,66 @@ class ConnectCommandIT {
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     assertThat(Terminal.real().type("train", "--list", "--progress", progress).out())
         .containsPattern("member-down .* 1 attempt");
+  }
+
+  @Test
+  void aSurpriseHasACauseThatTheTraineeHasNotSeenAndIsRecorded() throws IOException {
+    Path course = Files.createDirectory(directory.resolve("course"));
+    Files.writeString(course.resolve("stall.yaml"), drillWithCauses(CAUSES));
+    ProgressFile progress = new ProgressFile(directory.resolve("progress.jsonl"));
+    String courseName = "team";
+    Files.writeString(course.resolve("course.yaml"), "name: " + courseName);
+    for (int i = 1; i < CAUSES; i++) {
+      progress.add(
+          new Attempt(
+              "id-" + i,
+              "ada",
+              courseName,
+              "stall",
+              i,
+              "cause-" + i,
+              Instant.EPOCH,
+              "fail",
+              null,
+              null,
+              false));
+    }
+
+    Terminal.Answer played =
+        connect(
+            "finish\n",
+            "--surprise",
+            "--course=" + course,
+            "--trainee=ada",
+            "--step=15s",
+            "--progress=" + progress.file());
+
+    List<String> attempts = Files.readAllLines(progress.file());
+    assertThat(attempts).as(played.err()).hasSize(CAUSES);
+    Attempt recorded = Attempt.read(JsonText.parse(attempts.get(CAUSES - 1)));
+    assertThat(recorded.cause()).isEqualTo("cause-0");
+    assertThat(played.out())
+        .startsWith("Surprise drill")
+        .doesNotContain("A member stalls")
+        .contains("use stall --seed " + recorded.seed());
+    assertThat(kubeconfig).content().contains("current-context: skew-surprise-drill\n");
+  }
+
+  private static String drillWithCauses(int count) {
+    StringBuilder text =
+        new StringBuilder(
+            """
+            name: stall
+            duration: 20s
+            topology: { nodes: [{ role: etcd }] }
+            drill: { level: 1, title: A member stalls }
+            timeline:
+            """);
+    String entry = "  - { cause: cause-%d, at: 5s, fault: %s }\n";
+    for (int i = 0; i < count; i++) {
+      text.append(entry.formatted(i, "chaos node pause --nodes etcd-0 --duration 2s"));
+    }
+    return text.toString();
   }
 
   @Test

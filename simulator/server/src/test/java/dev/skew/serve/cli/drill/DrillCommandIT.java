@@ -9,6 +9,7 @@ import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.testkit.Checkout;
+import dev.skew.training.input.ExampleCourse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,28 @@ class DrillCommandIT {
         .contains(
             "gold    detection   ann submitted \"claim pause etcd-1\" 5s after the fault started")
         .contains("correct    ann: claim pause etcd-1");
+  }
+
+  @Test
+  void theReferenceResponderOfATeamSeesTheSameHistory() throws IOException {
+    ExampleCourse course = ExampleCourse.copyTo(directory.resolve("course"));
+    course.write(
+        "orders-fail.sh",
+        """
+        if promql 'up offset 30m' | grep -q pricing; then past=known; else past=unknown; fi
+        status-update "past-$past"
+        kubectl rollout undo deployment/pricing
+        claim bad-release pricing
+        """);
+    String drill = course.root().resolve("orders-fail.yaml").toString();
+    String responder = "--responder=" + course.root().resolve("orders-fail.sh");
+
+    Answer without = execute("drill", drill, responder);
+    Answer with = execute("drill", drill, responder, "--history=1h");
+
+    // Each line has a command of the player, and beside it that of the reference responder.
+    assertThat(without.out()).containsPattern("past-unknown .* status-update past-unknown");
+    assertThat(with.out()).containsPattern("past-known .* status-update past-known");
   }
 
   @Test
