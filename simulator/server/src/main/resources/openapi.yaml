@@ -3604,6 +3604,76 @@ paths:
         "410": { $ref: "#/components/responses/Interrupted" }
         "503": { $ref: "#/components/responses/Unavailable" }
 
+  /api/scores:
+    post:
+      tags: [Sweeps]
+      operationId: beginScoring
+      summary: Score a responder on the course
+      description: |
+        Plays drills of the server's course with each seed, as `skew score` does, up to 1,000 plays. The results
+        reveal the causes, so trainees have no access. The plays count toward nobody's progress.
+      security: [{ server: [] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ScoringOrder" }
+            examples:
+              script:
+                summary: A script on one incident
+                value:
+                  responder: "claim crash $NODE; ssh $NODE sudo systemctl start etcd"
+                  drills: [member-down]
+                  firstSeed: 3
+                  lastSeed: 3
+      responses:
+        "201":
+          description: The job was started.
+          headers:
+            Location: { description: Path of the new resource., schema: { type: string } }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/JobStarted" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "429": { $ref: "#/components/responses/TooMany" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+
+  /api/scores/{score}:
+    parameters:
+      - name: score
+        in: path
+        required: true
+        description: Job ID.
+        schema: { type: string }
+        example: 5f0c2a7e
+    get:
+      tags: [Sweeps]
+      operationId: showScoring
+      summary: Get scoring progress and results
+      security: [{ server: [] }]
+      responses:
+        "200": { $ref: "#/components/responses/Scoring" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+    delete:
+      tags: [Sweeps]
+      operationId: cancelScoring
+      summary: Cancel a scoring job
+      security: [{ server: [] }]
+      responses:
+        "200": { $ref: "#/components/responses/Scoring" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+
   /api/maturity:
     get:
       tags: [Team]
@@ -4025,6 +4095,25 @@ components:
                 description: |
                   The report in the format of `skew search --format json`; null before the first run.
                 anyOf: [{ $ref: "#/components/schemas/SearchReport" }, { type: "null" }]
+    Scoring:
+      description: Job status.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [id, order, over, problem, plays, done, result]
+            properties:
+              id: { type: string }
+              order: { $ref: "#/components/schemas/ScoringOrder" }
+              notes: { $ref: "#/components/schemas/Notes" }
+              over: { type: boolean, description: Whether the job has ended. }
+              problem: { type: [string, "null"], description: Reason the job ended without a result. }
+              plays: { type: integer, description: Number of plays. }
+              done: { type: integer, description: Number of finished plays. }
+              result:
+                description: The output of `skew score --format json`; null until the job has finished.
+                anyOf: [{ $ref: "#/components/schemas/Scoreboard" }, { type: "null" }]
+
     Backtest:
       description: Job status.
       content:
@@ -5896,6 +5985,40 @@ components:
         ticksItself: { type: boolean }
         since: { $ref: "#/components/schemas/Seconds" }
         problem: { type: string, description: Reason the step's completion cannot be checked. }
+    ScoringOrder:
+      type: object
+      description: Has exactly one of `responder`, `reference` and `noResponse`.
+      properties:
+        responder: { type: string, description: "The text of a script for the simulated shell, of up to 65,536 characters. It starts at the first page." }
+        name: { type: string, description: What the result calls the script; `responder` by default. }
+        reference: { type: boolean, description: Score each drill's reference responder. }
+        noResponse: { type: boolean, description: Score doing nothing. }
+        drills: { type: array, items: { type: string }, description: Names from `GET /api/course`; all by default. }
+        firstSeed: { type: integer, format: int64, description: 1 by default. Requires `lastSeed`. }
+        lastSeed: { type: integer, format: int64, description: Inclusive; 3 by default. }
+        jobs: { type: integer, minimum: 1, description: The most plays at a time. Does not affect the result. }
+    Scoreboard:
+      type: object
+      required: [responder, total, goldShare, counts, plays]
+      properties:
+        responder: { type: string }
+        total: { type: integer, description: Number of plays. }
+        goldShare: { type: number, description: From 0 to 1. }
+        counts: { type: object, additionalProperties: { type: integer }, description: Number of plays by result. }
+        plays:
+          type: array
+          items:
+            type: object
+            required: [drill, seed, cause, result, reasons, score]
+            properties:
+              drill: { type: string }
+              seed: { type: integer, format: int64 }
+              cause: { type: [string, "null"] }
+              result: { enum: [gold, silver, bronze, fail, no-page, crashed] }
+              reasons: { type: array, items: { type: string }, description: "Why the result is not gold, and whether the alerts missed the incident." }
+              score:
+                description: Null for `no-page` and `crashed`.
+                anyOf: [{ $ref: "#/components/schemas/Score" }, { type: "null" }]
     Score:
       type: object
       required: [medal, faults, calm, dataLoss, claims, hints]

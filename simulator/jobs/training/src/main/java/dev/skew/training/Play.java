@@ -12,6 +12,7 @@ import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Responder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,11 +52,13 @@ public record Play(
   }
 
   /** Plays a script. An internal error is a result, so that it does not end the other plays. */
-  static Play of(Assignment assignment, Responder responder) {
+  static Play of(Assignment assignment, Responder responder, RunListener listener) {
     try {
       DrillReport report =
-          DrillJob.run(DrillRequest.of(assignment), new Player.OnCall(responder), RunListener.NONE);
+          DrillJob.run(DrillRequest.of(assignment), new Player.OnCall(responder), listener);
       return report.hasResponse() ? scored(assignment, report) : noPage(assignment);
+    } catch (CancellationException e) {
+      throw e;
     } catch (RuntimeException | AssertionError | StackOverflowError e) {
       return crashed(assignment, e);
     }

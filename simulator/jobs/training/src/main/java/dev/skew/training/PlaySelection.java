@@ -17,12 +17,7 @@ public record PlaySelection(List<CourseDrill> drills, List<Long> seeds) {
   private static final int MAX_PLAYS = 10_000;
 
   public PlaySelection {
-    long count = (long) drills.size() * seeds.size();
-    if (count > MAX_PLAYS) {
-      throw new BadInputException(
-          "%d plays are more than the limit of %d; select fewer --seeds or --drills"
-              .formatted(count, MAX_PLAYS));
-    }
+    requireAtMost(MAX_PLAYS, (long) drills.size() * seeds.size());
     drills = List.copyOf(drills);
     seeds = List.copyOf(seeds);
   }
@@ -33,7 +28,7 @@ public record PlaySelection(List<CourseDrill> drills, List<Long> seeds) {
     for (String name : names) {
       if (!known.contains(name)) {
         throw new BadInputException(
-            "--drills: unknown drill '%s'%s\nThe course has: %s"
+            "unknown drill '%s'%s\nThe course has: %s"
                 .formatted(name, Suggestions.hint(name, known), String.join(", ", known)));
       }
     }
@@ -42,6 +37,23 @@ public record PlaySelection(List<CourseDrill> drills, List<Long> seeds) {
             .filter(each -> names.isEmpty() || names.contains(each.name()))
             .toList(),
         seeds);
+  }
+
+  public int count() {
+    return drills.size() * seeds.size();
+  }
+
+  /** Applies a caller's own, lower limit on the number of plays. */
+  public void requireAtMost(int limit) {
+    requireAtMost(limit, count());
+  }
+
+  private static void requireAtMost(int limit, long count) {
+    if (count > limit) {
+      throw new BadInputException(
+          "%d plays are more than the limit of %d; select fewer seeds or drills"
+              .formatted(count, limit));
+    }
   }
 
   public List<Assignment> assignments() {

@@ -1,18 +1,34 @@
 package dev.skew.training;
 
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Checkpoint;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.runs.parallel.Workers;
 import dev.skew.training.course.Assignment;
+import dev.skew.training.course.Responder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 
 /** Scores a responder script on several drills and seeds. */
 public final class ScoreJob {
 
-  /** Runs independent plays, possibly in parallel, and returns their results in order. */
+  /** Follows and limits the plays of a job. It is called on the threads that play them. */
   @FunctionalInterface
-  public interface PlayExecutor {
-    List<Play> runAll(List<Supplier<Play>> plays);
+  public interface Supervisor {
+
+    void onPlayed(Play play);
+
+    /** Checked before each play, and after each of its virtual seconds. */
+    default boolean isCanceled() {
+      return false;
+    }
+
+    /** Runs a play. A server first reserves the memory for its scenario. */
+    default Play withRoomFor(Scenario scenario, Supplier<Play> play) {
+      return play.get();
+    }
   }
 
   private ScoreJob() {}
@@ -20,19 +36,38 @@ public final class ScoreJob {
   /**
    * Runs all plays of a request.
    *
-   * @param progress receives each result on the thread that played it
+   * @throws CancellationException if the supervisor cancels the job
    */
-  public static Scoreboard run(
-      ScoreRequest request, PlayExecutor executor, Consumer<Play> progress) {
-    List<Supplier<Play>> plays = new ArrayList<>();
-    for (Assignment each : request.plays().assignments()) {
-      plays.add(
-          () -> {
-            Play play = Play.of(each, request.responderOf(each.drill()));
-            progress.accept(play);
-            return play;
-          });
+  public static Scoreboard run(ScoreRequest request, Workers workers, Supervisor supervisor) {
+    List<Play> plays = new ArrayList<>();
+    workers.forEach(
+        request.plays().assignments(),
+        assignment -> play(assignment, request.responderOf(assignment.drill()), supervisor),
+        (assignment, play) -> plays.add(play));
+    return new Scoreboard(request.name(), plays.size(), plays);
+  }
+
+  private static Play play(Assignment assignment, Responder responder, Supervisor supervisor) {
+    Cancellation cancellation = new Cancellation(supervisor);
+    cancellation.throwIfCanceled();
+    Play play =
+        supervisor.withRoomFor(
+            assignment.drill().scenario(), () -> Play.of(assignment, responder, cancellation));
+    supervisor.onPlayed(play);
+    return play;
+  }
+
+  /** Aborts the run of a canceled job, so that an unfinished play gets no score. */
+  private record Cancellation(Supervisor supervisor) implements RunListener {
+    @Override
+    public void onCheckpoint(Checkpoint checkpoint) {
+      throwIfCanceled();
     }
-    return new Scoreboard(request.name(), plays.size(), executor.runAll(plays));
+
+    void throwIfCanceled() {
+      if (supervisor.isCanceled()) {
+        throw new CancellationException();
+      }
+    }
   }
 }

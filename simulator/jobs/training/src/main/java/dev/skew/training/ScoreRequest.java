@@ -1,5 +1,6 @@
 package dev.skew.training;
 
+import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.Responder;
@@ -17,10 +18,17 @@ public record ScoreRequest(PlaySelection plays, String name, Optional<Responder>
   public static final List<Long> DEFAULT_SEEDS = List.of(1L, 2L, 3L);
 
   public ScoreRequest {
+    // The shell would refuse a longer script, which would then be scored as doing nothing.
+    int length = script.map(each -> each.script().replace("\r\n", "\n").length()).orElse(0);
+    if (length > Shell.MAX_SCRIPT) {
+      throw new BadInputException(
+          "%s: a script is limited to %d characters, got %d"
+              .formatted(name, Shell.MAX_SCRIPT, length));
+    }
     for (CourseDrill drill : plays.drills()) {
       if (script.isEmpty() && drill.responder().isEmpty()) {
         throw new BadInputException(
-            drill.name() + " has no reference responder; add one, or select others with --drills");
+            drill.name() + " has no reference responder; add one, or select other drills");
       }
     }
   }

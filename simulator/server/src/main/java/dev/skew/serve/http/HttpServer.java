@@ -12,6 +12,7 @@ import dev.skew.serve.http.jaeger.JaegerEndpoints;
 import dev.skew.serve.http.job.BacktestEndpoints;
 import dev.skew.serve.http.job.DebtEndpoints;
 import dev.skew.serve.http.job.RuleFileEndpoints;
+import dev.skew.serve.http.job.ScoreEndpoints;
 import dev.skew.serve.http.job.SearchEndpoints;
 import dev.skew.serve.http.job.SweepEndpoints;
 import dev.skew.serve.http.job.TuningEndpoints;
@@ -139,7 +140,7 @@ public final class HttpServer {
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
                 new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all(),
                 new DraftEndpoints(scenarios, factory, settings.historySources(), blocking).all(),
-                alertValidation(jobs, budget, scenarios, factory),
+                computeJobs(jobs, budget, scenarios, factory, course),
                 new EventEndpoints(sandboxes, system.executionContext(), streams).all(),
                 telemetry(sandboxes, limits.queryTime(), sql),
                 new SceneEndpoints(sandboxes, runner, blocking).all(),
@@ -169,14 +170,20 @@ public final class HttpServer {
         .toList();
   }
 
-  private List<Endpoint> alertValidation(
-      Jobs jobs, MemoryBudget budget, ScenarioDirectory scenarios, SandboxFactory factory) {
+  /** The routes of alert validation and scoring, which share one {@link JobResources}. */
+  private List<Endpoint> computeJobs(
+      Jobs jobs,
+      MemoryBudget budget,
+      ScenarioDirectory scenarios,
+      SandboxFactory factory,
+      Course course) {
     Executor blocking = system.dispatchers().lookup(LONG_WORK);
     JobResources resources = new JobResources(system, jobs, budget);
     return Stream.of(
             new RuleFileEndpoints(scenarios, factory, blocking).all(),
             new TuningEndpoints(jobs, resources, scenarios, factory, blocking).all(),
             new BacktestEndpoints(jobs, resources, settings.historySources(), blocking).all(),
+            new ScoreEndpoints(jobs, resources, course, factory, blocking).all(),
             new SearchEndpoints(jobs, resources, scenarios, factory).all())
         .flatMap(List::stream)
         .toList();

@@ -7,7 +7,7 @@ import dev.skew.alerts.context.JobContext;
 import dev.skew.kernel.text.JsonObject;
 
 /** A backtest on a server, and its status document. */
-public final class BacktestTask extends AlertTask {
+public final class BacktestTask extends ComputeTask {
 
   private final BacktestRequest request;
   private volatile String activity = "queued";

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
-/** The threads, memory and run cache that a server shares among tunings, searches and backtests. */
+/** The threads, memory and run cache that a server shares among its jobs. */
 public final class JobResources {
 
   /** A job queues this many runs per core. With more, a new job would wait longer for its turn. */
@@ -52,6 +52,11 @@ public final class JobResources {
     return caches.join().get();
   }
 
+  /** The runner for the simulations of one job. */
+  ParallelRunner newRunner() {
+    return new ParallelRunner(new Simulation(), budget);
+  }
+
   boolean hasStopped() {
     return system.whenTerminated().isCompleted();
   }
@@ -66,12 +71,7 @@ public final class JobResources {
     Workers workers = new Workers(threads, Math.min(window, parallelRuns.orElse(window)));
     try (HistoryMemory memory = new HistoryMemory(budget)) {
       return job.apply(
-          new JobContext(
-              new ParallelRunner(new Simulation(), budget),
-              workers,
-              memory.limit(),
-              Instant.now(),
-              observer));
+          new JobContext(newRunner(), workers, memory.limit(), Instant.now(), observer));
     }
   }
 }

@@ -8,7 +8,7 @@ import dev.skew.kernel.text.JsonObject;
 import java.util.Optional;
 
 /** A fault search. A server runs one at a time, and a canceled one keeps its findings. */
-public final class SearchTask extends AlertTask {
+public final class SearchTask extends ComputeTask {
 
   private final SearchRequest request;
   private volatile Optional<SearchReport> latest = Optional.empty();

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A tuning on a server, and its status document. */
-public final class TuningTask extends AlertTask implements TuneListener {
+public final class TuningTask extends ComputeTask implements TuneListener {
   /** An export is stored with the status, so it gets no more runs once it has this size. */
   private static final int FULL_EXPORT_BYTES = 8 << 20;
 

@@ -146,11 +146,7 @@ class ContractIT {
             .asText();
     String sweep =
         idOf("/api/sweeps", "{\"scenario\": \"calibration/loss-none\", \"lastSeed\": 1}");
-    String debt =
-        server
-            .post("/api/debts", "{\"decision\": \"carts-last-write-wins\", \"lastSeed\": 2}")
-            .get("id")
-            .asText();
+    String debt = idOf("/api/debts", "{\"decision\": \"carts-last-write-wins\", \"lastSeed\": 2}");
     String search =
         server
             .post(
@@ -170,6 +166,8 @@ class ContractIT {
     waitFor("/api/searches/" + search);
     waitFor("/api/tunings/" + tuning);
     return Map.of(
+        "score",
+        finishedScore(),
         "backtest",
         finishedBacktest(),
         "incident",
@@ -213,6 +211,14 @@ class ContractIT {
         """;
     String id = idOf("/api/backtests", body);
     waitFor("/api/backtests/" + id);
+    return id;
+  }
+
+  private String finishedScore() {
+    String id =
+        idOf(
+            "/api/scores", "{\"reference\": true, \"drills\": [\"member-down\"], \"lastSeed\": 1}");
+    waitFor("/api/scores/" + id);
     return id;
   }
 

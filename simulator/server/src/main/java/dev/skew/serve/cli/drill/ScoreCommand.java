@@ -101,12 +101,10 @@ public final class ScoreCommand extends CliCommand {
   private Scoreboard playAll() {
     ScoreRequest request = request();
     BatchProgress progress =
-        new BatchProgress(
-            console, request.plays().assignments().size(), "play", services.wallNanos());
+        new BatchProgress(console, request.plays().count(), "play", services.wallNanos());
     try (Threads threads = new Threads(Threads.count(jobs))) {
       progress.show();
-      return ScoreJob.run(
-          request, threads.workers()::runAll, play -> progress.onDone(play.drill()));
+      return ScoreJob.run(request, threads.workers(), play -> progress.onDone(play.drill()));
     } finally {
       console.clearLive();
     }

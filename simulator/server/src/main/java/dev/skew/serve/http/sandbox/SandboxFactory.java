@@ -88,7 +88,7 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
     }
   }
 
-  void requireWithinLimits(Scenario scenario, List<RuleGroup> rules) {
+  public void requireWithinLimits(Scenario scenario, List<RuleGroup> rules) {
     int nodes = scenario.topology().nodes().size();
     if (nodes > limits.nodes()) {
       throw HttpProblem.badRequest(

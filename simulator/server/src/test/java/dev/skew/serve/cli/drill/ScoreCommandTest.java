@@ -58,6 +58,6 @@ class ScoreCommandTest {
     assertThat(score("--results " + script).err()).contains("not a results file");
     assertThat(score("--reference --no-response").err()).contains("specify one of");
     assertThat(score("--reference --drills member-dwn").err()).contains("did you mean member-down");
-    assertThat(score("--reference --seeds 1..9999").err()).contains("select fewer --seeds");
+    assertThat(score("--reference --seeds 1..9999").err()).contains("select fewer seeds");
   }
 }

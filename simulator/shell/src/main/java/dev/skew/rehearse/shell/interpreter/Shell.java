@@ -42,6 +42,9 @@ import java.util.stream.Stream;
  */
 public final class Shell {
 
+  /** The most characters in a line or script. */
+  public static final int MAX_SCRIPT = Context.MAX_SCRIPT;
+
   private static final int BAD_SYNTAX = 2;
 
   private final Checklists checklists;

@@ -11,8 +11,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Runs an entry point of alert validation in the background, and collects its messages. */
-abstract class AlertTask extends StatusTask implements JobObserver {
+/** Runs the entry point of a job in the background, and collects its messages. */
+abstract class ComputeTask extends StatusTask implements JobObserver {
 
   final JobResources resources;
 
@@ -20,7 +20,7 @@ abstract class AlertTask extends StatusTask implements JobObserver {
   private final JobOrder order;
   private final List<String> messages = new CopyOnWriteArrayList<>();
 
-  AlertTask(String name, String dispatcher, String id, JobOrder order, JobResources resources) {
+  ComputeTask(String name, String dispatcher, String id, JobOrder order, JobResources resources) {
     super(name, dispatcher);
     this.id = id;
     this.order = order;
