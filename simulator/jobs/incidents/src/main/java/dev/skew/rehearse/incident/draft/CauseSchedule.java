@@ -46,7 +46,7 @@ final class CauseSchedule {
    */
   private void addPhases(Timed cause, String service) {
     NavigableMap<Long, Double> shares = impact.shares();
-    boolean isSymptom = cause.mechanism().command().contains(" fail --service " + service + " ");
+    boolean isSymptom = cause.mechanism().onlyFailsRequestsOf(service);
     double causedShare = isSymptom ? 0 : impact.leastShare().orElseThrow();
     double previousShare = 0;
     for (Map.Entry<Long, Double> phase : shares.entrySet()) {
@@ -58,7 +58,7 @@ final class CauseSchedule {
         add(outbreak, at, nextPause(shares, at));
       }
       if (share > causedShare) {
-        add(furtherFailures(service, share, causedShare).command(), "", at, shares.higherKey(at));
+        addEntry(furtherFailures(service, share, causedShare), at, shares.higherKey(at));
       }
       previousShare = share;
     }
@@ -87,15 +87,16 @@ final class CauseSchedule {
   private void add(Timed fault, long impactNanos, @Nullable Long until) {
     Mechanism slowed =
         fault.lead().isZero() ? fault.mechanism() : fault.mechanism().leadingUp(fault.lead());
-    add(slowed.command(), slowed.every(), impactNanos - fault.lead().toNanos(), until);
+    addEntry(slowed, impactNanos - fault.lead().toNanos(), until);
   }
 
   /** Without {@code until}, the fault ends with the impact. */
-  private void add(String command, String every, long atNanos, @Nullable Long until) {
+  private void addEntry(Mechanism fault, long atNanos, @Nullable Long until) {
     String id = ImpactReplay.ID + (entries.isEmpty() ? "" : "-" + (entries.size() + 1));
     int row = entries.isEmpty() ? impact.start().orElseThrow().row() : -1;
     DraftEntry.End end =
         until == null ? ImpactReplay.end(impact) : new DraftEntry.End(until, false);
-    entries.add(new DraftEntry(id, row, new Part(command, false, false), atNanos, end, "", every));
+    Part part = new Part(fault.command(), false, false);
+    entries.add(new DraftEntry(id, row, part, atNanos, end, "", fault.every()));
   }
 }

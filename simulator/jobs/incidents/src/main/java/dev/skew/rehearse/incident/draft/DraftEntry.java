@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.draft.RowDecision.Part;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,10 +13,16 @@ import org.jspecify.annotations.Nullable;
  * @param every the interval at which it repeats until its end; empty if it does not
  */
 record DraftEntry(
-    String id, int row, Part part, long atNanos, @Nullable End end, String evidence, String every) {
+    String id,
+    int row,
+    Part part,
+    long atNanos,
+    @Nullable End end,
+    String evidence,
+    Optional<String> every) {
 
   DraftEntry(String id, int row, Part part, long atNanos, @Nullable End end, String evidence) {
-    this(id, row, part, atNanos, end, evidence, "");
+    this(id, row, part, atNanos, end, evidence, Optional.empty());
   }
 
   /**

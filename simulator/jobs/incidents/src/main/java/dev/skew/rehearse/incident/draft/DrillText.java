@@ -71,8 +71,8 @@ final class DrillText {
     for (int i = 0; i < faults.size(); i++) {
       yaml.beginItem().put("id", "fault-" + (i + 1)).put("at", Quantities.duration(times.get(i)));
       DraftEntry fault = faults.get(i);
-      if (!fault.every().isEmpty()) {
-        yaml.put("every", fault.every()).put("until", Quantities.duration(NOMINAL_DURATION));
+      if (fault.every().isPresent()) {
+        yaml.put("every", fault.every().get()).put("until", Quantities.duration(NOMINAL_DURATION));
       }
       String command =
           fault.every().isEmpty() ? Commands.withoutDuration(fault.command()) : fault.command();

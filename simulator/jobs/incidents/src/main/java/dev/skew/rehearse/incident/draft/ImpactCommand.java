@@ -5,6 +5,7 @@ import dev.skew.rehearse.incident.impact.Cause;
 import dev.skew.rehearse.incident.impact.Severity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** A line of {@code replays.txt}, which describes the syntax. */
 record ImpactCommand(String cause, String symptom, String system, String template) {
@@ -59,6 +60,6 @@ record ImpactCommand(String cause, String symptom, String system, String templat
             .replace("{version}", version)
             .replace("{host}", ApplicationText.host(front));
     String component = cause.equals(Cause.DEPENDENCY.label()) ? ApplicationText.PROVIDER : service;
-    return new Mechanism(cause, "", component, command, "", Duration.ZERO);
+    return new Mechanism(cause, "", component, command, Optional.empty(), Duration.ZERO);
   }
 }

@@ -187,7 +187,7 @@ record ImpactReplay(
   Optional<String> conflict(Timeline timeline) {
     for (Fact<Ending> tried : ImpactReader.ineffective(timeline, impact)) {
       for (Mechanism fault : causes) {
-        if (fault.isEndedBy(tried.value(), service)) {
+        if (new Remedies(fault, service).include(tried.value())) {
           return Optional.of(
               "The record says that a %s did not help (%s), but it would end %s."
                   .formatted(tried.value().label(), tried.place(), fault.name()));

@@ -1,6 +1,6 @@
 package dev.skew.rehearse.incident.draft;
 
-import dev.skew.rehearse.incident.impact.Ending;
+import dev.skew.kernel.Checks;
 import dev.skew.rehearse.incident.impact.InvalidAnswerException;
 import dev.skew.rehearse.incident.impact.Severity;
 import dev.skew.rehearse.incident.impact.Topic;
@@ -9,11 +9,13 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * A fault that can be named as the cause of an incident.
+ * A fault that can be named as the cause of an incident, and be adjusted to the record.
  *
  * @param component the service or data store that it hits
  * @param command can have the variable {@code ${duration}}
@@ -25,34 +27,84 @@ public record Mechanism(
     String description,
     String component,
     String command,
-    String every,
+    Optional<String> every,
     Duration buildUp) {
 
-  /** Long enough for the {@code for} of most warnings. */
+  /**
+   * The default lead of a slow cause, which is long enough for the {@code for} of most warnings.
+   */
   private static final Duration LEAD_UP = Duration.ofHours(2);
 
-  private static final Pattern SIZE =
-      Pattern.compile(
-          "(?<=--(?:fail|share|leak-connections|slow|factor|takes|latency) )[\\d.]+[%a-z]*");
-  private static final Pattern EXPIRY = Pattern.compile("(?<=--expires-in )[01]s");
-  private static final Pattern GROWTH =
-      Pattern.compile("(?<=(?:log-growth|inode-leak|fd-leak|memory-leak) --rate )[\\d.]+");
+  private static final int DEFAULT_STATUS = 500;
+  private static final long MIN_SLOWDOWN = 2;
+
+  /** The faults that use up a resource of a machine at their {@code --rate}. */
+  private static final Set<String> LEAKS =
+      Set.of("log-growth", "inode-leak", "fd-leak", "memory-leak");
+
+  private static final Pattern RATE = Pattern.compile("(?<amount>[\\d.]+)(?<unit>.*)");
+  private static final MathContext RATE_PRECISION = new MathContext(3);
+
+  /** The flags that set the size of a fault. */
+  private enum SizeFlag {
+    FAIL("--fail"),
+    SHARE("--share"),
+    LEAK_CONNECTIONS("--leak-connections"),
+    SLOW("--slow"),
+    FACTOR("--factor"),
+    TAKES("--takes"),
+    LATENCY("--latency");
+
+    private final String word;
+
+    SizeFlag(String word) {
+      this.word = word;
+    }
+  }
+
+  /** What the size of a fault means for the requests that it hits. */
+  private enum SizeMeaning {
+    FAILED_SHARE,
+    /** A multiple of the time that a healthy service works on a request. */
+    SLOWDOWN,
+    DELAY,
+    /** The record does not give such a size, as with more traffic. Only a fit can find it. */
+    INDIRECT
+  }
 
   /** The value of the flag that sets its size; empty if it has none. */
   public Optional<String> size() {
-    return SIZE.matcher(command).results().map(each -> each.group()).findFirst();
+    return sizeFlag().flatMap(flag -> words().value(flag.word));
   }
 
+  private Optional<SizeFlag> sizeFlag() {
+    return Stream.of(SizeFlag.values()).filter(flag -> words().has(flag.word)).findFirst();
+  }
+
+  private boolean sizeIs(SizeMeaning meaning) {
+    return sizeFlag().map(this::meaningOf).equals(Optional.of(meaning));
+  }
+
+  private SizeMeaning meaningOf(SizeFlag flag) {
+    return switch (flag) {
+      case FAIL, SHARE -> SizeMeaning.FAILED_SHARE;
+      case SLOW, FACTOR -> hitsService() ? SizeMeaning.SLOWDOWN : SizeMeaning.INDIRECT;
+      case TAKES, LATENCY -> SizeMeaning.DELAY;
+      case LEAK_CONNECTIONS -> SizeMeaning.INDIRECT;
+    };
+  }
+
+  /** Whether its size is the share of requests that fail. */
   boolean hasShare() {
-    return command.matches(".*--(fail|share) .*");
+    return sizeIs(SizeMeaning.FAILED_SHARE);
   }
 
   Mechanism withSize(String size) {
-    if (size().isEmpty()) {
-      throw new InvalidAnswerException(
-          Topic.CAUSE, "" + name + " has no size; remove size=" + size);
+    Optional<SizeFlag> flag = sizeFlag();
+    if (flag.isEmpty()) {
+      throw new InvalidAnswerException(Topic.CAUSE, name + " has no size; remove size=" + size);
     }
-    return withCommand(SIZE.matcher(command).replaceFirst(size));
+    return withFlag(flag.get().word, size);
   }
 
   /**
@@ -65,73 +117,73 @@ public record Mechanism(
       return hasShare() ? withSize(Quantities.share(errors.share())) : this;
     }
     Duration latency = ((Severity.Latency) severity).typical();
-    if (command.matches(".*--service .*--(slow|factor) .*")) {
-      return withSize(Long.toString(Math.max(2, latency.toNanos() / Math.max(1, work.toNanos()))));
+    if (sizeIs(SizeMeaning.SLOWDOWN)) {
+      long slowdown = latency.toNanos() / Math.max(1, work.toNanos());
+      return withSize(Long.toString(Math.max(MIN_SLOWDOWN, slowdown)));
     }
-    return command.matches(".*--(takes|latency) .*") ? withSize(latency.toMillis() + "ms") : this;
+    return sizeIs(SizeMeaning.DELAY) ? withSize(latency.toMillis() + "ms") : this;
   }
 
-  /** Whether its failed requests can get any status. */
+  /** Whether the HTTP status of its failed requests can be chosen. */
   boolean hasStatus() {
-    return hasShare() && command.contains(" --service ");
+    return hasShare() && hitsService();
   }
 
   Mechanism withStatus(int status) {
-    return hasStatus() && (status != 500 || command.contains("--status"))
-        ? withCommand(command.replaceFirst(" --status \\d+", "") + " --status " + status)
-        : this;
+    boolean isImplied = status == DEFAULT_STATUS && !words().has("--status");
+    return hasStatus() && !isImplied ? withFlag("--status", Integer.toString(status)) : this;
+  }
+
+  /** Whether all that it does is to fail requests of this service. */
+  boolean onlyFailsRequestsOf(String service) {
+    return words().verb().equals("fail") && words().has("--service", service);
+  }
+
+  private boolean hitsService() {
+    return words().has("--service");
   }
 
   /** How long before the impact it begins by default; zero unless it is a slow cause. */
   public Duration leadUp() {
-    return EXPIRY.matcher(command).find() || isGrowing() ? LEAD_UP : Duration.ZERO;
+    return isLeak() || isExpiry() ? LEAD_UP : Duration.ZERO;
   }
 
-  private boolean isGrowing() {
-    return !buildUp.isZero() && GROWTH.matcher(command).find();
-  }
-
-  /** Makes a certificate last for the lead, and a leak slow enough to take about the lead-up. */
+  /**
+   * The fault as it is injected some time before the impact. A certificate then expires after that
+   * lead. A leak always takes about {@link #LEAD_UP}, so that a fit can move its effect by changing
+   * the lead.
+   */
   Mechanism leadingUp(Duration lead) {
-    Matcher growth = GROWTH.matcher(command);
-    if (isGrowing() && growth.find()) {
-      double rate = Double.parseDouble(growth.group()) * buildUp.toSeconds() / LEAD_UP.toSeconds();
-      return withCommand(
-          growth.replaceFirst(new BigDecimal(rate, new MathContext(3)).toPlainString()));
+    if (isLeak()) {
+      return withFlag("--rate", rateOverLeadUp());
     }
-    return withCommand(EXPIRY.matcher(command).replaceFirst(Quantities.duration(lead)));
+    return isExpiry() ? withFlag("--expires-in", Quantities.duration(lead)) : this;
   }
 
-  /** Whether a response at the affected service would end it. */
-  boolean isEndedBy(Ending response, String service) {
-    String quoted = Pattern.quote(service);
-    return switch (response) {
-      case ROLLBACK ->
-          isChangeOf(quoted) || isRolloutWith(quoted, "\\w+-(image|probe|key|limit|request)");
-      case RESTART -> stopsProcessOf(quoted) || isRolloutWith(quoted, "stale-secret");
-      case SCALING -> commandHas(" workload --factor ");
-      case FAILOVER -> commandHas("--nodes \\w+-0$"); // node 0 is the first primary
-      default -> false;
-    };
+  private boolean isLeak() {
+    return LEAKS.contains(words().verb()) && words().has("--rate") && !buildUp.isZero();
   }
 
-  private boolean isChangeOf(String servicePattern) {
-    return commandHas("service (release|configure) --service " + servicePattern + " ");
+  /** Whether a certificate expires at once, and does not merely come close to its expiry. */
+  private boolean isExpiry() {
+    return words().has("--expires-in", "0s") || words().has("--expires-in", "1s");
   }
 
-  private boolean isRolloutWith(String servicePattern, String defectPattern) {
-    return commandHas("/" + servicePattern + " .*--with " + defectPattern);
+  /** The rate that leaks as much in {@link #LEAD_UP} as the catalog's rate does in the build-up. */
+  private String rateOverLeadUp() {
+    Matcher rate = RATE.matcher(words().value("--rate").orElseThrow());
+    Checks.check(rate.matches(), "the rate of a leak starts with a number");
+    double leaked = Double.parseDouble(rate.group("amount")) * buildUp.toSeconds();
+    return new BigDecimal(leaked / LEAD_UP.toSeconds(), RATE_PRECISION).toPlainString()
+        + rate.group("unit");
   }
 
-  private boolean stopsProcessOf(String servicePattern) {
-    return commandHas("(pause|--kind kill) --nodes " + servicePattern + "-");
+  CommandWords words() {
+    return CommandWords.of(command);
   }
 
-  private boolean commandHas(String pattern) {
-    return Pattern.compile(pattern).matcher(command).find();
-  }
-
-  private Mechanism withCommand(String other) {
-    return new Mechanism(name, description, component, other, every, buildUp);
+  private Mechanism withFlag(String flag, String value) {
+    return new Mechanism(
+        name, description, component, words().with(flag, value).text(), every, buildUp);
   }
 }

@@ -101,7 +101,7 @@ final class Mechanisms {
         fault.description(),
         applicable.component(),
         fault.command().stripTrailing(),
-        fault.every().orElse(""),
+        fault.every(),
         Duration.ofMillis(fault.use().map(FaultUse::buildUpMillis).orElse(0L)));
   }
 

@@ -159,8 +159,8 @@ final class ScenarioText {
         entry.end() == null ? Long.MAX_VALUE : plan.window().virtualNanos(entry.lastNanos());
     Duration until = Duration.ofNanos(Math.min(lastNanos, plan.window().duration().toNanos()));
     String length = Quantities.duration(until.minus(at));
-    if (!entry.every().isEmpty()) {
-      yaml.put("every", entry.every()).put("until", Quantities.duration(until));
+    if (entry.every().isPresent()) {
+      yaml.put("every", entry.every().get()).put("until", Quantities.duration(until));
     } else if (entry.end() != null
         && plan.window().contains(entry.lastNanos())
         && (!entry.isOfImpact() || Commands.canEnd(entry.command()))) {
