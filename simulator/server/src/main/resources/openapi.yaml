@@ -2824,8 +2824,9 @@ paths:
       operationId: startIncidentImport
       summary: Run `skew import` on an incident
       description: |
-        Drafts and fits a scenario from the incident's files and edits, or compares the timeline with `scenario`. Then it runs the analyses that you ask for.
+        Drafts and fits a scenario from the incident's files and edits, or compares the timeline with `scenario` or `recording`. Then it runs the analyses that you ask for.
         The result is the JSON of `skew import`. It runs in the background, replaces the previous result, and does not change the incident.
+        The body can be ten times `skew.limits.body`.
       security: [{ server: [] }]
       requestBody:
         content:
@@ -2836,7 +2837,8 @@ paths:
               properties:
                 scenario: { type: [string, object], additionalProperties: true, description: "The name or the contents of a scenario, such as an edited draft. The incident must have no metrics." }
                 model: { type: integer, description: The model version of `scenario`. }
-                begins: { type: string, description: "The virtual time at which the incident starts in `scenario`, such as 30s." }
+                recording: { type: string, description: "The contents of a recording, instead of `scenario`, `model` and `seed`. It allows no analyses. `rules`, `routing` and `profile` replace its own." }
+                begins: { type: string, description: "The virtual time at which the incident starts in `scenario` or `recording`, such as 30s." }
                 causes: { type: boolean, description: "List the causes of a draft, and try the likeliest." }
                 fitRuns: { type: integer, minimum: 1, maximum: 1000, description: "The most simulations that fit a draft to its metrics; 12 by default, and 1 only compares." }
                 sooner: { type: string, description: "Move the operator actions of the draft earlier, such as by 10m. Such a draft cannot be analyzed." }
@@ -2866,6 +2868,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "413": { $ref: "#/components/responses/TooLarge" }
         "429": { $ref: "#/components/responses/TooMany" }
     get:
       tags: [Incidents]
@@ -4792,6 +4795,15 @@ components:
             traceHash: { type: string }
             warnings: { type: array, items: { type: string }, description: Where sampled traffic may mislead. }
             caveats: { type: array, items: { type: string }, description: "What was not checked or tested, and pages that were not delivered." }
+            recording:
+              type: object
+              description: Present if the timeline was compared with a recording.
+              required: [version, verified]
+              properties:
+                version: { type: string, description: The version of Skew that wrote it. }
+                verified: { type: boolean, description: "It has checkpoints, and its replay reproduced all of them." }
+                divergence: { type: string, description: "The first checkpoint that differs. From there on, the comparison does not describe the recorded run." }
+                damage: { type: string, description: Why it is incomplete. The run ends at its last checkpoint. }
             check: { type: [object, "null"], additionalProperties: true, description: How the run compares with the record. }
             moments: { type: array, items: { type: object, additionalProperties: true }, description: "The rows and the events of the run, in time order." }
             assumptions: { type: array, items: { type: string } }

@@ -90,7 +90,8 @@ public final class IncidentJob {
                 monitoring,
                 request);
     return new Work<>(
-        answers.runs() + 1, runner -> answers.run(runner).with(comparison.run(runner)));
+        answers.runs() + comparison.runs(),
+        runner -> answers.run(runner).with(comparison.run(runner)));
   }
 
   private Work<IncidentReport> answer(DraftReport draft, IncidentRequest request) {

@@ -31,9 +31,9 @@ public record IncidentRequest(
     }
     if (subject instanceof Subject.OnRun given) {
       Checks.check(given.run().seed() == seed, "a run is compared with its own seed");
-      if (given.scenarioText().isEmpty() && !questions.isEmpty()) {
+      if (given.origin() instanceof RunOrigin.OfRecording && !questions.isEmpty()) {
         throw new BadInputException(
-            "a recording can only be compared with the timeline; to analyze the incident, give --scenario FILE");
+            "a recording can only be compared with the timeline; to analyze the incident, give --scenario FILE, or the field scenario of a request");
       }
     }
   }

@@ -6,6 +6,7 @@ import dev.skew.incidents.analysis.TeamMonitoring.Origin;
 import dev.skew.incidents.document.Incident;
 import dev.skew.incidents.document.IncidentBuilder;
 import dev.skew.incidents.report.ComparisonReport;
+import dev.skew.incidents.report.RecordingCheck;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.incident.ImpactRecorder;
 import dev.skew.rehearse.incident.IncidentComparison;
@@ -19,10 +20,13 @@ import dev.skew.rehearse.incident.impact.FactSummary;
 import dev.skew.rehearse.incident.impact.InvalidAnswerException;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RuleErrors;
+import dev.skew.rehearse.recording.Recording;
+import dev.skew.rehearse.recording.ReplayComparison;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.input.BadInputException;
@@ -105,7 +109,8 @@ final class RunComparison {
       throw new BadInputException(
           "the scenario lacks the timeline's faults; draft it with --write");
     }
-    String text = subject.scenarioText().orElseThrow();
+    // A request rejects questions about a recording.
+    String text = ((RunOrigin.OfScenario) subject.origin()).text();
     Scenario scenario = subject.run().scenario();
     if (subject.builtIn().isPresent()) {
       return IncidentBuilder.builtIn(
@@ -122,7 +127,37 @@ final class RunComparison {
     return facts.draft.flatMap(draft -> draft.recorded(clock));
   }
 
+  /** The most simulations that {@link #run} takes. */
+  int runs() {
+    return subject.origin() instanceof RunOrigin.OfRecording && addsFaults() ? 2 : 1;
+  }
+
+  private boolean addsFaults() {
+    return !request.commands().equals(subject.run().commands());
+  }
+
   ComparisonReport run(SimulationRunner runner) {
+    return subject.origin() instanceof RunOrigin.OfRecording origin
+        ? compareAndVerify(origin.recording(), runner)
+        : compare(runner, RunListener.NONE);
+  }
+
+  /**
+   * The timeline's faults change the trace, so with them the checkpoints need a run of their own.
+   */
+  private ComparisonReport compareAndVerify(Recording recording, SimulationRunner runner) {
+    ReplayComparison checkpoints = new ReplayComparison(recording);
+    ComparisonReport report;
+    if (addsFaults()) {
+      report = compare(runner, RunListener.NONE);
+      runner.run(subject.run().withScenario(team.scenario()), checkpoints);
+    } else {
+      report = compare(runner, checkpoints);
+    }
+    return report.with(RecordingCheck.of(recording, checkpoints));
+  }
+
+  private ComparisonReport compare(SimulationRunner runner, RunListener observer) {
     AlertingConfig alerting = team.alerting();
     Monitoring monitoring = new Monitoring(request, alerting.rules());
     ImpactRecorder impact =
@@ -130,7 +165,8 @@ final class RunComparison {
     AlertWarnings alerts =
         new AlertWarnings(
             monitoring, alerting, new RuleErrors(monitoring), team.origin() == Origin.OWN_RULES);
-    Report report = runner.run(request, new Listeners(List.of(monitoring, impact, alerts)));
+    Report report =
+        runner.run(request, new Listeners(List.of(monitoring, impact, alerts, observer)));
 
     IncidentComparison moments = IncidentComparison.of(timeline, report, monitoring, clock);
     List<String> caveats = new ArrayList<>(facts.problem.stream().toList());
@@ -143,7 +179,7 @@ final class RunComparison {
         subject.builtIn().isPresent()
             ? Optional.empty()
             : facts.draft.map(draft -> check(draft, impact));
-    return new ComparisonReport(report, moments, check, caveats);
+    return new ComparisonReport(report, moments, check, caveats, Optional.empty());
   }
 
   private ReplayCheck check(Draft draft, ImpactRecorder run) {

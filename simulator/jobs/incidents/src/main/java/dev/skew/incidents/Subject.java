@@ -37,7 +37,6 @@ public sealed interface Subject {
    * Records that are compared with a run of the user's, into which their faults are injected.
    *
    * @param edits complete the facts against which the run is checked
-   * @param scenarioText the source of the run's scenario; empty for a recording
    * @param begins the virtual time of the incident's start; empty to derive it from the scenario
    * @param builtIn present if both the timeline and the scenario have the name of this incident
    */
@@ -45,7 +44,7 @@ public sealed interface Subject {
       IncidentContent content,
       Edits edits,
       RunRequest run,
-      Optional<String> scenarioText,
+      RunOrigin origin,
       Optional<Duration> begins,
       Optional<BuiltInIncident> builtIn)
       implements Subject {

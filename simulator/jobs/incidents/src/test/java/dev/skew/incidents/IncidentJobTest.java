@@ -76,7 +76,7 @@ class IncidentJobTest {
             content,
             facts,
             RunRequest.of(TestScenarios.read(yaml), 1),
-            Optional.of(yaml),
+            new RunOrigin.OfScenario(yaml),
             Optional.empty(),
             Optional.of(builtIn));
 

@@ -27,7 +27,11 @@ public final class TestIncidents {
   private TestIncidents() {}
 
   public static IncidentContent read(String markdown) {
-    List<TimelineFile> files = List.of(new TimelineFile("a.md", markdown));
+    return read(new TimelineFile("a.md", markdown));
+  }
+
+  static IncidentContent read(TimelineFile file) {
+    List<TimelineFile> files = List.of(file);
     var options = new TimelineReader.Options(null, null, Instant.parse("2030-01-01T00:00:00Z"));
     try {
       return IncidentContent.of(
@@ -46,7 +50,7 @@ public final class TestIncidents {
         read(markdown),
         Edits.NONE.withAnswers(answers),
         RunRequest.of(TestScenarios.read(yaml), 1),
-        Optional.of(yaml),
+        new RunOrigin.OfScenario(yaml),
         Optional.empty(),
         Optional.empty());
   }

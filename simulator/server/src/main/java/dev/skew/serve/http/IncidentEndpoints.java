@@ -6,12 +6,15 @@ import static org.apache.pekko.http.javadsl.model.StatusCodes.OK;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import dev.skew.incidents.IncidentRequest;
+import dev.skew.incidents.RunOrigin;
 import dev.skew.incidents.analysis.PageReference;
 import dev.skew.incidents.analysis.Questions;
 import dev.skew.incidents.analysis.Shift;
 import dev.skew.incidents.analysis.TeamMonitoring;
 import dev.skew.incidents.source.NamedFile;
+import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.history.HistorySources;
@@ -42,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -124,7 +128,8 @@ final class IncidentEndpoints {
     Collections.addAll(
         all,
         Access.SERVER.get(INCIDENTS, call -> ok(incidents::list)),
-        Access.SERVER.post(INCIDENTS, this::create),
+        Access.SERVER.post(
+            INCIDENTS, call -> withLargeBody(call, IncidentSource.class, this::create)),
         Access.SERVER.get(INCIDENT, call -> ok(() -> incidents.get(id(call)))),
         Access.SERVER.delete(INCIDENT, call -> empty(() -> incidents.delete(id(call)))),
         post("decisions", DecisionsRequest.class, OK, this::decide),
@@ -146,7 +151,7 @@ final class IncidentEndpoints {
         Access.SERVER.get(
             INCIDENT + "/action-items", call -> ok(() -> incidents.suggestItems(id(call)))),
         post("rules", RulesRequest.class, CREATED, this::checkRules),
-        post("import", IncidentImportBody.class, CREATED, this::runImport),
+        Access.SERVER.post(INCIDENT + "/import", this::startImport),
         Access.SERVER.get(INCIDENT + "/timeline", call -> ok(() -> incidents.timeline(id(call)))),
         Access.SERVER.get(INCIDENT + "/report", this::report));
     for (AnalysisKind kind : AnalysisKind.values()) {
@@ -167,14 +172,15 @@ final class IncidentEndpoints {
                     request -> respond(() -> json(status, action.apply(id(call), request)))));
   }
 
-  /** A metrics dump is large, so the body has the limit of a recording. */
-  private CompletionStage<HttpResponse> create(Call call) {
-    return call.recording().thenCompose(body -> respond(() -> create(body)));
+  /** Reads a body that can hold metrics or a recording, and so has the size limit of recordings. */
+  private <T> CompletionStage<HttpResponse> withLargeBody(
+      Call call, Class<T> type, Function<T, HttpResponse> action) {
+    return call.recording()
+        .thenApply(body -> (body.isEmpty() ? "{}" : body).getBytes(StandardCharsets.UTF_8))
+        .thenCompose(bytes -> respond(() -> action.apply(Bodies.read(bytes, type))));
   }
 
-  private HttpResponse create(String body) {
-    byte[] bytes = (body.isEmpty() ? "{}" : body).getBytes(StandardCharsets.UTF_8);
-    IncidentSource source = Bodies.read(bytes, IncidentSource.class);
+  private HttpResponse create(IncidentSource source) {
     Incidents.Created created;
     try (HistoryMemory memory = new HistoryMemory(factory.budget())) {
       created = incidents.create(source.downloaded(sources, memory.limit()));
@@ -230,27 +236,64 @@ final class IncidentEndpoints {
         id, AnalysisKind.RULES, Questions.ofRules(page), monitoring(given), seed(request.seed()));
   }
 
-  private String runImport(String id, IncidentImportBody body) {
+  private CompletionStage<HttpResponse> startImport(Call call) {
+    return withLargeBody(
+        call,
+        IncidentImportBody.class,
+        body ->
+            json(CREATED, incidents.runImport(id(call), records -> importRequest(records, body))));
+  }
+
+  private IncidentRequest importRequest(Incidents.Records records, IncidentImportBody body) {
+    Optional<Recording> recording = body.readRecording();
+    if (recording.isPresent()) {
+      return onRecording(records, body, recording.get());
+    }
+    return body.hasScenario() ? onScenario(records, body) : toDraft(records, body);
+  }
+
+  private IncidentRequest toDraft(Incidents.Records records, IncidentImportBody body) {
     Questions questions = body.questions();
-    long seed = seed(body.seed());
-    var given = new MonitoringRequest(body.rules(), body.routing(), body.profile());
-    if (body.hasScenario()) {
-      var source = scenarios.resolve(body.scenario()).withModel(body.model());
-      RunRequest run = RunRequest.of(factory.read(source), seed);
-      var monitoring = monitoring(scenarios.monitoring(source, given));
-      return incidents.runImport(
-          id,
-          records ->
-              new IncidentRequest(
-                  body.onRun(records, run, source.text()), questions, monitoring, seed));
-    }
-    if (!questions.usesMonitoring() && !given.equals(BUILT_IN)) {
+    if (!questions.usesMonitoring() && !body.monitoring().equals(BUILT_IN)) {
       throw HttpProblem.badRequest(
-          "rules, routing and profile require scenario, checkRules, items or saveCheck");
+          "rules, routing and profile require scenario, recording, checkRules, items or saveCheck");
     }
-    var monitoring = monitoringOfDraft(given);
-    return incidents.runImport(
-        id, records -> new IncidentRequest(body.toDraft(records), questions, monitoring, seed));
+    return new IncidentRequest(
+        body.toDraft(records), questions, monitoringOfDraft(body.monitoring()), seed(body.seed()));
+  }
+
+  private IncidentRequest onScenario(Incidents.Records records, IncidentImportBody body) {
+    var source = scenarios.resolve(body.scenario()).withModel(body.model());
+    RunRequest run = RunRequest.of(factory.read(source), seed(body.seed()));
+    return new IncidentRequest(
+        body.onRun(records, run, new RunOrigin.OfScenario(source.text())), body.questions(),
+        monitoring(scenarios.monitoring(source, body.monitoring())), run.seed());
+  }
+
+  private IncidentRequest onRecording(
+      Incidents.Records records, IncidentImportBody body, Recording recording) {
+    var source =
+        new ScenarioDirectory.ScenarioSource(
+            recording.scenarioFile(), recording.scenarioText(), recording.model());
+    RunRequest run = recording.request(factory.read(source));
+    return new IncidentRequest(
+        body.onRun(records, run, new RunOrigin.OfRecording(recording)),
+        body.questions(),
+        scenario -> monitoringOfRecording(body, recording, scenario),
+        run.seed());
+  }
+
+  private TeamMonitoring monitoringOfRecording(
+      IncidentImportBody body, Recording recording, Scenario scenario) {
+    TeamMonitoring files = monitoring(body.monitoringOver(recording)).apply(scenario);
+    AlertingConfig alerting = files.alerting();
+    Set<String> ignored = Set.copyOf(recording.ignoredAlerts());
+    boolean isCustomized = files.origin() != TeamMonitoring.Origin.BUILT_IN || !ignored.isEmpty();
+    return new TeamMonitoring(
+        files.scenario(),
+        new AlertingConfig(alerting.rules(), alerting.skipped(), alerting.routing(), ignored),
+        TeamMonitoring.Origin.of(!RuleField.isAbsent(body.rules()), isCustomized),
+        files.notes());
   }
 
   private Function<Scenario, TeamMonitoring> monitoring(MonitoringRequest given) {

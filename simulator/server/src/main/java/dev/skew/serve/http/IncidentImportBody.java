@@ -2,13 +2,18 @@ package dev.skew.serve.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.incidents.Fitting;
+import dev.skew.incidents.RunOrigin;
 import dev.skew.incidents.Subject;
 import dev.skew.incidents.analysis.PageReference;
 import dev.skew.incidents.analysis.Questions;
 import dev.skew.incidents.analysis.Shift;
 import dev.skew.incidents.document.Revision;
+import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.scenario.MonitoringRequest;
+import dev.skew.serve.http.scenario.RuleField;
+import dev.skew.serve.http.scenario.UploadedRecording;
 import dev.skew.serve.incident.Incidents;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
@@ -22,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 record IncidentImportBody(
     @Nullable JsonNode scenario,
+    @Nullable String recording,
     @Nullable Integer model,
     @Nullable String begins,
     @Nullable Boolean causes,
@@ -44,6 +50,27 @@ record IncidentImportBody(
     return scenario != null && !scenario.isNull();
   }
 
+  Optional<Recording> readRecording() {
+    if (recording != null && (hasScenario() || model != null || seed != null)) {
+      throw HttpProblem.badRequest(
+          "a recording contains its scenario, model and seed; remove those fields");
+    }
+    return Optional.ofNullable(recording).map(UploadedRecording::read);
+  }
+
+  MonitoringRequest monitoring() {
+    return new MonitoringRequest(rules, routing, profile);
+  }
+
+  /** The files of the request, and those of the recording where the request has none. */
+  MonitoringRequest monitoringOver(Recording recorded) {
+    MonitoringRequest fallback = MonitoringRequest.of(recorded);
+    return new MonitoringRequest(
+        RuleField.isAbsent(rules) ? fallback.rules() : rules,
+        routing == null ? fallback.routing() : routing,
+        profile == null ? fallback.profile() : profile);
+  }
+
   Questions questions() {
     return new Questions(
         isSet(replay),
@@ -56,7 +83,8 @@ record IncidentImportBody(
 
   Subject toDraft(Incidents.Records records) {
     if (model != null || begins != null) {
-      throw HttpProblem.badRequest("model and begins require a scenario");
+      throw HttpProblem.badRequest(
+          "model requires a scenario, and begins a scenario or a recording");
     }
     return new Subject.ToDraft(
         records.content(),
@@ -66,16 +94,16 @@ record IncidentImportBody(
         Revision.UNSTORED);
   }
 
-  Subject onRun(Incidents.Records records, RunRequest run, String scenarioText) {
+  Subject onRun(Incidents.Records records, RunRequest run, RunOrigin origin) {
     if (isSet(causes) || fitRuns != null || sooner != null) {
       throw HttpProblem.badRequest(
-          "causes, fitRuns and sooner apply to a draft; remove them or the scenario");
+          "causes, fitRuns and sooner apply to a draft; remove them to compare a scenario or a recording");
     }
     return new Subject.OnRun(
         records.content(),
         records.edits(),
         run,
-        Optional.of(scenarioText),
+        origin,
         duration("begins", begins),
         records.builtIn().filter(each -> each.name().equals(run.scenario().name())));
   }

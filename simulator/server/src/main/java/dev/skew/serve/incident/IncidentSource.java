@@ -92,7 +92,6 @@ public record IncidentSource(
   IncidentContent read(@Nullable Scenario own) {
     Map<String, byte[]> dumps = dumps();
     if (dumps.isEmpty()) {
-
       if (from != null || to != null || match != null) {
         throw new BadInputException("from, to and match require metrics or a metricsSource");
       }

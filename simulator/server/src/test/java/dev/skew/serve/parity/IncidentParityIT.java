@@ -1,5 +1,6 @@
 package dev.skew.serve.parity;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -45,6 +46,19 @@ class IncidentParityIT {
   private static final String RULES =
       "groups: [{ name: a, interval: 15s, rules: [{ alert: Errors, labels: { severity: page }, expr: 'sum(rate(nginx_ingress_controller_requests{status=~\"5..\"}[1m])) > 0' }] }]";
 
+  private static final String CRASH =
+      """
+      name: crash
+      duration: 90s
+      topology: { nodes: [{ role: etcd, count: 3 }] }
+      timeline: [{ at: 5s, fault: chaos node crash --nodes etcd-2 }]
+      """;
+
+  private static final String DOWN_RULE =
+      "groups: [{ name: a, interval: 15s, rules: [{ alert: MemberDown, labels: { severity: page }, expr: up == 0 }] }]";
+
+  private static final String IMPORT = "import --no-project --format json ";
+
   /** The metrics cover three minutes from this Unix time. */
   private static final int START = 1_709_649_000;
 
@@ -52,6 +66,7 @@ class IncidentParityIT {
   private Path directory;
   private HttpServer prometheus;
   private RunningServer server;
+  private String recording;
 
   @BeforeAll
   void start(@TempDir Path temporary) throws IOException {
@@ -59,9 +74,16 @@ class IncidentParityIT {
     prometheus = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     prometheus.createContext("/", this::answerQuery);
     prometheus.start();
-    server = new RunningServer(temporary, "history-sources.prod.url = \"" + prometheusUrl() + "\"");
+    server =
+        new RunningServer(
+            temporary, "limits.nodes = 20, history-sources.prod.url = \"" + prometheusUrl() + "\"");
     Files.writeString(directory.resolve("a.md"), RECORD);
     Files.writeString(directory.resolve("rules.yml"), RULES);
+    Files.writeString(directory.resolve("crash.yaml"), CRASH);
+    Files.writeString(directory.resolve("down.yml"), DOWN_RULE);
+    Answer run = type("run @crash.yaml --seed 7 --rules @down.yml --record @run.recording");
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    recording = Files.readString(directory.resolve("run.recording"));
   }
 
   @AfterAll
@@ -125,6 +147,60 @@ class IncidentParityIT {
     assertThat(directory.resolve("check.yaml"))
         .content()
         .endsWith(printed.at("/analyses/regressionCheck").textValue());
+  }
+
+  @Test
+  void aRecordingIsComparedUnderItsOwnRulesOrTheGivenOnes() throws IOException {
+    String path = postmortem("") + "/import";
+    String other = DOWN_RULE.replace("MemberDown", "Unreachable");
+    Files.writeString(directory.resolve("other.yml"), other);
+    String command = "@a.md --affected checkout --recording @run.recording --begins 5s";
+
+    JsonNode own = skew(command);
+    JsonNode given = skew(command + " --rules @other.yml");
+
+    assertThat(own).isEqualTo(analyze(path, Map.of("recording", recording, "begins", "5s")));
+    assertThat(given)
+        .isEqualTo(analyze(path, Map.of("recording", recording, "begins", "5s", "rules", other)));
+    assertThat(own.get("seed").asInt()).isEqualTo(7);
+    assertThat(own.at("/recording/verified").asBoolean()).isTrue();
+    assertThat(own.findValuesAsText("run"))
+        .contains("alert MemberDown")
+        .anyMatch(text -> text.startsWith("notified"));
+    assertThat(given.findValuesAsText("run"))
+        .contains("alert Unreachable")
+        .doesNotContain("alert MemberDown");
+  }
+
+  @Test
+  void anAlteredAndTruncatedRecordingIsReportedAlike() throws IOException {
+    String altered =
+        recording.replace("\"seed\":7", "\"seed\":8").lines().limit(12).collect(joining("\n"));
+    Files.writeString(directory.resolve("altered.recording"), altered);
+
+    Answer answer = type(IMPORT + "@a.md --affected checkout --recording @altered.recording");
+    JsonNode served = analyze(postmortem("") + "/import", Map.of("recording", altered));
+
+    assertThat(served).isEqualTo(RunningServer.json(answer.out()));
+    assertThat(served.at("/recording/verified")).hasToString("false");
+    assertThat(served.at("/recording/damage").asText()).isEqualTo("truncated after line 12");
+    assertThat(answer.exitCode()).isOne();
+    assertThat(answer.err())
+        .contains("altered.recording: " + served.at("/recording/divergence").textValue());
+  }
+
+  @Test
+  void aRecordingMustFitTheRequestAndTheLimitsOfTheServer() {
+    String path = postmortem("") + "/import";
+
+    assertThat(refusal(path, Map.of("recording", recording.replace("count: 3", "count: 21"))))
+        .contains("skew.limits.nodes is 20");
+    assertThat(refusal(path, Map.of("recording", directory.resolve("run.recording").toString())))
+        .contains("not a Skew recording");
+    assertThat(refusal(path, Map.of("recording", recording, "seed", 1)))
+        .contains("contains its scenario, model and seed");
+    assertThat(refusal(path, Map.of("recording", recording, "replay", true)))
+        .contains("can only be compared");
   }
 
   @Test
@@ -196,16 +272,27 @@ class IncidentParityIT {
     assertThat(queries).hasValue(before);
   }
 
-  /** A word that starts with @ names a file. The result lacks the path of the written draft. */
+  /** The result of an import, without the path of the written draft. */
   private JsonNode skew(String words, String... more) {
-    List<String> arguments = new ArrayList<>(List.of("import", "--no-project", "--format", "json"));
+    Answer answer = type(IMPORT + words, more);
+    assertThat(answer.exitCode()).as(answer.err()).isZero();
+    return ((ObjectNode) RunningServer.json(answer.out())).without("file");
+  }
+
+  /** A word that starts with @ names a file. */
+  private Answer type(String words, String... more) {
+    List<String> arguments = new ArrayList<>();
     for (String word : words.split(" ", -1)) {
       arguments.add(word.startsWith("@") ? directory.resolve(word.substring(1)).toString() : word);
     }
     arguments.addAll(List.of(more));
-    Answer answer = Terminal.real().type(arguments.toArray(String[]::new));
-    assertThat(answer.exitCode()).as(answer.err()).isZero();
-    return ((ObjectNode) RunningServer.json(answer.out())).without("file");
+    return Terminal.real().type(arguments.toArray(String[]::new));
+  }
+
+  private String refusal(String path, Map<String, ?> body) {
+    HttpResponse<String> response = server.send("POST", path, JsonText.of(body), "");
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(400);
+    return response.body();
   }
 
   private String postmortem(String name) {

@@ -16,12 +16,23 @@ import java.util.Optional;
  *
  * @param check empty for a built-in incident, and for a timeline that cannot be drafted
  * @param caveats what was not checked or tested, and pages that were not delivered
+ * @param recording present if the run comes from a recording
  */
 public record ComparisonReport(
     Report report,
     IncidentComparison comparison,
     Optional<ReplayCheck> check,
-    List<String> caveats) {
+    List<String> caveats,
+    Optional<RecordingCheck> recording) {
+
+  /** Where the replay of a recording differs from the recorded run, if it does. */
+  public Optional<String> divergence() {
+    return recording.flatMap(RecordingCheck::divergence);
+  }
+
+  public ComparisonReport with(RecordingCheck verified) {
+    return new ComparisonReport(report, comparison, check, caveats, Optional.of(verified));
+  }
 
   public void writeText(TextOutput out) {
     TimelineText text = new TimelineText(out);
@@ -45,6 +56,7 @@ public record ComparisonReport(
         .putUnlessEmpty("assumptions", report.assumptions())
         .putUnlessEmpty("warnings", report.warnings())
         .putUnlessEmpty("caveats", caveats);
+    recording.ifPresent(each -> each.write(json.putObject("recording")));
     json.putObject("check", check, (out, each) -> each.write(out));
     json.putObjects(
         "moments",

@@ -47,6 +47,15 @@ public final class InputRun {
     return request;
   }
 
+  /** What messages call the recording. */
+  public String name() {
+    return name;
+  }
+
+  public Optional<Recording> recording() {
+    return recording;
+  }
+
   /** The rule files of the recording; empty for the built-in rules. */
   List<SourceText> rules() {
     return recording.map(Recording::rules).orElse(List.of());

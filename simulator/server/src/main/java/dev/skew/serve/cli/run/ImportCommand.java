@@ -4,6 +4,7 @@ import dev.skew.incidents.Fitting;
 import dev.skew.incidents.IncidentJob;
 import dev.skew.incidents.IncidentReport;
 import dev.skew.incidents.IncidentRequest;
+import dev.skew.incidents.RunOrigin;
 import dev.skew.incidents.Subject;
 import dev.skew.incidents.analysis.Questions;
 import dev.skew.incidents.analysis.TeamMonitoring;
@@ -196,23 +197,29 @@ public final class ImportCommand extends CliCommand {
       monitorAsProject(run.scenario());
     }
     InputRun input = options.apply(opened, console);
+    RunOrigin origin =
+        file.isPresent()
+            ? new RunOrigin.OfScenario(file.get().text())
+            : new RunOrigin.OfRecording(opened.recording().orElseThrow());
     Subject subject =
         new Subject.OnRun(
             content,
             impact.edits(),
             run,
-            file.map(ScenarioFile::text),
+            origin,
             Optional.ofNullable(start).map(Until::sinceStart),
             Optional.of(run.scenario().name())
                 .filter(files::isBuiltIn)
                 .flatMap(BuiltInIncidents::find));
-    run(
-        new IncidentRequest(subject, questions, scenario -> monitoring(input), run.seed()),
-        (request, listener) -> simulate(request, input.withComparison(request, listener)));
-    return input.reportDivergence(services, console);
+    var request =
+        new IncidentRequest(subject, questions, scenario -> monitoring(input), run.seed());
+    Optional<String> divergence =
+        run(request, this::simulate).comparison().orElseThrow().divergence();
+    divergence.ifPresent(text -> console.err().println(input.name() + ": " + text));
+    return divergence.isPresent();
   }
 
-  private void run(IncidentRequest request, SimulationRunner runner) {
+  private IncidentReport run(IncidentRequest request, SimulationRunner runner) {
     boolean mayAsk = impact.allowsInput() && !format.isJson() && !output.isDrill();
     ImportTerminal terminal = new ImportTerminal(console, mayAsk);
     IncidentReport report;
@@ -235,6 +242,7 @@ public final class ImportCommand extends CliCommand {
     } else {
       report.writeText(terminal, output.file());
     }
+    return report;
   }
 
   private Report simulate(RunRequest request, RunListener listener) {

@@ -5,16 +5,12 @@ import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.recording.Recording;
-import dev.skew.rehearse.recording.RecordingReader;
 import dev.skew.rehearse.recording.RecordingWriter;
-import dev.skew.rehearse.recording.UnreadableRecordingException;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.TimedCommand;
-import dev.skew.runs.result.DisplayText;
 import dev.skew.runs.result.FinishedRun;
 import dev.skew.runs.result.JunitResults;
 import dev.skew.runs.result.RunJson;
@@ -27,6 +23,7 @@ import dev.skew.serve.http.routing.Quotas;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.http.scenario.UploadedRecording;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.CheckpointVerifier;
 import dev.skew.serve.sandbox.InheritedHistory;
@@ -35,12 +32,9 @@ import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.world.fault.FaultSyntaxException;
-import dev.skew.world.fault.grammar.FaultGrammar;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -135,7 +129,7 @@ public record HistoryEndpoints(
     Pace pace = SandboxEndpoints.pace(number(call.parameter("speed").orElse("1")));
     boolean isFastForward = call.flag("rush");
     return call.recording()
-        .thenApplyAsync(HistoryEndpoints::read, blocking)
+        .thenApplyAsync(UploadedRecording::read, blocking)
         .thenComposeAsync(
             recording ->
                 open(
@@ -153,7 +147,6 @@ public record HistoryEndpoints(
                 recording.scenarioFile(), recording.scenarioText(), recording.model()),
             given);
     MonitoringSetup setup = factory.monitoring(given, scenario);
-    recording.commands().forEach(HistoryEndpoints::requireValid);
     CheckpointVerifier verifier = new CheckpointVerifier(recording.checkpoints());
     boolean isVerified = verify(recording, scenario, verifier);
     return factory.createAndRespond(
@@ -177,16 +170,6 @@ public record HistoryEndpoints(
         });
   }
 
-  private static void requireValid(TimedCommand command) {
-    try {
-      FaultGrammar.parse(command.line());
-    } catch (FaultSyntaxException e) {
-      throw HttpProblem.badRequest(
-          "the command at %s is invalid: %s"
-              .formatted(DisplayText.clock(command.atNanos()), e.getMessage()));
-    }
-  }
-
   /** Whether every checkpoint was reached in time and is equal. */
   private boolean verify(Recording recording, Scenario scenario, CheckpointVerifier verifier) {
     RunRequest request = recording.request(scenario);
@@ -207,16 +190,6 @@ public record HistoryEndpoints(
       return Double.parseDouble(text);
     } catch (NumberFormatException e) {
       throw HttpProblem.badRequest("speed must be a number such as 10, got " + text);
-    }
-  }
-
-  private static Recording read(String text) {
-    try {
-      return RecordingReader.read(new StringReader(text));
-    } catch (UnreadableRecordingException e) {
-      throw HttpProblem.badRequest(e);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
