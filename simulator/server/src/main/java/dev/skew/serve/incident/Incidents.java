@@ -336,7 +336,7 @@ public final class Incidents {
 
   /** Stops an analysis, or deletes its result. */
   public void discard(String id, AnalysisKind kind) {
-    int unused = revision(id);
+    int unused = revision(id); // throws if the incident is unknown
     store.discard(id, kind);
   }
 

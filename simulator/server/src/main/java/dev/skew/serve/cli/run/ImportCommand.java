@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.alerts.coverage.PresumedPages;
 import dev.skew.incidents.Fitting;
 import dev.skew.incidents.IncidentJob;
 import dev.skew.incidents.IncidentReport;
@@ -20,6 +21,7 @@ import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.TimelineJson;
 import dev.skew.rehearse.incident.draft.BuiltInIncidents;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -263,8 +265,14 @@ public final class ImportCommand extends CliCommand {
   private TeamMonitoring monitoring(InputRun input) {
     var origin =
         TeamMonitoring.Origin.of(!options.rulePaths().isEmpty(), options.customizesAlerting(input));
-    return new TeamMonitoring(
-        input.request().scenario(), options.alerting(input, console), origin, List.of());
+    Scenario scenario = input.request().scenario();
+    AlertingConfig alerting = options.alerting(input, console);
+    Questions questions = asked.questions();
+    if (questions.savesCheck() && questions.items().isEmpty()) {
+      // With action items, this note is part of their result.
+      PresumedPages.note(alerting, scenario).ifPresent(console::note);
+    }
+    return new TeamMonitoring(scenario, alerting, origin, List.of());
   }
 
   /** A scenario on the project's system, such as a draft, gets the project's other files. */

@@ -324,6 +324,22 @@ class ImportCommandIT {
     assertThat(draft).doesNotExist();
   }
 
+  @Test
+  void aCheckWithoutItemsSaysThatItPresumesPages() throws IOException {
+    String rules =
+        "groups: [{ name: a, rules: [{ alert: Down, labels: { severity: ours }, expr: up == 0 }] }]";
+
+    Answer saved =
+        skew(
+            "import",
+            file("a.md", "- 2024-03-05 14:30 UTC Oh"),
+            "--scenario=" + file("a.yaml", LeakingShop.MACHINES),
+            "--rules=" + file("rules.yml", rules),
+            "--save-check=" + directory.resolve("check.yaml"));
+
+    assertThat(saved.err()).contains("all but warnings count as pages", "wrote the check");
+  }
+
   private String file(String name, String text) throws IOException {
     return Files.writeString(directory.resolve(name), text).toString();
   }
