@@ -121,7 +121,7 @@ final class IncidentEndpointsIT {
                 incident + "/scenario", "{'scenario': {'name': 'a', 'text': 'x: 1'}}", "invalid"),
             List.of(incident + "/fit", "{}", "nothing to fit"),
             List.of(incident + "/import", "{'checkRules': true}", "needs your rules"),
-            List.of(incident + "/import", "{'begins': '1m'}", "require a scenario"),
+            List.of(incident + "/import", "{'begins': '1m'}", "a scenario or a recording"),
             List.of(incident + "/import", "{'fitRuns': 0}", "1 to 1000"),
             List.of(incident + "/import", "{'items': [null]}", "not an action item"),
             List.of(incident + "/rules", "{'rules': 'groups: 5'}", "invalid rules"));
