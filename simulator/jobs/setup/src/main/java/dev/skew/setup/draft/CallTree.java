@@ -36,7 +36,7 @@ final class CallTree {
   private final Notes notes;
 
   /** The calls that have been neither accepted nor rejected. */
-  private final Map<Node, List<Node.Call>> pending = new LinkedHashMap<>();
+  private final Map<Node, List<Call>> pending = new LinkedHashMap<>();
 
   /** The nodes whose calls have been followed. The accepted calls never form a cycle. */
   private final Set<Node> reached = new LinkedHashSet<>();
@@ -77,7 +77,7 @@ final class CallTree {
             .filter(
                 each ->
                     applications.size() == 1
-                        || each.calls.stream().allMatch(call -> call.isOptional))
+                        || each.calls().stream().allMatch(call -> call.isOptional))
             .filter(each -> applications.size() <= MAX_GUESSED_CALLERS)
             .toList();
     for (Node data : nodes.all()) {
@@ -96,19 +96,18 @@ final class CallTree {
               .filter(each -> each.product.equals(data.product))
               .anyMatch(each -> owners.stream().anyMatch(owner -> owner.calls(each)));
       if (!isReplica) {
-        owners.forEach(each -> each.call(data, Node.Basis.ASSUMED, "assumed"));
+        owners.forEach(each -> each.addCall(data, Call.Basis.ASSUMED, "assumed"));
       }
     }
   }
 
   /** A consumer has the address of its broker, which does not show that it also publishes. */
   private void makeCallsPending(Node node) {
-    node.calls.removeIf(each -> node.subscriptions.contains(each.to) && !each.isCertain());
-    pending.put(node, new ArrayList<>(node.calls));
-    node.calls.clear();
+    node.removeCalls(each -> node.subscriptions.contains(each.to) && !each.isCertain());
+    pending.put(node, node.takeCalls());
   }
 
-  private List<Node.Call> pending(Node node) {
+  private List<Call> pending(Node node) {
     return pending.computeIfAbsent(node, key -> new ArrayList<>());
   }
 
@@ -119,28 +118,28 @@ final class CallTree {
     }
     while (!open.isEmpty()) {
       Node caller = open.remove();
-      for (Node.Call call : List.copyOf(pending(caller))) {
-        if (call.basis != Node.Basis.DIRECTORY && accept(caller, call) && reached.add(call.to)) {
+      for (Call call : List.copyOf(pending(caller))) {
+        if (call.basis != Call.Basis.DIRECTORY && accept(caller, call) && reached.add(call.to)) {
           open.add(call.to);
         }
       }
     }
   }
 
-  private boolean accept(Node caller, Node.Call call) {
+  private boolean accept(Node caller, Call call) {
     pending(caller).remove(call);
     if (call.to.reach().contains(caller)) {
       notes.omit("Calls that would close a cycle", caller.arrow(call.to));
       return false;
     }
-    caller.calls.add(call);
+    caller.addCall(call);
     return true;
   }
 
   /** An address from a shared list counts only if nothing else leads to its service. */
   private void followListedCalls() {
     for (Node caller : List.copyOf(reached)) {
-      for (Node.Call call : List.copyOf(pending(caller))) {
+      for (Call call : List.copyOf(pending(caller))) {
         if (!reached.contains(call.to) && accept(caller, call)) {
           follow(call.to);
         }
@@ -162,7 +161,7 @@ final class CallTree {
   private Optional<Node> nextBroker(Set<Node> done) {
     Stream<Node> subscribed = nodes.all().stream().flatMap(each -> each.subscriptions.stream());
     return Stream.concat(reached.stream(), subscribed)
-        .filter(each -> each.carriesMessages() && each.role != Node.Role.QUEUE)
+        .filter(each -> each.carriesMessages() && each.role() != Node.Role.QUEUE)
         .filter(each -> !done.contains(each))
         .min(Comparator.comparing(each -> !each.is(Product.Kind.BROKER)));
   }
@@ -171,7 +170,7 @@ final class CallTree {
   private boolean consumes(Node node, Node broker) {
     boolean mayConsume =
         node.isWorker() || (broker.is(Product.Kind.BROKER) && !Words.SCHEDULER.areIn(node.name));
-    return !broker.excluded.contains(node)
+    return !broker.excludes(node)
         && (node.subscriptions.contains(broker)
             || (mayConsume
                 && !reached.contains(node)
@@ -188,9 +187,8 @@ final class CallTree {
     for (Node consumer : consumers) {
       pending(consumer).removeIf(call -> call.to == broker);
       Node queue = consumer == consumers.get(0) ? broker : addQueue(broker, consumer);
-      queue.role = Node.Role.QUEUE;
-      queue.broker = broker;
-      queue.call(consumer, Node.Basis.ADDRESS, "");
+      queue.becomeQueueOf(broker);
+      queue.addCall(consumer, Call.Basis.ADDRESS, "");
       reached.add(queue);
       producers.forEach(each -> publish(each, broker, queue, consumers.size()));
       if (!consumer.subscriptions.contains(broker)) {
@@ -236,7 +234,7 @@ final class CallTree {
             Optional.empty(),
             Node.Role.APPLICATION);
     node.isBackground = true;
-    node.call(broker, Node.Basis.ADDRESS, "stands in for other systems");
+    node.addCall(broker, Call.Basis.ADDRESS, "stands in for other systems");
     addedPublishers.add(node);
     reached.add(node);
     notes.assume("Added for the other systems that publish to a queue", node.name);
@@ -245,9 +243,12 @@ final class CallTree {
 
   /** The first queue is the broker itself, whose share is divided. The others copy that share. */
   private static void publish(Node producer, Node broker, Node queue, int queues) {
-    Node.Call first = producer.call(broker, Node.Basis.ASSUMED, "");
-    Node.Call call = producer.call(queue, first.basis, "as " + broker.name);
-    call.take(first, call == first ? 1.0 / queues : 1);
+    Call first = producer.addCall(broker, Call.Basis.ASSUMED, "");
+    if (queue == broker) {
+      first.scale(1.0 / queues);
+    } else {
+      producer.addCall(queue, first.basis, "as " + broker.name).copyUseOf(first);
+    }
   }
 
   /** Starts with the applications that nothing calls, so that only they need a schedule. */
@@ -259,7 +260,7 @@ final class CallTree {
     for (Node node : applications) {
       if (!reached.contains(node)) {
         follow(node);
-        node.isBackground = !node.calls.isEmpty();
+        node.isBackground = !node.calls().isEmpty();
       }
     }
   }
@@ -270,17 +271,17 @@ final class CallTree {
 
     boolean isRequired =
         callers.stream()
-            .flatMap(each -> each.calls.stream())
+            .flatMap(each -> each.calls().stream())
             .anyMatch(
-                each -> each.to == node && each.basis == Node.Basis.CORRECTION && !each.isOptional);
+                each -> each.to == node && each.basis == Call.Basis.CORRECTION && !each.isOptional);
     if (node.is(Product.Kind.CACHE)
         && !isRequired
         && !callers.isEmpty()
         && callers.stream().allMatch(each -> cacheableCall(each).isPresent())) {
-      node.role = Node.Role.CACHE;
+      node.becomeCache();
       for (Node caller : callers) {
         cacheableCall(caller).orElseThrow().cache = node;
-        caller.calls.removeIf(each -> each.to == node);
+        caller.removeCalls(each -> each.to == node);
       }
       notes.ask(
           Weights.ASSUMED_CACHE,
@@ -297,21 +298,21 @@ final class CallTree {
   /**
    * A stated call that requests make to a database, preferably a simulated one, without a cache.
    */
-  private static Optional<Node.Call> cacheableCall(Node caller) {
-    return caller.calls.stream()
+  private static Optional<Call> cacheableCall(Node caller) {
+    return caller.calls().stream()
         .filter(each -> each.to.isDatabase() && each.cache == null)
-        .filter(each -> each.basis != Node.Basis.ASSUMED && !caller.isBackground)
-        .min(Comparator.comparing(each -> each.to.role != Node.Role.SYSTEM));
+        .filter(each -> each.basis != Call.Basis.ASSUMED && !caller.isBackground)
+        .min(Comparator.comparing(each -> each.to.role() != Node.Role.SYSTEM));
   }
 
   private void explain() {
     for (Node node : nodes.all()) {
-      if (node.role == Node.Role.APPLICATION) {
-        node.calls.stream()
-            .filter(each -> each.basis != Node.Basis.CORRECTION)
+      if (node.role() == Node.Role.APPLICATION) {
+        node.calls().stream()
+            .filter(each -> each.basis != Call.Basis.CORRECTION)
             .forEach(each -> explain(node, each));
       }
-      for (Node.Call call : pending(node)) {
+      for (Call call : pending(node)) {
         notes.omit(
             "Possible calls, whose address is in a list of all services", node.arrow(call.to));
       }
@@ -333,20 +334,20 @@ final class CallTree {
     }
   }
 
-  private void explain(Node node, Node.Call call) {
+  private void explain(Node node, Call call) {
     String set = "--set " + node.pair(call.to);
     if (call.isOptional) {
       notes.ask(Weights.OPTIONAL_CALL, "Requests succeed without", set + "=required", call.to.name);
-    } else if (call.basis == Node.Basis.ASSUMED) {
+    } else if (call.basis == Call.Basis.ASSUMED) {
       notes.ask(
           Weights.ASSUMED_CALL, "Calls that no input states", set + "=none", node.arrow(call.to));
-    } else if (call.to.role == Node.Role.EXTERNAL) {
+    } else if (call.to.role() == Node.Role.EXTERNAL) {
       notes.ask(
           Weights.REQUIRED_OUTSIDE_SERVICE,
           "Requests fail without these outside services",
           set + "=optional, or a share such as 5%",
           call.to.name);
-    } else if (call.basis == Node.Basis.START_ORDER && call.to.role == Node.Role.APPLICATION) {
+    } else if (call.basis == Call.Basis.START_ORDER && call.to.role() == Node.Role.APPLICATION) {
       notes.ask(
           Weights.CALL_FROM_START_ORDER,
           "Required calls that only a start order suggests",
@@ -356,7 +357,7 @@ final class CallTree {
   }
 
   private boolean isIdle(Node node) {
-    return node.role == Node.Role.APPLICATION
+    return node.role() == Node.Role.APPLICATION
         && !node.isBackground
         && nodes.callersOf(node).isEmpty();
   }

@@ -54,11 +54,11 @@ final class CorrectedCalls {
 
     /** Returns false unless the edge leads from a broker to an application. */
     boolean correctSubscription() {
-      if (!from.carriesMessages() || to.role != Node.Role.APPLICATION) {
+      if (!from.carriesMessages() || to.role() != Node.Role.APPLICATION) {
         return false;
       }
       if (use == Use.NONE) {
-        from.excluded.add(to);
+        from.exclude(to);
       } else {
         to.subscriptions.add(from);
       }
@@ -67,12 +67,11 @@ final class CorrectedCalls {
 
     /** Returns false if a scenario cannot express the correction. */
     boolean correctCall() {
-      if (from.role != Node.Role.APPLICATION && !isValidRoute()) {
+      if (from.role() != Node.Role.APPLICATION && !isValidRoute()) {
         return false;
       }
       if (use == Use.NONE) {
-        from.excluded.add(to);
-        from.calls.removeIf(each -> each.to == to);
+        from.exclude(to);
       } else {
         replaceCall();
       }
@@ -83,27 +82,27 @@ final class CorrectedCalls {
      * An ingress keeps at least one route. Its routes lead to applications, and are never optional.
      */
     private boolean isValidRoute() {
-      return from.role == Node.Role.INGRESS
+      return from.role() == Node.Role.INGRESS
           && switch (use) {
-            case NONE -> from.calls.size() != 1;
+            case NONE -> from.calls().size() != 1;
             case OPTIONAL -> false;
-            case REQUIRED, SHARE -> to.role == Node.Role.APPLICATION;
+            case REQUIRED, SHARE -> to.role() == Node.Role.APPLICATION;
           };
     }
 
     /** The new call keeps what the correction does not contradict. */
     private void replaceCall() {
-      Optional<Node.Call> old = from.calls.stream().filter(each -> each.to == to).findFirst();
-      Node.Call call = from.call(to, Node.Basis.CORRECTION, "corrected");
+      Optional<Call> old = from.callTo(to);
+      Call call = from.addCall(to, Call.Basis.CORRECTION, "corrected");
       old.ifPresent(each -> call.paths.putAll(each.paths));
       switch (use) {
         case REQUIRED -> {
-          old.filter(Node.Call::isMeasured).ifPresent(each -> call.take(each, 1));
+          old.filter(Call::isMeasured).ifPresent(call::copyUseOf);
           call.isOptional = false;
           call.share = 1;
         }
         case OPTIONAL -> {
-          old.ifPresent(each -> call.take(each, 1));
+          old.ifPresent(call::copyUseOf);
           call.isOptional = true;
         }
         case SHARE -> {
@@ -112,7 +111,7 @@ final class CorrectedCalls {
         }
         case NONE -> throw new IllegalStateException("a removed call is not replaced");
       }
-      call.hasShare = use == Use.SHARE;
+      call.isShareStated = use == Use.SHARE;
     }
   }
 }

@@ -57,7 +57,7 @@ final class Dependencies {
   private void addStatedCalls() {
     List<Node> callers =
         nodesOf(inventory.components()).stream()
-            .filter(each -> each.role == Node.Role.APPLICATION && !each.isAuxiliary())
+            .filter(each -> each.role() == Node.Role.APPLICATION && !each.isAuxiliary())
             .toList();
     callers.forEach(this::addCalls);
     callers.forEach(this::addStartOrder);
@@ -66,7 +66,7 @@ final class Dependencies {
         .forEach(new UnaddressedStores(nodes, outside, notes)::addFor);
     for (Node caller : callers) {
       // A proxy often gets the variables of the application, without using them.
-      caller.calls.removeIf(each -> caller.is(Product.Kind.PROXY) && each.to.isDatabase());
+      caller.removeCalls(each -> caller.is(Product.Kind.PROXY) && each.to.isDatabase());
       addSubscriptions(caller);
     }
   }
@@ -113,7 +113,7 @@ final class Dependencies {
     return generators.stream()
         .flatMap(each -> references.from(each).stream())
         .flatMap(each -> nodesOf(each.targets()).stream())
-        .filter(each -> each.role == Node.Role.APPLICATION && !each.isAuxiliary())
+        .filter(each -> each.role() == Node.Role.APPLICATION && !each.isAuxiliary())
         .distinct()
         .toList();
   }
@@ -136,10 +136,10 @@ final class Dependencies {
           .ifPresent(each -> generators.add(component));
     } else {
       Node node = nodes.add(component, product, Nodes.roleOf(product));
-      if (!node.isRemoved) {
+      if (!node.isRemoved()) {
         nodeOf.put(component, node);
       }
-      if (node.role == Node.Role.SYSTEM && !node.name.equals(component.name())) {
+      if (node.role() == Node.Role.SYSTEM && !node.name.equals(component.name())) {
         notes.assume("Simulated by the nodes of role " + node.name, component.name());
       }
     }
@@ -206,29 +206,29 @@ final class Dependencies {
   }
 
   /** An address in a set of variables can be meant for another workload that gets the same set. */
-  private static Node.Basis basisOf(Setting setting, Node callee, Set<String> directories) {
+  private static Call.Basis basisOf(Setting setting, Node callee, Set<String> directories) {
     if (setting.bundle().isEmpty()) {
-      return Node.Basis.ADDRESS;
+      return Call.Basis.ADDRESS;
     }
     boolean isListedService =
-        callee.role == Node.Role.APPLICATION && directories.contains(setting.bundle());
-    return isOutsideService(callee) || isListedService ? Node.Basis.DIRECTORY : Node.Basis.ADDRESS;
+        callee.role() == Node.Role.APPLICATION && directories.contains(setting.bundle());
+    return isOutsideService(callee) || isListedService ? Call.Basis.DIRECTORY : Call.Basis.ADDRESS;
   }
 
   private static boolean isOutsideService(Node node) {
-    return node.role == Node.Role.EXTERNAL && !node.isAuxiliary();
+    return node.role() == Node.Role.EXTERNAL && !node.isAuxiliary();
   }
 
   /** The workloads behind one address share its calls equally. */
   private static void addCall(
-      Node caller, Node callee, Reference reference, Node.Basis basis, int workloads) {
+      Node caller, Node callee, Reference reference, Call.Basis basis, int workloads) {
     Setting setting = reference.setting();
     boolean isFirst = !caller.calls(callee);
-    Node.Call call = caller.call(callee, basis, setting.key());
+    Call call = caller.addCall(callee, basis, setting.key());
     if (isFirst) {
       if (isOutsideService(callee) && Words.OCCASIONAL.areIn(setting.key())) {
         call.isOptional = true;
-        call.share = Node.OCCASIONAL_SHARE;
+        call.share = Call.OCCASIONAL_SHARE;
       }
       call.share /= workloads;
     }
@@ -246,7 +246,7 @@ final class Dependencies {
 
   /** Only a consumer has a dead-letter queue or a consumer group. */
   private static void addSubscriptions(Node caller) {
-    for (Node.Call call : caller.calls) {
+    for (Call call : caller.calls()) {
       if (call.to.is(Product.Kind.BROKER)
           && caller.component.settings().stream()
               .filter(each -> each.bundle().isEmpty() && Words.CONSUMPTION.areIn(each.key()))
@@ -258,16 +258,16 @@ final class Dependencies {
 
   private void addStartOrder(Node caller) {
     boolean hasAddresses =
-        caller.calls.stream()
-            .anyMatch(each -> each.to.role == Node.Role.APPLICATION && !each.isOptional);
+        caller.calls().stream()
+            .anyMatch(each -> each.to.role() == Node.Role.APPLICATION && !each.isOptional);
     for (String name : caller.component.dependsOn()) {
       for (Node callee : resolve(name, caller.component.namespace())) {
         boolean isListed =
-            caller.calls.removeIf(each -> each.to == callee && each.basis == Node.Basis.DIRECTORY);
+            caller.removeCalls(each -> each.to == callee && each.basis == Call.Basis.DIRECTORY);
         if (!isListed && !caller.calls(callee) && onlyWaits(caller, callee, hasAddresses)) {
           notes.assume("Only a start order, and no call", caller.arrow(callee));
         } else {
-          caller.call(callee, Node.Basis.START_ORDER, "depends_on");
+          caller.addCall(callee, Call.Basis.START_ORDER, "depends_on");
         }
       }
     }
@@ -278,7 +278,7 @@ final class Dependencies {
    * the addresses of its callees may wait for others only because those call them.
    */
   private boolean onlyWaits(Node caller, Node callee, boolean hasAddresses) {
-    if (callee.role != Node.Role.APPLICATION || callee.isAuxiliary()) {
+    if (callee.role() != Node.Role.APPLICATION || callee.isAuxiliary()) {
       return false;
     }
     if (caller.is(Product.Kind.PROXY)) {
@@ -286,8 +286,8 @@ final class Dependencies {
     }
     boolean isAddressed =
         nodes.all().stream()
-            .flatMap(each -> each.calls.stream())
-            .anyMatch(each -> each.to == callee && each.basis == Node.Basis.ADDRESS);
+            .flatMap(each -> each.calls().stream())
+            .anyMatch(each -> each.to == callee && each.basis == Call.Basis.ADDRESS);
     boolean isSameProgram =
         !caller.component.image().isEmpty()
             && caller.component.image().equals(callee.component.image());

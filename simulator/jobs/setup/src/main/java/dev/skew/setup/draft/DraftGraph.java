@@ -36,22 +36,22 @@ public record DraftGraph(List<Part> parts, List<Edge> edges) {
     List<Part> parts = new ArrayList<>();
     List<Edge> edges = new ArrayList<>();
     for (Node node : order) {
-      String role = node.role.name().toLowerCase(Locale.ROOT).replace('_', '-');
-      if (node.broker == node) {
+      String role = node.role().name().toLowerCase(Locale.ROOT).replace('_', '-');
+      if (node.shownAs() == node) {
         parts.add(
             new Part(
                 node.name, role, node.product.map(Product::title).orElse(""), node.instances()));
       }
-      for (Node.Call call : node.calls) {
-        if (call.to.broker == call.to) {
+      for (Call call : node.calls()) {
+        if (call.to.shownAs() == call.to) {
           double share =
-              node.calls.stream()
-                  .filter(each -> each.to.broker == call.to)
+              node.calls().stream()
+                  .filter(each -> each.to.shownAs() == call.to)
                   .mapToDouble(each -> each.share)
                   .sum();
           edges.add(
               new Edge(
-                  node.broker.name,
+                  node.shownAs().name,
                   call.to.name,
                   call.isOptional,
                   Math.min(1, share),

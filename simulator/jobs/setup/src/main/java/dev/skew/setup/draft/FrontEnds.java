@@ -61,7 +61,7 @@ final class FrontEnds {
     } else {
       List<Node> backends =
           front.ingresses.values().stream()
-              .flatMap(each -> each.calls.stream())
+              .flatMap(each -> each.calls().stream())
               .map(each -> each.to)
               .toList();
       // With routes to several services, it is the browser that calls them.
@@ -70,7 +70,7 @@ final class FrontEnds {
       }
     }
     Node first = front.ingresses.values().iterator().next();
-    if (first.calls.isEmpty()) {
+    if (first.calls().isEmpty()) {
       throw new InitException(
           "the corrections leave no service for users to call; withdraw one, as in --set NAME=");
     }
@@ -87,7 +87,7 @@ final class FrontEnds {
   private void add(Inventory.Route route, Dependencies stated) {
     List<Node> backends =
         stated.resolve(route.backend(), route.namespace()).stream()
-            .filter(each -> each.role == Node.Role.APPLICATION)
+            .filter(each -> each.role() == Node.Role.APPLICATION)
             .toList();
     if (backends.isEmpty()) {
       notes.omit("Routes to backends that are not in the scenario", route.backend());
@@ -95,8 +95,7 @@ final class FrontEnds {
     }
     String host = route.host().toLowerCase(Locale.ROOT).replace("*", "www");
     Node ingress = ingress(HOST.matcher(host).matches() ? host : "");
-    ingress.hasTls |= route.hasTls();
-    ingress.namespace = route.namespace();
+    ingress.site = ingress.site.with(route);
     Matcher prefix = PATH.matcher(route.path());
     String path = prefix.lookingAt() ? prefix.group().replaceFirst("/?\\.*$", "") : "";
     backends.forEach(each -> route(ingress, path.isEmpty() ? "/" : path, each, route.name()));
@@ -108,7 +107,7 @@ final class FrontEnds {
         absent -> {
           String name = ingresses.isEmpty() ? "ingress" : "ingress-" + host.split("\\.", -1)[0];
           Node node = nodes.add(Component.named(name, 2), Optional.empty(), Node.Role.INGRESS);
-          node.host = host;
+          node.site = Site.at(host);
           notes.assume("Added in front of the services, on two machines", node.name);
           return node;
         });
@@ -116,9 +115,9 @@ final class FrontEnds {
 
   /** If the path is taken, a backend without a route gets one that is named after it. */
   private static void route(Node ingress, String path, Node backend, String name) {
-    Map<String, String> own = ingress.call(backend, Node.Basis.ADDRESS, "").paths;
+    Map<String, String> own = ingress.addCall(backend, Call.Basis.ADDRESS, "").paths;
     List<String> taken =
-        ingress.calls.stream().flatMap(each -> each.paths.keySet().stream()).toList();
+        ingress.calls().stream().flatMap(each -> each.paths.keySet().stream()).toList();
     String free = path;
     while (taken.contains(free)) {
       free = free.replaceFirst("/$", "") + "/" + backend.name;
@@ -144,8 +143,8 @@ final class FrontEnds {
       ingress = first;
       backends.remove(first);
       backends.addAll(0, ranked(backendsOf(first)));
-      first.calls.removeIf(each -> !each.hasShare || !backends.contains(each.to));
-      first.role = Node.Role.INGRESS;
+      first.removeCalls(each -> !each.isShareStated || !backends.contains(each.to));
+      first.becomeIngress();
       ingresses.put("", first);
       notes.assume("A proxy that becomes the ingress", first.name);
     } else {
@@ -165,9 +164,9 @@ final class FrontEnds {
   }
 
   private static List<Node> backendsOf(Node proxy) {
-    return proxy.calls.stream()
+    return proxy.calls().stream()
         .map(each -> each.to)
-        .filter(each -> each.role == Node.Role.APPLICATION && !each.isAuxiliary())
+        .filter(each -> each.role() == Node.Role.APPLICATION && !each.isAuxiliary())
         .toList();
   }
 
@@ -176,7 +175,7 @@ final class FrontEnds {
   }
 
   private static boolean statesNoCall(Node node) {
-    return node.calls.stream().allMatch(each -> each.to.isAuxiliary());
+    return node.calls().stream().allMatch(each -> each.to.isAuxiliary());
   }
 
   /** The first kind of evidence that names any application decides. */
@@ -248,28 +247,31 @@ final class FrontEnds {
       if (each.isServer()
           && !fronts.contains(each)
           && nodes.callersOf(each).stream().noneMatch(Node::isServer)) {
-        main.call(each, Node.Basis.ASSUMED, "assumed");
+        main.addCall(each, Call.Basis.ASSUMED, "assumed");
       }
     }
   }
 
   /** The routes without a stated share divide what the others leave. */
   private static void divide(Node ingress) {
-    List.copyOf(ingress.calls).stream()
+    List.copyOf(ingress.calls()).stream()
         .filter(each -> each.paths.isEmpty())
         .forEach(each -> route(ingress, "/", each.to, ""));
-    List<Node.Call> open = ingress.calls.stream().filter(each -> !each.hasShare).toList();
+    List<Call> open = ingress.calls().stream().filter(each -> !each.isShareStated).toList();
     double stated =
-        ingress.calls.stream().filter(each -> each.hasShare).mapToDouble(each -> each.share).sum();
-    double rest = Math.max(Node.OCCASIONAL_SHARE, 1 - stated);
-    Optional<Node.Call> main =
+        ingress.calls().stream()
+            .filter(each -> each.isShareStated)
+            .mapToDouble(each -> each.share)
+            .sum();
+    double rest = Math.max(Call.OCCASIONAL_SHARE, 1 - stated);
+    Optional<Call> main =
         open.stream().filter(each -> open.size() > 1 && isNamedFront(each.to)).findFirst();
     open.forEach(
         each ->
             each.share =
                 rest * (main.isEmpty() ? 1.0 / open.size() : (1 - MAIN_SHARE) / (open.size() - 1)));
     main.ifPresent(each -> each.share = rest * MAIN_SHARE);
-    double sum = ingress.calls.stream().mapToDouble(each -> each.share).sum();
-    ingress.calls.forEach(each -> each.share /= sum);
+    double sum = ingress.calls().stream().mapToDouble(each -> each.share).sum();
+    ingress.calls().forEach(each -> each.share /= sum);
   }
 }

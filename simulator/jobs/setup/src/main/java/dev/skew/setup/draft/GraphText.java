@@ -80,7 +80,7 @@ final class GraphText {
   private void writeServices(YamlWriter yaml) {
     yaml.comment("A service can call only those after it.").begin("graph");
     for (Node node : order) {
-      if (node.role != Node.Role.SYSTEM) {
+      if (node.role() != Node.Role.SYSTEM) {
         node.runtime.ifPresent(
             each ->
                 yaml.comment(
@@ -88,7 +88,7 @@ final class GraphText {
                         "The runtime of %s follows from %s.".formatted(node.name, each.evidence()),
                         200)));
         yaml.source(YamlText.compactItems(List.of(service(node))));
-        if (node.role == Node.Role.STAND_IN) {
+        if (node.role() == Node.Role.STAND_IN) {
           yaml.remark("stands in for " + node.product.orElseThrow().title());
         }
       }
@@ -99,14 +99,14 @@ final class GraphText {
   private void writeEdges(YamlWriter yaml) {
     List<Node> callers =
         order.stream()
-            .filter(each -> each.role == Node.Role.APPLICATION && !each.calls.isEmpty())
+            .filter(each -> each.role() == Node.Role.APPLICATION && !each.calls().isEmpty())
             .toList();
     if (!callers.isEmpty()) {
       yaml.comment(
           "Each remark names the evidence. Add optional: true where a failure is tolerated.");
       yaml.begin("edges");
       for (Node caller : callers) {
-        for (Node.Call call : caller.calls) {
+        for (Call call : caller.calls()) {
           yaml.source(YamlText.compactItems(List.of(edge(caller, call))));
           yaml.remark(YamlWriter.oneLine(call.evidence, 80));
         }
@@ -150,7 +150,7 @@ final class GraphText {
   private Map<String, Object> service(Node node) {
     // A process with several threads stays responsive, so it is not replaced.
     boolean hasThreads = node.runtime.flatMap(RuntimeDraft::threads).orElse(1) > 1;
-    List<String> callees = node.calls.stream().map(each -> each.to.name).toList();
+    List<String> callees = node.calls().stream().map(each -> each.to.name).toList();
     Map<String, Object> service =
         Entries.of(
             "name",
@@ -166,7 +166,7 @@ final class GraphText {
             "workerTimeout",
             hasThreads ? "none" : null);
     node.runtime.ifPresent(each -> service.putAll(each.serviceKeys()));
-    switch (node.role) {
+    switch (node.role()) {
       case INGRESS -> service.put("ingress", ingress(node));
       case CACHE -> service.put("cache", Entries.of("hitRatio", "90%"));
       case EXTERNAL -> service.put("external", Map.of());
@@ -202,31 +202,33 @@ final class GraphText {
 
   private Object ingress(Node node) {
     List<Object> routes = new ArrayList<>();
-    for (Node.Call call : node.calls) {
+    for (Call call : node.calls()) {
       for (String path : call.paths.keySet()) {
         boolean isFirst = path.equals(call.paths.keySet().iterator().next());
         double part =
-            isFirst ? 1 - Node.OCCASIONAL_SHARE * (call.paths.size() - 1) : Node.OCCASIONAL_SHARE;
+            isFirst ? 1 - Call.OCCASIONAL_SHARE * (call.paths.size() - 1) : Call.OCCASIONAL_SHARE;
         routes.add(
             ServiceGraph.route(
                 path, call.to.name, routes.isEmpty() ? null : Units.percent(part * call.share)));
       }
     }
-    if (node.hasTls) {
+    if (node.site.hasTls()) {
       notes.assume("Certificates expire in 90 days");
     }
-    return ServiceGraph.ingress(node.host, node.hasTls ? "90d" : null, routes);
+    return ServiceGraph.ingress(node.site.host(), node.site.hasTls() ? "90d" : null, routes);
   }
 
   /** The runtime that sets the defaults of a call: one to a service or an SQL database. */
   private static Optional<RuntimeDraft> runtimeOf(Node caller, Node callee) {
-    boolean isPooled = callee.role == Node.Role.SYSTEM && Pools.isPooled(callee.name);
+    boolean isPooled = callee.role() == Node.Role.SYSTEM && Pools.isPooled(callee.name);
     return caller.runtime.filter(
         any ->
-            isPooled || callee.role == Node.Role.APPLICATION || callee.role == Node.Role.EXTERNAL);
+            isPooled
+                || callee.role() == Node.Role.APPLICATION
+                || callee.role() == Node.Role.EXTERNAL);
   }
 
-  private Map<String, Object> edge(Node caller, Node.Call call) {
+  private Map<String, Object> edge(Node caller, Call call) {
     boolean needsTimeout = hasRuntimes() && runtimeOf(caller, call.to).isEmpty();
     return Entries.of(
         "from",
@@ -246,7 +248,7 @@ final class GraphText {
   }
 
   private Map<String, Object> queue(Node node) {
-    Node consumer = node.calls.get(0).to;
+    Node consumer = node.calls().get(0).to;
     int partitions = Load.size(load.rate(node) * load.seconds(consumer), 1, MAX_PARTITIONS);
     Map<String, Object> queue = Entries.of("consumer", consumer.name, "partitions", partitions);
     node.product

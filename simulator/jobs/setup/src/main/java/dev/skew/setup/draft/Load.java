@@ -65,7 +65,7 @@ final class Load {
     this.order = order;
     this.measured = measured;
     this.notes = notes;
-    List<Node> ingresses = order.stream().filter(each -> each.role == Node.Role.INGRESS).toList();
+    List<Node> ingresses = order.stream().filter(each -> each.role() == Node.Role.INGRESS).toList();
     ingresses.forEach(each -> rates.put(each, enter(each, DEFAULT_RATE / ingresses.size())));
     double found = ingresses.stream().mapToDouble(this::rate).sum();
     total = stated.map(each -> Math.max(MIN_RATE, Math.min(MAX_RATE, each))).orElse(found);
@@ -77,7 +77,7 @@ final class Load {
           "Users send 10 requests per second, a fifth of which write",
           "--set users=200/s, or add your Prometheus to --from");
     }
-    order.stream().filter(each -> each.role != Node.Role.INGRESS).forEach(this::flow);
+    order.stream().filter(each -> each.role() != Node.Role.INGRESS).forEach(this::flow);
     for (int i = order.size() - 1; i >= 0; i--) {
       time(order.get(i));
       fail(order.get(i));
@@ -140,18 +140,20 @@ final class Load {
   /** The rate of an ingress is that of its backends. */
   private double enter(Node ingress, double otherwise) {
     double known =
-        ingress.calls.stream().mapToDouble(each -> measuredRate(each.to).orElse(0)).sum();
+        ingress.calls().stream().mapToDouble(each -> measuredRate(each.to).orElse(0)).sum();
     if (known == 0) {
       notes.assume("The rate of requests to", ingress.name);
       return otherwise;
     }
     double knownShare =
-        ingress.calls.stream()
+        ingress.calls().stream()
             .filter(each -> measuredRate(each.to).isPresent())
             .mapToDouble(each -> each.share)
             .sum();
     double rate = known / knownShare;
-    ingress.calls.forEach(each -> measuredRate(each.to).ifPresent(own -> each.share = own / rate));
+    ingress
+        .calls()
+        .forEach(each -> measuredRate(each.to).ifPresent(own -> each.share = own / rate));
     if (rate < MIN_RATE || rate > MAX_RATE) {
       notes.assume("The measured rate is kept between 1 and 200,000 requests per second");
     }
@@ -161,13 +163,13 @@ final class Load {
   private void flow(Node node) {
     double fixed = node.isBackground ? 1 / BACKGROUND_SECONDS : 0;
     double adjustable = 0;
-    List<Node.Call> calls = new ArrayList<>();
+    List<Call> calls = new ArrayList<>();
     for (Node caller : order) {
-      for (Node.Call call : caller.calls) {
+      for (Call call : caller.calls()) {
         boolean isFixed =
-            caller.role == Node.Role.INGRESS
-                || caller.role == Node.Role.QUEUE
-                || call.hasShare
+            caller.role() == Node.Role.INGRESS
+                || caller.role() == Node.Role.QUEUE
+                || call.isShareStated
                 || call.isMeasured();
         if (call.cache == node || (call.to == node && isFixed)) {
           fixed += rate(caller) * call.share;
@@ -187,14 +189,11 @@ final class Load {
     } else if (scale * measuredRate(node).orElse(0) > 1.5 * rate(node)) {
       notes.omit("The part of the measured rate that known callers do not explain", node.name);
     }
-    node.calls.stream().filter(Node.Call::isMeasured).forEach(each -> measureShare(node, each));
+    node.calls().stream().filter(Call::isMeasured).forEach(each -> measureShare(node, each));
   }
 
-  private void measureShare(Node caller, Node.Call call) {
-    double calls =
-        call.perRequest > 0
-            ? call.perRequest
-            : call.perSecond / measuredRate(caller).orElse(rate(caller) / scale);
+  private void measureShare(Node caller, Call call) {
+    double calls = call.measuredPerRequest(measuredRate(caller).orElse(rate(caller) / scale));
     call.share = Math.max(MIN_SHARE, Math.min(1, calls));
     if (calls > 1.5) {
       notes.omit("Repetitions of a call within one request", caller.arrow(call.to));
@@ -203,9 +202,9 @@ final class Load {
 
   private void time(Node node) {
     double calls =
-        node.role == Node.Role.QUEUE
+        node.role() == Node.Role.QUEUE
             ? 0
-            : node.calls.stream().mapToDouble(each -> each.share * seconds(each.to)).sum();
+            : node.calls().stream().mapToDouble(each -> each.share * seconds(each.to)).sum();
     Optional<Traffic.Latency> latency = traffic(node).flatMap(Traffic::latency);
     Traffic.Latency own =
         latency
@@ -247,7 +246,7 @@ final class Load {
   double impact(@Nullable Node broken) {
     Map<Node, Double> failures = failures(broken);
     return order.stream()
-        .filter(each -> each.role == Node.Role.INGRESS)
+        .filter(each -> each.role() == Node.Role.INGRESS)
         .mapToDouble(each -> failures.getOrDefault(each, 0.0) * rate(each) / total)
         .sum();
   }
@@ -257,11 +256,11 @@ final class Load {
     for (int i = order.size() - 1; i >= 0; i--) {
       Node node = order.get(i);
       double success = node == broken ? 0 : 1 - errors(node);
-      for (Node.Call call : node.calls) {
+      for (Call call : node.calls()) {
         double failing = call.share * failures.getOrDefault(call.to, 0.0);
-        if (node.role == Node.Role.INGRESS) {
+        if (node.role() == Node.Role.INGRESS) {
           success -= failing;
-        } else if (node.role != Node.Role.QUEUE && !call.isOptional) {
+        } else if (node.role() != Node.Role.QUEUE && !call.isOptional) {
           success *= 1 - failing * (call.cache == null ? 1 : MISS_RATIO);
         }
       }

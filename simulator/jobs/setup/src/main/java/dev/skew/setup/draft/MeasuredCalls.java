@@ -42,9 +42,9 @@ final class MeasuredCalls {
       Optional<Node> caller = call.caller().isEmpty() ? Optional.empty() : find(call.caller(), "");
       if (call.caller().isEmpty() && call.kind() == ObservedCall.Kind.REQUEST) {
         find(call.callee(), "")
-            .filter(each -> each.role == Node.Role.APPLICATION)
+            .filter(each -> each.role() == Node.Role.APPLICATION)
             .ifPresent(each -> enter(each, call));
-      } else if (caller.filter(each -> each.role == Node.Role.APPLICATION).isPresent()) {
+      } else if (caller.filter(each -> each.role() == Node.Role.APPLICATION).isPresent()) {
         add(caller.get(), call);
         if (call.kind() == ObservedCall.Kind.REQUEST) {
           measured.add(caller.get());
@@ -78,7 +78,7 @@ final class MeasuredCalls {
             .or(() -> Products.byPort(observed.port()));
     Optional<Node> callee = find(observed.callee(), caller.component.namespace());
     if (observed.kind() == ObservedCall.Kind.MESSAGE
-        && callee.filter(each -> each.role == Node.Role.APPLICATION).isPresent()) {
+        && callee.filter(each -> each.role() == Node.Role.APPLICATION).isPresent()) {
       Node consumer = callee.get();
       Node broker =
           firstCallee(consumer, Node::carriesMessages)
@@ -97,7 +97,7 @@ final class MeasuredCalls {
   }
 
   private static Optional<Node> firstCallee(Node caller, Predicate<Node> filter) {
-    return caller.calls.stream().map(each -> each.to).filter(filter).findFirst();
+    return caller.calls().stream().map(each -> each.to).filter(filter).findFirst();
   }
 
   private Node addBroker(Node publisher, ObservedCall observed, Optional<Product> product) {
@@ -106,13 +106,11 @@ final class MeasuredCalls {
   }
 
   private void addTraffic(Node caller, Node callee, ObservedCall observed) {
-    Node.Call call = caller.call(callee, Node.Basis.TRAFFIC, observed.evidence());
+    Call call = caller.addCall(callee, Call.Basis.TRAFFIC, observed.evidence());
     if (!call.evidence.equals(observed.evidence())) {
       return; // another metric has shown this call, under another name of the callee
     }
-    call.perSecond += observed.traffic().perSecond().orElse(0);
-    // A measured ratio stays above 0, which would mean that it is unknown.
-    observed.perRequest().ifPresent(ratio -> call.perRequest += Math.max(ratio, Double.MIN_NORMAL));
+    call.addMeasurement(observed);
     if (!callee.holdsData()) {
       received.computeIfAbsent(callee, key -> new ArrayList<>()).add(observed.traffic());
     }
@@ -143,10 +141,9 @@ final class MeasuredCalls {
   }
 
   private void dropUnobserved(Node caller) {
-    for (Node.Call call : List.copyOf(caller.calls)) {
+    for (Call call : List.copyOf(caller.calls())) {
       if (!call.isCertain() && !call.to.holdsData() && !call.isOptional) {
-        caller.calls.remove(call);
-        caller.excluded.add(call.to);
+        caller.exclude(call.to);
         notes.ask(
             Weights.UNOBSERVED_CALL,
             "Left out, because the metrics show no such call",

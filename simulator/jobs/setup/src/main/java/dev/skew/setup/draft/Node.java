@@ -1,24 +1,30 @@
 package dev.skew.setup.draft;
 
 import dev.skew.rehearse.init.Component;
+import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.init.Setting;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
-/** A service or a data store of the draft. The steps of drafting fill in its fields. */
+/**
+ * A service or a data store of the draft. {@link Nodes} creates it, and the later steps in {@link
+ * Starter} add its calls and refine its role.
+ *
+ * <p>A node has at most one call to each other node. It never calls itself, a removed node, or one
+ * that it has excluded.
+ */
 final class Node {
 
   /** What a node becomes in the scenario. */
@@ -34,96 +40,12 @@ final class Node {
     SYSTEM
   }
 
-  /** How the inputs state a call, from the strongest evidence to none. */
-  enum Basis {
-    CORRECTION,
-    TRAFFIC,
-    ADDRESS,
-    START_ORDER,
-    /**
-     * An address in a shared set of variables, which may list services that the caller never uses.
-     */
-    DIRECTORY,
-    ASSUMED
-  }
-
-  /** A dependency, or a route of an ingress. */
-  static final class Call {
-    final Node to;
-    final Basis basis;
-    final String evidence;
-    double share = 1;
-    boolean isOptional;
-
-    /** Whether only the name of a setting suggests the call, without an address. */
-    boolean isByName;
-
-    /** Whether the user has stated the share of requests that make this call. */
-    boolean hasShare;
-
-    /** The measured requests per second; 0 if they are unknown. */
-    double perSecond;
-
-    /** The measured calls for each request of the caller; 0 if they are unknown. */
-    double perRequest;
-
-    /** The paths of a route, each with the name of the object that defines it. */
-    final Map<String, String> paths = new LinkedHashMap<>();
-
-    @Nullable Node cache;
-
-    Call(Node to, Basis basis, String evidence) {
-      this.to = to;
-      this.basis = basis;
-      this.evidence = evidence;
-      this.isOptional = to.isAuxiliary();
-      this.share = to.is(Product.Kind.AUXILIARY) ? OCCASIONAL_SHARE : 1;
-    }
-
-    boolean isMeasured() {
-      return perSecond > 0 || perRequest > 0;
-    }
-
-    /** Takes a part of the share and the measurements of another call. */
-    void take(Call other, double part) {
-      share = other.share * part;
-      perSecond = other.perSecond * part;
-      perRequest = other.perRequest * part;
-      isOptional = other.isOptional;
-      hasShare = other.hasShare;
-    }
-
-    /** Whether the user stated the call or traffic shows it, so that no guess may change it. */
-    boolean isCertain() {
-      return basis == Basis.CORRECTION || basis == Basis.TRAFFIC;
-    }
-  }
-
-  /** The assumed share of requests that call an auxiliary product, such as a mail server. */
-  static final double OCCASIONAL_SHARE = 0.01;
-
-  /** A longer command is a script, whose words can mean anything. */
-  private static final int MAX_COMMAND_LENGTH = 500;
-
-  /**
-   * An option with its value, as in {@code --workers=4} or {@code --workers 4}. A shell's {@code
-   * -c} is excluded, because its value is the command.
-   */
-  private static final String OPTION = "\\s-(?!c\\s)(\\S*=\\S*|\\S+(\\s+[^-\\s]\\S*)?)";
-
-  private static final String PARENT_DIRECTORIES = "\\S*/";
-
-  /** The parts of a command that do not say what kind of program it runs. */
-  private static final Pattern OPTIONS_AND_DIRECTORIES =
-      Pattern.compile(OPTION + "|" + PARENT_DIRECTORIES);
-
   final String name;
-  final Component component;
-  final Optional<Product> product;
-  final List<Call> calls = new ArrayList<>();
 
-  /** The variables that hold the plain address of a callee. */
-  final Map<String, String> addresses = new TreeMap<>();
+  /** The first of the components that this node represents. */
+  final Component component;
+
+  final Optional<Product> product;
 
   /** The instances of each product that this node represents, by title. */
   final Map<String, Integer> products = new TreeMap<>();
@@ -131,8 +53,8 @@ final class Node {
   /** The configuration of all components that this node represents. */
   final List<Setting> settings = new ArrayList<>();
 
-  /** The nodes that this node is known not to call. */
-  final Set<Node> excluded = new HashSet<>(); // never iterated
+  /** The variables that hold the plain address of a callee. */
+  final Map<String, String> addresses = new TreeMap<>();
 
   /** The brokers whose messages this node is known to consume. */
   final Set<Node> subscriptions = new LinkedHashSet<>();
@@ -140,40 +62,86 @@ final class Node {
   /** Whether users are known to call this node. */
   boolean isEntry;
 
-  /** Whether the user has left this node out of the draft. */
-  boolean isRemoved;
-
-  /** The settings of a simulated system, by top-level key. */
-  Map<String, Object> sections = Map.of();
+  /** Whether no request reaches this node, so that it makes its calls on a schedule. */
+  boolean isBackground;
 
   /** Whether the servers of another system need this node, so that it needs no callers. */
   boolean isUsedBySystem;
 
+  /** For an application, the stack that its files or metrics show. */
   Optional<RuntimeDraft> runtime = Optional.empty();
 
-  /**
-   * The broker that holds this queue. A broker's own node serves as the queue of its first
-   * consumer.
-   */
-  Node broker = this;
+  /** For an ingress, how users reach it. */
+  Site site = Site.UNNAMED;
 
-  Role role;
-  int replicas;
-  String host = "";
+  /** For a simulated system, its settings in the scenario, by top-level key. */
+  Map<String, Object> sections = Map.of();
 
-  /** For an ingress, the namespace of its routes. */
-  String namespace = "";
-
-  boolean hasTls;
-
-  /** Whether no request reaches this node, so that it makes its calls on a schedule. */
-  boolean isBackground;
+  private final ProgramKind program;
+  private final List<Call> calls = new ArrayList<>();
+  private final Set<Node> excluded = new HashSet<>(); // never iterated
+  private Role role;
+  private int replicas;
+  private boolean isRemoved;
+  private Node shownAs = this;
 
   Node(String name, Component component, Optional<Product> product, Role role) {
     this.name = name;
     this.component = component;
     this.product = product;
     this.role = role;
+    this.program = ProgramKind.of(name, component);
+  }
+
+  /** A placeholder for a component that the user has left out. Calls to it are ignored. */
+  static Node removed(String name, Component component, Optional<Product> product, Role role) {
+    Node node = new Node(name, component, product, role);
+    node.isRemoved = true;
+    return node;
+  }
+
+  boolean isRemoved() {
+    return isRemoved;
+  }
+
+  /** Adds a component that this node represents, such as one server of a database. */
+  void addMember(Component member, Optional<Product> memberProduct) {
+    settings.addAll(member.settings());
+    replicas += member.replicas();
+    memberProduct.ifPresent(each -> products.merge(each.title(), member.replicas(), Integer::sum));
+  }
+
+  /** Takes the size and the settings that a simulated system has chosen for its servers. */
+  void configure(InitSupport.Servers servers) {
+    require(role == Role.SYSTEM, "is not a simulated system");
+    replicas = servers.count();
+    sections = servers.sections();
+  }
+
+  Role role() {
+    return role;
+  }
+
+  void becomeIngress() {
+    require(is(Product.Kind.PROXY), "is not a proxy");
+    role = Role.INGRESS;
+  }
+
+  void becomeCache() {
+    require(is(Product.Kind.CACHE), "is not a cache");
+    role = Role.CACHE;
+  }
+
+  /** The broker can be this node, which then serves as the queue of its first consumer. */
+  void becomeQueueOf(Node broker) {
+    require(carriesMessages(), "cannot hold a queue");
+    role = Role.QUEUE;
+    shownAs = broker;
+  }
+
+  /** The node that a report shows for this one: the broker for a queue, and otherwise itself. */
+  Node shownAs() {
+    return shownAs;
   }
 
   boolean is(Product.Kind kind) {
@@ -193,35 +161,21 @@ final class Node {
     return is(Product.Kind.FLAGS) || is(Product.Kind.AUXILIARY);
   }
 
-  /** Whether it is a broker, or a cache in which job libraries keep their queues. */
+  /** Whether this node is a broker, or a cache in which job libraries keep their queues. */
   boolean carriesMessages() {
     return is(Product.Kind.BROKER)
-        || product.filter(each -> each.equals(Products.byScheme("redis").orElse(null))).isPresent();
+        || (product.isPresent() && product.equals(Products.byScheme("redis")));
   }
 
   boolean isWorker() {
-    return isNamedOrRuns(Words.WORKER) && !isNamedOrRuns(Words.SCHEDULER);
+    return program == ProgramKind.WORKER;
   }
 
-  /** Whether it may answer the requests of users or services. */
+  /** Whether this node may answer the requests of users or services. */
   boolean isServer() {
-    return !component.listener().hosts().isEmpty()
-        && !isAuxiliary()
-        && !isNamedOrRuns(Words.WORKER)
-        && !isNamedOrRuns(Words.SCHEDULER);
-  }
-
-  /** Whether the node's name or its command has one of the words. */
-  private boolean isNamedOrRuns(Words words) {
-    String command =
-        component.settings().stream()
-            .filter(each -> each.origin() == Setting.Origin.ARGUMENTS)
-            .map(Setting::value)
-            .findFirst()
-            .orElse("");
-    return words.areIn(name)
-        || (command.length() < MAX_COMMAND_LENGTH
-            && words.areIn(OPTIONS_AND_DIRECTORIES.matcher(command).replaceAll(" ")));
+    return program == ProgramKind.OTHER
+        && !component.listener().hosts().isEmpty()
+        && !isAuxiliary();
   }
 
   /**
@@ -245,42 +199,67 @@ final class Node {
         replicas, component.container().map(Component.Container::mostReplicas).orElse(0));
   }
 
+  /** A read-only view of the calls, in the order in which they were added. */
+  List<Call> calls() {
+    return Collections.unmodifiableList(calls);
+  }
+
   boolean calls(Node other) {
-    return calls.stream().anyMatch(each -> each.to == other);
+    return callTo(other).isPresent();
+  }
+
+  Optional<Call> callTo(Node other) {
+    return calls.stream().filter(each -> each.to == other).findFirst();
+  }
+
+  Call addCall(Node to, Call.Basis basis, String evidence) {
+    return addCall(Call.of(to, basis, evidence));
   }
 
   /**
    * Adds a call and returns it. If an existing call to the same node has evidence that is at least
-   * as strong, keeps and returns that call instead.
+   * as strong, keeps and returns that call instead. A call that this node must not make is returned
+   * without being added, so changes to it have no effect.
    */
-  Call call(Node to, Basis basis, String evidence) {
-    return add(new Call(to, basis, evidence));
-  }
-
-  /** Adds a call that only the name of a setting suggests. */
-  void callByName(Node to, String setting) {
-    Call call = new Call(to, Basis.ADDRESS, "by the name " + setting);
-    call.isByName = true;
-    add(call);
-  }
-
-  private Call add(Call call) {
-    Node to = call.to;
-    for (int i = 0; i < calls.size(); i++) {
-      if (calls.get(i).to == to) {
-        calls.set(i, call.basis.compareTo(calls.get(i).basis) < 0 ? call : calls.get(i));
-        return calls.get(i);
+  Call addCall(Call call) {
+    Optional<Call> existing = callTo(call.to);
+    if (existing.isEmpty()) {
+      if (mayCall(call.to)) {
+        calls.add(call);
       }
+      return call;
     }
-    if (to != this && !to.isRemoved && !excluded.contains(to)) {
-      calls.add(call);
+    if (call.basis.isStrongerThan(existing.get().basis)) {
+      calls.set(calls.indexOf(existing.get()), call);
+      return call;
     }
-    return call;
+    return existing.get();
   }
 
-  /** The subject of a correction of a call, as in {@code web:stock}. */
-  String pair(Node to) {
-    return name + ":" + to.name;
+  private boolean mayCall(Node other) {
+    return other != this && !other.isRemoved && !excludes(other);
+  }
+
+  /** Returns whether any call was removed. */
+  boolean removeCalls(Predicate<Call> filter) {
+    return calls.removeIf(filter);
+  }
+
+  /** Removes all calls and returns them. */
+  List<Call> takeCalls() {
+    List<Call> taken = new ArrayList<>(calls);
+    calls.clear();
+    return taken;
+  }
+
+  /** Removes the call to another node, and ignores any later evidence of it. */
+  void exclude(Node other) {
+    excluded.add(other);
+    removeCalls(each -> each.to == other);
+  }
+
+  boolean excludes(Node other) {
+    return excluded.contains(other);
   }
 
   /** This node and all that it calls, directly or not. */
@@ -288,12 +267,28 @@ final class Node {
     Set<Node> seen = new LinkedHashSet<>(List.of(this));
     Deque<Node> open = new ArrayDeque<>(seen);
     while (!open.isEmpty()) {
-      open.remove().calls.stream().map(each -> each.to).filter(seen::add).forEach(open::add);
+      for (Call call : open.remove().calls) {
+        if (seen.add(call.to)) {
+          open.add(call.to);
+        }
+      }
     }
     return seen;
   }
 
+  /** A call as a correction names it, such as {@code web:stock}. */
+  String pair(Node to) {
+    return name + ":" + to.name;
+  }
+
+  /** A call as a note names it, such as {@code web -> stock}. */
   String arrow(Node to) {
     return name + " -> " + to.name;
+  }
+
+  private void require(boolean condition, String problem) {
+    if (!condition) {
+      throw new IllegalStateException(name + " " + problem);
+    }
   }
 }

@@ -86,9 +86,7 @@ final class Nodes {
     unused.remove(correction);
     Corrections.Kind kind = correction.kind();
     if (kind == Corrections.Kind.NONE) {
-      Node removed = new Node(subject, component, product, role);
-      removed.isRemoved = true;
-      return removed;
+      return Node.removed(subject, component, product, role);
     }
     // A proxy that users call stays a proxy, so that it can become the ingress.
     Optional<Product> newProduct =
@@ -148,10 +146,7 @@ final class Nodes {
         byName.computeIfAbsent(
             name, key -> new Node(key, component, product, isSeparate ? Node.Role.STAND_IN : role));
     byComponent.putIfAbsent(plain(component.name()), node);
-    node.settings.addAll(component.settings());
-    node.replicas += component.replicas();
-    product.ifPresent(
-        each -> node.products.merge(each.title(), component.replicas(), Integer::sum));
+    node.addMember(component, product);
     if (byName.size() > Application.MAX_SERVICES) {
       throw new InitException(
           "the inputs describe more than %d services; name the files of one application"
@@ -167,8 +162,7 @@ final class Nodes {
     for (Node node : with(Node.Role.SYSTEM)) {
       InitSupport.Servers servers =
           Plugins.named(InitSupport.class, node.name).orElseThrow().servers(node.products);
-      node.replicas = servers.count();
-      node.sections = servers.sections();
+      node.configure(servers);
       new TreeMap<>(servers.uses()).forEach((system, count) -> addUsedSystem(node, system, count));
     }
   }
@@ -197,7 +191,7 @@ final class Nodes {
   }
 
   List<Node> with(Node.Role role) {
-    return byName.values().stream().filter(each -> each.role == role).toList();
+    return byName.values().stream().filter(each -> each.role() == role).toList();
   }
 
   List<Node> callersOf(Node node) {

@@ -41,7 +41,7 @@ final class Pools {
    * @param open the most connections of an instance
    * @param isAssumed whether neither the inputs nor a runtime say so
    */
-  private record Pool(Node caller, Node.Call call, int open, boolean isAssumed) {}
+  private record Pool(Node caller, Call call, int open, boolean isAssumed) {}
 
   /**
    * The connections that pools can open to one database. At the peak, autoscalers and rollouts have
@@ -59,7 +59,7 @@ final class Pools {
 
   private final Load load;
   private final Notes notes;
-  private final Map<Node.Call, Object> written = new HashMap<>(); // never iterated
+  private final Map<Call, Object> written = new HashMap<>(); // never iterated
 
   /**
    * Adds the limits to the sections of the databases.
@@ -72,11 +72,11 @@ final class Pools {
     for (Node database : order) {
       List<Pool> pools = new ArrayList<>();
       for (Node caller : order) {
-        caller.calls.stream()
+        caller.calls().stream()
             .filter(each -> each.to == database && database.isDatabase())
             .forEach(each -> pools.add(pool(caller, each, workers)));
       }
-      if (database.role == Node.Role.SYSTEM) {
+      if (database.role() == Node.Role.SYSTEM) {
         limitOf(database.name, database.products).ifPresent(each -> fit(database, pools, each));
       }
     }
@@ -93,11 +93,11 @@ final class Pools {
   }
 
   /** The value of an edge's key {@code pool}; null for the default. */
-  @Nullable Object of(Node.Call call) {
+  @Nullable Object of(Call call) {
     return written.get(call);
   }
 
-  private Pool pool(Node caller, Node.Call call, ToIntFunction<Node> workers) {
+  private Pool pool(Node caller, Call call, ToIntFunction<Node> workers) {
     double busy = load.rate(caller) * call.share * load.seconds(call.to) / caller.instances();
     int needed = Load.size(busy, MIN_SIZE, MAX_SIZE);
     boolean isSql = isPooled(call.to.name);

@@ -218,14 +218,14 @@ final class ProfileFile {
    */
   void nameRoutes(Node ingress) {
     Map<String, String> names = new LinkedHashMap<>();
-    ingress.calls.forEach(each -> names.putAll(each.paths));
+    ingress.calls().forEach(each -> names.putAll(each.paths));
     names.values().removeIf(name -> !name.matches("[a-z0-9.-]{1,253}"));
     Map<String, Object> service = section(services, ingress.name);
     List<Object> steps = new ArrayList<>();
     if (service.get("metric_relabel_configs") instanceof List<?> adopted) {
       steps.addAll(adopted);
-    } else if (!names.isEmpty() && ingress.namespace.matches("[a-z0-9-]{1,63}")) {
-      steps.add(relabel(List.of("exported_namespace"), ".+", ingress.namespace));
+    } else if (!names.isEmpty() && ingress.site.namespace().matches("[a-z0-9-]{1,63}")) {
+      steps.add(relabel(List.of("exported_namespace"), ".+", ingress.site.namespace()));
     }
     if (Set.copyOf(names.values()).size() == 1) {
       steps.add(relabel(List.of("ingress"), ".+", names.values().iterator().next()));

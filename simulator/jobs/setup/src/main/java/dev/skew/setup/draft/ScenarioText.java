@@ -61,9 +61,9 @@ final class ScenarioText {
     layout.ifPresent(each -> groups.add(Entries.of("role", each.role(), "count", each.nodes())));
     for (Node node : order) {
       Integer count = node.instances() == 1 ? null : node.instances();
-      if (node.role == Node.Role.SYSTEM) {
+      if (node.role() == Node.Role.SYSTEM) {
         groups.add(Entries.of("role", node.name, "count", count));
-      } else if (!node.isHosted() && (node.role != Node.Role.EXTERNAL || count != null)) {
+      } else if (!node.isHosted() && (node.role() != Node.Role.EXTERNAL || count != null)) {
         groups.add(ServiceGraph.nodes(node.name, count));
       }
     }
@@ -77,7 +77,7 @@ final class ScenarioText {
   private void workloads() {
     List<Object> workloads = new ArrayList<>();
     for (Node node : order) {
-      if (node.role == Node.Role.INGRESS) {
+      if (node.role() == Node.Role.INGRESS) {
         double sample = load.rate(node) * simulatedRate() / load.total();
         boolean isSampled = load.total() > MAX_SIMULATED_RATE;
         workloads.add(
@@ -105,7 +105,7 @@ final class ScenarioText {
   private void failure() {
     Node broken = victim();
     String command =
-        broken.role == Node.Role.SYSTEM
+        broken.role() == Node.Role.SYSTEM
             ? ChaosLine.chaos(NodeFault.Crash.class)
                 .with("kind", "kill")
                 .on(broken.name + "-0")
@@ -139,21 +139,22 @@ final class ScenarioText {
         order.stream()
             .filter(
                 each ->
-                    each.role == Node.Role.APPLICATION
-                        || each.role == Node.Role.STAND_IN
+                    each.role() == Node.Role.APPLICATION
+                        || each.role() == Node.Role.STAND_IN
                         || recoversAtOnce(each))
             .toList();
     Map<Node, Long> percents = new HashMap<>(); // never iterated
     candidates.forEach(each -> percents.put(each, Math.round(100 * load.impact(each))));
     Predicate<Node> isFront =
-        node -> order.stream().anyMatch(each -> each.role == Node.Role.INGRESS && each.calls(node));
+        node ->
+            order.stream().anyMatch(each -> each.role() == Node.Role.INGRESS && each.calls(node));
     return candidates.stream()
         .max(
             Comparator.comparing(
                     (Node each) ->
                         !isFront.test(each) && percents.getOrDefault(each, 0L) >= 100 * MIN_IMPACT)
                 .thenComparing(each -> percents.getOrDefault(each, 0L))
-                .thenComparing(each -> each.role == Node.Role.APPLICATION)
+                .thenComparing(each -> each.role() == Node.Role.APPLICATION)
                 .thenComparing(each -> order.stream().filter(caller -> caller.calls(each)).count())
                 .thenComparing(each -> -order.indexOf(each)))
         .orElseThrow();
@@ -161,7 +162,7 @@ final class ScenarioText {
 
   /** A failover, or a health check that calls the database, would make the outcome uncertain. */
   private boolean recoversAtOnce(Node node) {
-    return node.role == Node.Role.SYSTEM
+    return node.role() == Node.Role.SYSTEM
         && Pools.isPooled(node.name)
         && node.instances() == 1
         && order.stream()

@@ -151,7 +151,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     Map<Node, Traffic> traffic =
         new MeasuredCalls(inventory, nodes, stated.outside(), notes).apply(measurements.calls());
     List<Node> order = connect(inventory, stated, nodes, corrections, notes);
-    Node main = order.get(0).calls.get(0).to;
+    Node main = order.get(0).calls().get(0).to;
     Map<Node, Program> programs =
         MeasuredServices.match(measurements, nodes.with(Node.Role.APPLICATION), main, notes);
     MeasuredServices.chooseRuntimes(

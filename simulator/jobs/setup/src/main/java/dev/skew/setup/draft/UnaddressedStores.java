@@ -25,7 +25,7 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
       addByScheme(caller, setting);
       addByName(caller, setting);
     }
-    if (caller.calls.stream().noneMatch(call -> Pools.isPooled(call.to.name))) {
+    if (caller.calls().stream().noneMatch(call -> Pools.isPooled(call.to.name))) {
       caller.component.settings().stream()
           .filter(UnaddressedStores::isMissingSet)
           .forEach(each -> askAboutMissingSet(caller, each.value()));
@@ -60,8 +60,9 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
   }
 
   private void addForCredential(Node caller, Setting setting, Product product) {
-    if (caller.calls.stream().noneMatch(call -> fits(call.to, product))) {
-      existingStore(product, "").ifPresent(store -> caller.callByName(store, setting.key()));
+    if (caller.calls().stream().noneMatch(call -> fits(call.to, product))) {
+      existingStore(product, "")
+          .ifPresent(store -> caller.addCall(Call.byName(store, setting.key())));
     }
   }
 
@@ -69,7 +70,7 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
    * The value of a missing setting starts with the name of the secret or config map that has it.
    */
   private void addForAddress(Node caller, Setting setting, Product product) {
-    if (caller.calls.stream().anyMatch(call -> fits(call.to, product) && !call.isByName)) {
+    if (caller.calls().stream().anyMatch(call -> fits(call.to, product) && !call.isByName)) {
       return;
     }
     String evidence = isMissingSet(setting) ? setting.value() : setting.key();
@@ -80,12 +81,13 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
     // Except for an SQL database, an empty variable more often turns a feature off.
     boolean isSet = !setting.value().isEmpty() || Pools.isPooled(product.system());
     if (existing.isPresent()) {
-      caller.callByName(existing.get(), evidence);
+      caller.addCall(Call.byName(existing.get(), evidence));
     } else if (isSet && outside.deployed(node -> fits(node, product)).isEmpty()) {
       String identity = product.isDatabase() ? stem : "";
       String name = identity.isEmpty() ? product.title() : secret;
-      caller.callByName(
-          outside.add(caller, name, Optional.of(product), identity, evidence), evidence);
+      caller.addCall(
+          Call.byName(
+              outside.add(caller, name, Optional.of(product), identity, evidence), evidence));
     }
   }
 
