@@ -4925,6 +4925,10 @@ components:
         interrupted: { type: boolean, description: Whether some seeds did not run. }
         assumptions: { type: array, items: { type: string } }
         warnings: { type: array, items: { type: string } }
+        historyWarnings:
+          description: Why the history before the runs is missing or may be unrealistic, judging by the first seed. Absent if there is no such reason.
+          type: array
+          items: { type: string }
         criteria:
           description: The number of runs with each result, by success criterion.
           type: object

@@ -58,7 +58,7 @@ public final class DebtJob {
   private static ConflictCounts count(String side, RunRequest run, SimulationRunner runner) {
     ConflictCounter counter = new ConflictCounter();
     SeedRequest request =
-        SeedRequest.inSweep(run, AlertingConfig.of(run.scenario().builtInRules()));
+        SeedRequest.withoutDetails(run, AlertingConfig.of(run.scenario().builtInRules()));
     SeedReport result = SeedJob.run(request, counter, runner, /* wallNanos= */ () -> 0);
     Report report = result.run().report();
     if (!result.isComplete()) {

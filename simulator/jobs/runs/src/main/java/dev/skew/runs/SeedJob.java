@@ -1,6 +1,7 @@
 package dev.skew.runs;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RuleErrors;
 import dev.skew.rehearse.run.Run;
@@ -32,11 +33,14 @@ public final class SeedJob {
   private final Optional<Monitoring> monitoring;
   private final Optional<AlertWarnings> warnings;
   private final Optional<RunOverview> overview;
+  private final List<String> historyWarnings;
   private final LongSupplier wallNanos;
   private final long startNanos;
 
   private SeedJob(SeedRequest request, LongSupplier wallNanos) {
     this.request = request;
+    this.historyWarnings =
+        request.wants(Detail.HISTORY_WARNINGS) ? Calibration.warningsOf(request.run()) : List.of();
     this.monitoring = monitoringFor(request);
     this.warnings = monitoring.flatMap(each -> warningsFor(request, each));
     this.overview =
@@ -151,6 +155,7 @@ public final class SeedJob {
         endNanos >= request.run().endNanos(),
         monitoring,
         overview,
-        warnings.map(each -> each.messages(endNanos)).orElse(List.of()));
+        warnings.map(each -> each.messages(endNanos)).orElse(List.of()),
+        historyWarnings);
   }
 }

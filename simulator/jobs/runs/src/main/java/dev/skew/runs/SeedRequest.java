@@ -21,22 +21,31 @@ public record SeedRequest(
     /** Every alert and page, and the telemetry from which they follow. */
     ALERTS,
     /** The faults and their effect on users, for summaries and charts. */
-    OVERVIEW
+    OVERVIEW,
+    /** Why the history before the run is missing or may be unrealistic. */
+    HISTORY_WARNINGS
   }
 
   public SeedRequest {
     details = Set.copyOf(details);
   }
 
-  /** A seed of a sweep, which reports no details. */
-  public static SeedRequest inSweep(RunRequest run, AlertingConfig alerting) {
+  public static SeedRequest withoutDetails(RunRequest run, AlertingConfig alerting) {
     return new SeedRequest(run, alerting, false, Set.of());
   }
 
-  /** The same request for another seed. */
-  public SeedRequest withSeed(long seed) {
+  /** The request of a sweep, with its first seed. See {@link #forSeed} for the others. */
+  public static SeedRequest ofSweep(RunRequest first, AlertingConfig alerting) {
+    return new SeedRequest(first, alerting, false, Set.of(Detail.HISTORY_WARNINGS));
+  }
+
+  /**
+   * The request for any seed of the sweep that starts with this one. Only the first seed reports
+   * details, because checking a history can take longer than the run itself.
+   */
+  public SeedRequest forSeed(long seed) {
     RunRequest other = new RunRequest(run.scenario(), seed, run.commands(), run.untilNanos());
-    return new SeedRequest(other, alerting, hasOwnRules, details);
+    return new SeedRequest(other, alerting, hasOwnRules, seed == run.seed() ? details : Set.of());
   }
 
   boolean wants(Detail detail) {

@@ -48,7 +48,7 @@ public class SeedJobTest {
 
   @Test
   void detailsAddToTheReportWithoutChangingTheRun() {
-    SeedReport plain = runWhole(SeedRequest.inSweep(run, alerting));
+    SeedReport plain = runWhole(SeedRequest.ofSweep(run, alerting));
     SeedReport detailed =
         runWhole(new SeedRequest(run, alerting, true, EnumSet.allOf(SeedRequest.Detail.class)));
 
@@ -69,7 +69,7 @@ public class SeedJobTest {
 
   @Test
   void aRunInSlicesGivesTheSameReport() {
-    SeedRequest request = SeedRequest.inSweep(run, alerting);
+    SeedRequest request = SeedRequest.ofSweep(run, alerting);
 
     Optional<SeedReport> report;
     try (SeedJob.Sliced sliced = SeedJob.start(request, RunListener.NONE, () -> 0)) {

@@ -21,7 +21,7 @@ public record SeedRun(SeedOutcome outcome, String json, @Nullable ConflictCounts
   static SeedRun of(SeedReport report, ConflictCounter conflicts) {
     FinishedRun run = report.run();
     return new SeedRun(
-        SeedOutcome.of(run),
+        report.outcome(),
         JsonText.object(report::writeJson) + "\n",
         report.isComplete() ? conflicts.counts(run.report()) : null);
   }

@@ -114,7 +114,10 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
       inFlight.put(worker, task);
       worker.tell(
           new SweepWorker.Work(
-              spec.workloads().get(task.workload()), task.seed(), getContext().getSelf()));
+              spec.workloads().get(task.workload()),
+              spec.firstSeed(),
+              task.seed(),
+              getContext().getSelf()));
     }
     if (!isOver && waiting.isEmpty() && inFlight.isEmpty()) {
       isOver = true;

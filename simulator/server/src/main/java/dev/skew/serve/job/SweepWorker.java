@@ -29,15 +29,19 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
 
   sealed interface Command {}
 
-  /** A seed to run. */
-  record Work(Workload workload, long seed, ActorRef<JobCommand> replyTo)
+  /** A seed to run, of the sweep that starts with {@code firstSeed}. */
+  record Work(Workload workload, long firstSeed, long seed, ActorRef<JobCommand> replyTo)
       implements Command, PeerMessage {}
 
   private record SweepListing(Receptionist.Listing listing) implements Command {}
 
   private record Running(SeedJob.Sliced run, ConflictCounter conflicts) {}
 
-  private record Prepared(Workload workload, SeedRequest request) {}
+  private record Prepared(Workload workload, SeedRequest request) {
+    boolean isFor(Work work) {
+      return workload.equals(work.workload()) && request.run().seed() == work.firstSeed();
+    }
+  }
 
   private enum Slice implements Command {
     NEXT
@@ -118,10 +122,10 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
   }
 
   private SeedRequest request(Work work) {
-    if (prepared == null || !prepared.workload.equals(work.workload())) {
-      prepared = new Prepared(work.workload(), work.workload().request(work.seed()));
+    if (prepared == null || !prepared.isFor(work)) {
+      prepared = new Prepared(work.workload(), work.workload().request(work.firstSeed()));
     }
-    return prepared.request.withSeed(work.seed());
+    return prepared.request.forSeed(work.seed());
   }
 
   private Behavior<Command> onStop() {

@@ -52,7 +52,7 @@ public record Workload(
    *
    * @throws BadInputException if a file is invalid, or an option does not fit the scenario
    */
-  public SeedRequest request(long seed) {
+  public SeedRequest request(long firstSeed) {
     try {
       Scenario written = ScenarioFile.parse(file, text, Model.of(model));
       Scenario scenario = fault == null ? monitoring.applyTo(written) : withFault(written, fault);
@@ -60,7 +60,7 @@ public record Workload(
       until().ifPresent(time -> RunOptions.requireWithin(time, scenario.duration(), "until"));
       RunOptions.requireKnownAlerts(monitoring.ignoredAlerts(), alerting.rules(), "ignoreAlerts");
       OptionalLong end = untilNanos == null ? OptionalLong.empty() : OptionalLong.of(untilNanos);
-      return SeedRequest.inSweep(new RunRequest(scenario, seed, List.of(), end), alerting);
+      return SeedRequest.ofSweep(new RunRequest(scenario, firstSeed, List.of(), end), alerting);
     } catch (BadFileException e) {
       throw new BadInputException(e.problems());
     }

@@ -108,7 +108,7 @@ class SweepActorIT {
             new JobReply(true, "{}"),
             new SweepCoordinator.Done(worker.ref(), passed(1)),
             new SweepWorker.Work(
-                new Workload("a", "b", 1, MonitoringFiles.NONE, "c", 5L), 2, spawn(1, 1)))) {
+                new Workload("a", "b", 1, MonitoringFiles.NONE, "c", 5L), 1, 2, spawn(1, 1)))) {
       assertThat(KIT.serializationTestKit().verifySerialization(message, false)).isEqualTo(message);
     }
   }
@@ -175,7 +175,8 @@ class SweepActorIT {
             List.of(new ExpectationResult("a split brain", false, "was 0", Scope.SOME_SEED)),
             List.of(new SeedOutcome.JudgedCriterion("recovery", "Recovery", Judgement.MET)),
             List.of(),
-            List.of());
+            List.of(),
+            List.of("no history"));
     return new SeedRun(outcome, seed + "\n", null);
   }
 

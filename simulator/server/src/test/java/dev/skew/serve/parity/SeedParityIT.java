@@ -113,6 +113,25 @@ class SeedParityIT {
   }
 
   @Test
+  void withAWarningAboutTheHistory(@TempDir Path directory) throws IOException {
+    String scenario =
+        """
+        name: late
+        duration: 40s
+        topology: { nodes: [{ role: etcd }, { role: client }] }
+        workloads: [{ name: config, target: consensus, open: { rate: 2/s }, mix: { write: 1 }, start: 35s }]
+        """;
+
+    JsonNode status =
+        assertParity(
+            directory, scenario, Map.of(), "passed", new Option("--history=1h", "history", "1h"));
+
+    assertThat(status.at("/summary/historyWarnings"))
+        .extracting(JsonNode::asText)
+        .containsExactly("workload config has no history, because it starts after 30s");
+  }
+
+  @Test
   void withAnIgnoredAlert(@TempDir Path directory) throws IOException {
     String scenario =
         """
@@ -202,6 +221,9 @@ class SeedParityIT {
     summary.remove("replay"); // names local files
     assertThat(status.get("summary")).isEqualTo(summary);
     assertThat(summary.get("verdict").asText()).as(printed.out()).isEqualTo(verdict);
+    for (JsonNode warning : summary.path("historyWarnings")) {
+      assertThat(printed.err()).containsOnlyOnce(warning.asText());
+    }
     for (Option option : options) {
       assertThat(status.get(option.field)).hasToString(JsonText.of(option.value));
     }

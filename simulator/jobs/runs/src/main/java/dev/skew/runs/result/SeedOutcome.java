@@ -15,12 +15,13 @@ public record SeedOutcome(
     List<ExpectationResult> expectations,
     List<JudgedCriterion> criteria,
     List<String> assumptions,
-    List<String> warnings) {
+    List<String> warnings,
+    List<String> historyWarnings) {
 
   /** A success criterion without its figures. */
   public record JudgedCriterion(String name, String title, Judgement judgement) {}
 
-  public static SeedOutcome of(FinishedRun run) {
+  public static SeedOutcome of(FinishedRun run, List<String> historyWarnings) {
     Report report = run.report();
     List<JudgedCriterion> criteria =
         report.criteria().stream()
@@ -32,6 +33,7 @@ public record SeedOutcome(
         report.expectations(),
         criteria,
         report.assumptions(),
-        report.warnings());
+        report.warnings(),
+        historyWarnings);
   }
 }

@@ -6,6 +6,7 @@ import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.Report.Verdict;
 import dev.skew.runs.result.SeedOutcome.JudgedCriterion;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class SweepSummary {
   private final long plannedRuns;
   private final Map<String, Integer> someSeedHits = new LinkedHashMap<>();
   private final Map<String, CriterionCounts> criteria = new LinkedHashMap<>();
+  private final List<String> historyWarnings = new ArrayList<>();
   private List<ExpectationResult> firstFailures = List.of();
   private List<String> assumptions = List.of();
   private List<String> warnings = List.of();
@@ -36,6 +38,7 @@ public final class SweepSummary {
 
   public void add(SeedOutcome run) {
     assumptions = run.assumptions();
+    historyWarnings.addAll(run.historyWarnings());
     if (run.warnings().size() > warnings.size()) {
       warnings = run.warnings();
     }
@@ -139,7 +142,8 @@ public final class SweepSummary {
         .put("passed", passed)
         .put("failed", failed)
         .putUnlessEmpty("assumptions", assumptions)
-        .putUnlessEmpty("warnings", warnings);
+        .putUnlessEmpty("warnings", warnings)
+        .putUnlessEmpty("historyWarnings", historyWarnings);
     if (untested > 0) {
       json.put("notTested", untested);
     }

@@ -303,7 +303,7 @@ public final class RunCommand extends CliCommand {
 
   private int sweep(ScenarioFile file, SeedRange range, int threads) {
     AlertingConfig alerting = monitoringOptions.read(file.scenario(), console);
-    Calibration.warningsOf(request(file, range.first())).forEach(console::warn);
+    SeedRequest first = SeedRequest.ofSweep(request(file, range.first()), alerting);
     SweepSummary summary = new SweepSummary(range.count());
     SweepOutput output =
         new SweepOutput(
@@ -315,9 +315,9 @@ public final class RunCommand extends CliCommand {
       pool.workers()
           .forEachWhile(
               LongStream.rangeClosed(range.first(), range.last()).boxed().toList(),
-              seed -> runInSweep(file, seed, alerting),
+              seed -> runInSweep(first.forSeed(seed)),
               (seed, result) -> {
-                output.add(result.run());
+                output.add(result);
                 output.showProgress();
                 return !console.out().checkError();
               });
@@ -328,9 +328,9 @@ public final class RunCommand extends CliCommand {
     return summary.isMet() ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private SeedReport runInSweep(ScenarioFile file, long seed, AlertingConfig alerting) {
+  private SeedReport runInSweep(SeedRequest request) {
     return FailedSeedException.attributeTo(
-        seed, () -> runSeed(SeedRequest.inSweep(request(file, seed), alerting), RunListener.NONE));
+        request.run().seed(), () -> runSeed(request, RunListener.NONE));
   }
 
   private String replayCommand() {

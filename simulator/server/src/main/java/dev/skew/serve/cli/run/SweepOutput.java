@@ -1,9 +1,8 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.runs.SeedReport;
 import dev.skew.runs.result.DisplayText;
-import dev.skew.runs.result.FinishedRun;
 import dev.skew.runs.result.ResultWriter;
-import dev.skew.runs.result.SeedOutcome;
 import dev.skew.runs.result.SweepSummary;
 import dev.skew.serve.cli.console.Console;
 import java.util.Locale;
@@ -50,10 +49,14 @@ final class SweepOutput {
   }
 
   /** Reports one run, unless the summary has been printed. */
-  synchronized void add(FinishedRun run) {
+  synchronized void add(SeedReport report) {
     if (!isClosed) {
-      summary.add(SeedOutcome.of(run));
-      results.writeSweepRun(run);
+      for (String warning : report.historyWarnings()) {
+        console.clearLive();
+        console.warn(warning);
+      }
+      summary.add(report.outcome());
+      results.writeSweepRun(report.run());
     }
   }
 
