@@ -62,6 +62,15 @@ class DraftJobTest {
   }
 
   @Test
+  void anInvalidManifestIsRefusedWithItsError() {
+    SourceText file = new SourceText("web.yaml", "kind: Deployment\nmetadata:\n\tname: web");
+    DraftRequest request = upload(List.of(file), Optional.empty(), Optional.empty());
+
+    assertThatThrownBy(() -> DraftJob.run(request, InitRepository.BRIEF_RUN))
+        .hasMessageContainingAll("web.yaml:3:1", "indent with spaces");
+  }
+
+  @Test
   void uploadsAreNeitherRenderedNorWritten(@TempDir Path directory) {
     List<SourceText> files = List.of(new SourceText("compose.yaml", COMPOSE));
     Rendering rendering = new Rendering("", List.of(), Optional.empty());

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Parses input files, each once, and collects the problems that readers find in them. */
@@ -89,6 +90,12 @@ public final class Documents {
                 .lines()
                 .allMatch(line -> line.matches("\\s*(#.*)?|(services|version):.*"));
     return of(file).stream().anyMatch(ComposeProject::isCompose) || isInvalid || hasOnlyHeadings;
+  }
+
+  /** The first problem of a file that has been parsed. */
+  Optional<Problem> firstProblem(SourceFile file) {
+    return Optional.ofNullable(problems.get(file.name()))
+        .flatMap(found -> found.inOrder().stream().findFirst());
   }
 
   /** Removes and returns the problems of a file. */

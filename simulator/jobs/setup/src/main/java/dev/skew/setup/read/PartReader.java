@@ -72,8 +72,7 @@ record PartReader(
       } else if (Inputs.isTemplate(file) && documents.deploys(file)) {
         unread.addApplication(file.name(), Inputs.TEMPLATE);
       } else if (documents.deploys(file) && documents.of(file).isEmpty()) {
-        unread.addApplication(
-            file.name(), "it is a template or invalid; render it, or name it to see the error");
+        unread.addInvalid(file.name(), documents.firstProblem(file));
       } else if (Inputs.isTemplate(file)) {
         notes.omit("Unrendered Helm templates; pass the output of helm template", file.name());
       } else {

@@ -1,12 +1,14 @@
 package dev.skew.setup.read;
 
 import dev.skew.kernel.text.Listing;
+import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Products;
 import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The parts of the chosen deployment whose workloads are unknown. */
 final class Unread {
@@ -16,17 +18,26 @@ final class Unread {
       ".*(operator|controller|cert-manager|external-(dns|secrets)|sealed-secrets|metrics-server"
           + "|ingress|prometheus|csi|cilium|reloader).*";
 
-  private record Entry(String name, boolean canBeApplication, String remedy) {}
+  private record Entry(
+      String name, boolean canBeApplication, String remedy, Optional<Problem> error) {}
 
   private final List<Entry> entries = new ArrayList<>();
 
   void add(String name, boolean canBeApplication, String remedy) {
-    entries.add(new Entry(name, canBeApplication, remedy));
+    entries.add(new Entry(name, canBeApplication, remedy, Optional.empty()));
   }
 
   /** Adds something that can be the application, as opposed to a data store or a cluster add-on. */
   void addApplication(String name, String remedy) {
     add(name, true, remedy);
+  }
+
+  /**
+   * Adds a file with workloads that cannot be parsed. Its error can quote a secret, so only a
+   * refusal shows it, and the notes of a draft do not.
+   */
+  void addInvalid(String name, Optional<Problem> error) {
+    entries.add(new Entry(name, true, "it is a template or invalid; render or correct it", error));
   }
 
   boolean isEmpty() {
@@ -49,9 +60,10 @@ final class Unread {
             .toList();
     if (!fatal.isEmpty()) {
       List<String> lines = new ArrayList<>();
-      fatal.stream()
-          .limit(MAX_LISTED)
-          .forEach(each -> lines.add("not read: " + each.name + ": " + each.remedy));
+      for (Entry each : fatal.stream().limit(MAX_LISTED).toList()) {
+        lines.add("not read: " + each.name + ": " + each.remedy);
+        each.error.ifPresent(error -> lines.add(error.toString()));
+      }
       if (fatal.size() > MAX_LISTED) {
         lines.add(
             fatal.size() - MAX_LISTED + " more were not read; name the files of one application");
