@@ -132,6 +132,23 @@ class SeedParityIT {
   }
 
   @Test
+  void withARuleThatNeedsAHistory(@TempDir Path directory) throws IOException {
+    String scenario = IDLE + "expect: [{ alert: Flaky }]";
+    Map<String, String> files =
+        Map.of(
+            "rules",
+            "groups: [{ name: a, rules: [{ alert: Flaky, expr: 'avg_over_time(up[1h]) < 1' }] }]");
+
+    JsonNode without = assertParity(directory, scenario, files, "failed");
+    JsonNode with =
+        assertParity(
+            directory, scenario, files, "failed", new Option("--history=2h", "history", "2h"));
+
+    assertThat(without.path("notes").toString()).contains("Flaky", "looks back further");
+    assertThat(with.path("notes")).isEmpty();
+  }
+
+  @Test
   void withAnIgnoredAlert(@TempDir Path directory) throws IOException {
     String scenario =
         """

@@ -6,6 +6,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.runs.input.RunOptions;
+import dev.skew.runs.input.ScenarioRules;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
@@ -17,6 +18,7 @@ import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.job.SweepSpec;
 import dev.skew.serve.job.Sweeps;
 import dev.skew.serve.job.Workload;
+import dev.skew.serve.sandbox.MonitoringNotes;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
@@ -104,12 +106,20 @@ public record SweepEndpoints(Sweeps sweeps, ScenarioDirectory scenarios, Sandbox
     long last = HttpProblem.required(request.lastSeed(), "lastSeed", "an integer such as 200");
     requireSeeds(first, last, 1, MAX_SEEDS);
     // Workers cannot reject a request, so the options and the memory they need are checked here.
-    factory.monitoring(given, workload.request(first).run().scenario());
+    Scenario swept = workload.request(first).run().scenario();
+    factory.monitoring(given, swept);
+    MonitoringNotes notes = setup.notes().with(lookbackWarnings(setup, swept));
     return Responses.startJob(
         call,
         "/api/sweeps",
-        setup.notes(),
-        id -> sweeps.start(new SweepSpec(id, List.of(workload), first, last, null, setup.notes())));
+        notes,
+        id -> sweeps.start(new SweepSpec(id, List.of(workload), first, last, null, notes)));
+  }
+
+  private static List<String> lookbackWarnings(MonitoringSetup setup, Scenario scenario) {
+    return setup.files().rules().isEmpty()
+        ? List.of()
+        : ScenarioRules.lookbackWarning(setup.rules().groups(), scenario).stream().toList();
   }
 
   /** Rejects a range of seeds, both ends included, that is too small or too large. */
