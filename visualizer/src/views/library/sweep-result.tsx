@@ -50,6 +50,10 @@ export function SweepResult(props: { id: string }) {
           {neverMet(data).map((what) => ` No seed met the expectation: ${what}.`)}
         </p>
       )}
+      {data?.error && <p role="alert">The sweep ended early: {data.error}.</p>}
+      {data?.summary?.historyWarnings?.map((warning) => (
+        <p key={warning}>Warning: {warning}</p>
+      ))}
       {data && <MonitoringNotes of={data} />}
       {data && data.failed > 0 && <Failures sweep={data} />}
     </Panel>

@@ -19,6 +19,7 @@ export function CostEstimate(props: { id: string }) {
   return (
     <div className={styles.estimate}>
       {!data.over && <JobProgress done={data.done} of={data.runs} unit="runs" onStop={stop} />}
+      {data.error && <p role="alert">The estimate ended early: {data.error}.</p>}
       {data.stoppedSeed !== null && (
         <p className={styles.small}>
           Seed {data.stoppedSeed} is excluded: an invariant violation stopped its run.

@@ -4068,6 +4068,7 @@ components:
               failed: { type: integer }
               firstFailingSeed: { type: [integer, "null"] }
               over: { type: boolean }
+              error: { type: string, description: Present if an internal error ended the job early. }
               rules: { $ref: "#/components/schemas/Rules" }
               routing: { $ref: "#/components/schemas/Routing" }
               profile: { $ref: "#/components/schemas/Profile" }
@@ -4221,6 +4222,7 @@ components:
               runs: { type: integer, description: "Total number of runs, two per seed." }
               done: { type: integer }
               over: { type: boolean }
+              error: { type: string, description: Present if an internal error ended the job early. }
               stoppedSeed:
                 description: A seed that was excluded because an invariant violation stopped its run.
                 type: [integer, "null"]

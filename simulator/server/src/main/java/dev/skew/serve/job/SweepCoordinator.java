@@ -49,6 +49,9 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
   /** A run has finished. */
   record Done(ActorRef<SweepWorker.Command> worker, SeedRun run) implements JobCommand {}
 
+  /** A run has ended with an internal error. */
+  record Failed(ActorRef<SweepWorker.Command> worker) implements JobCommand {}
+
   /**
    * One run.
    *
@@ -67,6 +70,7 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
   private final Consumer<List<Row>> onFinished;
   private boolean isCanceled;
   private boolean isOver;
+  private Optional<String> error = Optional.empty();
 
   static Behavior<JobCommand> create(SweepSpec spec, Consumer<List<Row>> onFinished) {
     return Behaviors.setup(context -> new SweepCoordinator(context, spec, onFinished));
@@ -90,6 +94,7 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
     return newReceiveBuilder()
         .onMessage(Idle.class, offer -> onIdle(offer.worker()))
         .onMessage(Done.class, this::onDone)
+        .onMessage(Failed.class, this::onFailed)
         .onMessage(Read.class, this::onRead)
         .onMessage(Cancel.class, this::onCancel)
         .onSignal(Terminated.class, this::onTerminated)
@@ -134,6 +139,19 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
     return onIdle(done.worker());
   }
 
+  /** Ends the sweep early, because it can no longer have a result for every seed. */
+  private Behavior<JobCommand> onFailed(Failed failed) {
+    Assignment task = inFlight.remove(failed.worker());
+    if (task != null) {
+      error =
+          Optional.of(
+              "seed " + task.seed() + " stopped with an internal error; see the server log");
+      isCanceled = true;
+      waiting.clear();
+    }
+    return onIdle(failed.worker());
+  }
+
   /** Requeues the task of a worker whose server has stopped. */
   private Behavior<JobCommand> onTerminated(Terminated terminated) {
     ActorRef<SweepWorker.Command> worker = terminated.getRef().unsafeUpcast();
@@ -157,6 +175,7 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
         .put("failed", failed.size())
         .put("firstFailingSeed", failed.isEmpty() ? null : failed.get(0).seed())
         .put("over", isOver)
+        .putIfPresent("error", error)
         .putUnlessEmpty("rules", files.sources())
         .putUnlessEmpty("routing", files.routing())
         .putUnlessEmpty("profile", files.profile())
@@ -198,6 +217,7 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
         .put("runs", spec.runs())
         .put("done", runs.size())
         .put("over", isOver)
+        .putIfPresent("error", error)
         .put("stoppedSeed", stopped);
     Optional<DebtReport> report =
         Optional.ofNullable(spec.debt()).flatMap(request -> DebtReport.of(request, without, with));

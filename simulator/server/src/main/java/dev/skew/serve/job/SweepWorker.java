@@ -2,7 +2,6 @@ package dev.skew.serve.job;
 
 import dev.skew.alerts.ledger.ConflictCounter;
 import dev.skew.runs.SeedJob;
-import dev.skew.runs.SeedReport;
 import dev.skew.runs.SeedRequest;
 import dev.skew.serve.sandbox.PeerMessage;
 import java.time.Duration;
@@ -100,20 +99,30 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
 
   private Behavior<Command> onSlice() {
     Work work = queue.element();
-    Running current = running == null ? start(work) : running;
-    running = current;
-    Optional<SeedReport> report = current.run.advanceFor(SLICE);
-    if (report.isPresent()) {
-      current.run.close();
-      running = null;
-      queue.remove();
-      SeedRun result = SeedRun.of(report.get(), current.conflicts);
-      work.replyTo().tell(new SweepCoordinator.Done(getContext().getSelf(), result));
+    try {
+      advance(work)
+          .ifPresent(run -> finish(new SweepCoordinator.Done(getContext().getSelf(), run)));
+    } catch (RuntimeException | AssertionError e) {
+      // If this worker stopped instead, its seed would go to each other worker and stop it too.
+      getContext().getLog().error("Seed {} of {} failed", work.seed(), work.workload().file(), e);
+      finish(new SweepCoordinator.Failed(getContext().getSelf()));
     }
     if (!queue.isEmpty()) {
       getContext().getSelf().tell(Slice.NEXT);
     }
     return this;
+  }
+
+  /** Runs one slice, and returns the result if the run has ended. */
+  private Optional<SeedRun> advance(Work work) {
+    Running current = running == null ? start(work) : running;
+    running = current;
+    return current.run.advanceFor(SLICE).map(report -> SeedRun.of(report, current.conflicts));
+  }
+
+  private void finish(JobCommand result) {
+    closeRun();
+    queue.remove().replyTo().tell(result);
   }
 
   private Running start(Work work) {
@@ -129,9 +138,15 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
   }
 
   private Behavior<Command> onStop() {
-    if (running != null) {
-      running.run.close();
-    }
+    closeRun();
     return this;
+  }
+
+  private void closeRun() {
+    Running ended = running;
+    running = null;
+    if (ended != null) {
+      ended.run.close();
+    }
   }
 }

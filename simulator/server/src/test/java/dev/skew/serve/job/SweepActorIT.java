@@ -91,6 +91,36 @@ class SweepActorIT {
   }
 
   @Test
+  void anInternalErrorEndsTheSweepWithoutAVerdict() {
+    ActorRef<JobCommand> sweep = spawn(1, 2);
+    sweep.tell(new SweepCoordinator.Idle(worker.ref()));
+
+    sweep.tell(new SweepCoordinator.Failed(worker.ref()));
+
+    sweep.tell(new JobCommand.Read(Query.of(Resource.STATUS), client.ref()));
+    assertThat(client.receiveMessage().body())
+        .contains("\"over\":true", "seed 1 stopped with an internal error", "\"verdict\":null");
+  }
+
+  @Test
+  void aWorkerOutlivesARunThatThrows() {
+    // In the shared actor system, this worker would take the seeds of the other tests.
+    ActorTestKit kit = ActorTestKit.create(KIT.system().settings().config());
+    try {
+      ActorRef<SweepWorker.Command> real = kit.spawn(SweepWorker.create());
+      TestProbe<JobCommand> sweep = kit.createTestProbe();
+
+      for (long seed = 1; seed <= 2; seed++) {
+        real.tell(new SweepWorker.Work(new Workload("empty", "", 1), 1, seed, sweep.ref()));
+
+        sweep.expectMessage(new SweepCoordinator.Failed(real));
+      }
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  @Test
   void theLargestSeedDoesNotOverflow() {
     ActorRef<JobCommand> sweep = spawn(Long.MAX_VALUE, Long.MAX_VALUE);
 
@@ -107,6 +137,7 @@ class SweepActorIT {
             new JobCommand.Read(new Query(Resource.RUNS, true, 3, 4), client.ref()),
             new JobReply(true, "{}"),
             new SweepCoordinator.Done(worker.ref(), passed(1)),
+            new SweepCoordinator.Failed(worker.ref()),
             new SweepWorker.Work(
                 new Workload("a", "b", 1, MonitoringFiles.NONE, "c", 5L), 1, 2, spawn(1, 1)))) {
       assertThat(KIT.serializationTestKit().verifySerialization(message, false)).isEqualTo(message);
