@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -46,42 +45,52 @@ final class FrontEnds {
       CorrectedCalls corrected,
       Notes notes) {
     FrontEnds front = new FrontEnds(nodes, notes);
-    // A route without a host beside one with a host is a default, or meant for another platform.
     inventory.routes().stream()
-        .filter(
-            route ->
-                !route.host().isEmpty()
-                    || inventory.routes().stream()
-                        .noneMatch(
-                            other ->
-                                !other.host().isEmpty() && other.backend().equals(route.backend())))
+        .filter(route -> !isFallback(route, inventory.routes()))
         .forEach(route -> front.add(route, stated));
     if (front.ingresses.isEmpty()) {
       front.infer(stated);
     } else {
-      List<Node> backends =
-          front.ingresses.values().stream()
-              .flatMap(each -> each.calls().stream())
-              .map(each -> each.to)
-              .toList();
-      // With routes to several services, it is the browser that calls them.
-      if (Set.copyOf(backends).size() == 1) {
-        front.assumeCallees(backends.subList(0, 1));
-      }
+      front.assumeCalleesOfOnlyBackend();
     }
-    Node first = front.ingresses.values().iterator().next();
+    front.routeStatedEntries();
+    corrected.apply();
+    front.ingresses.values().forEach(FrontEnds::divide);
+    return List.copyOf(front.ingresses.values());
+  }
+
+  /** A route without a host beside one with a host is a default, or meant for another platform. */
+  private static boolean isFallback(Inventory.Route route, List<Inventory.Route> all) {
+    return route.host().isEmpty()
+        && all.stream()
+            .anyMatch(other -> !other.host().isEmpty() && other.backend().equals(route.backend()));
+  }
+
+  /** With routes to several services, it is the browser that calls them. */
+  private void assumeCalleesOfOnlyBackend() {
+    List<Node> backends =
+        ingresses.values().stream()
+            .flatMap(each -> each.calls().stream())
+            .map(each -> each.to)
+            .distinct()
+            .toList();
+    if (backends.size() == 1) {
+      assumeCallees(backends);
+    }
+  }
+
+  /** Gives the first ingress a route to each service that the user has called an entry. */
+  private void routeStatedEntries() {
+    Node first = ingresses.values().iterator().next();
     if (first.calls().isEmpty()) {
       throw new InitException(
           "the corrections leave no service for users to call; withdraw one, as in --set NAME=");
     }
     for (Node entry : nodes.with(Node.Role.APPLICATION)) {
-      if (entry.isEntry && front.ingresses.values().stream().noneMatch(each -> each.calls(entry))) {
+      if (entry.isEntry && ingresses.values().stream().noneMatch(each -> each.calls(entry))) {
         route(first, "/", entry, "");
       }
     }
-    corrected.apply();
-    front.ingresses.values().forEach(FrontEnds::divide);
-    return List.copyOf(front.ingresses.values());
   }
 
   private void add(Inventory.Route route, Dependencies stated) {
