@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,6 +22,7 @@ record Transcript(Path file, List<String> lines, Path scenarioFile, List<Step> s
 
   static final Path LOGS = Path.of("target/conformance");
 
+  private static final Pattern LAB_PART = Pattern.compile("lab-([a-z]+)(-[12]|)");
   private static final Pattern SLEEP = Pattern.compile("\\bsleep (\\d+)");
 
   /**
@@ -28,10 +30,26 @@ record Transcript(Path file, List<String> lines, Path scenarioFile, List<Step> s
    * default all.
    */
   static List<Transcript> selected() throws IOException {
-    // A soak part such as lab-etcd has the transcripts of one system.
-    String part = System.getProperty("part", "");
-    String ofPart = part.startsWith("lab-") ? "^" + part.substring("lab-".length()) + "/" : "";
-    return matching(System.getProperty("transcripts", ofPart));
+    String regex = System.getProperty("transcripts");
+    return regex == null ? ofPart(System.getProperty("part", "")) : matching(regex);
+  }
+
+  /**
+   * The soak part {@code lab-etcd} has the transcripts of one system, and {@code lab-store-1} the
+   * first half of them. Any other part has all.
+   */
+  static List<Transcript> ofPart(String part) throws IOException {
+    Matcher lab = LAB_PART.matcher(part);
+    if (!lab.matches()) {
+      return matching("");
+    }
+    List<Transcript> all = matching("^" + lab.group(1) + "/");
+    int middle = all.size() / 2;
+    return switch (lab.group(2)) {
+      case "-1" -> all.subList(0, middle);
+      case "-2" -> all.subList(middle, all.size());
+      default -> all;
+    };
   }
 
   static List<Transcript> matching(String regex) throws IOException {

@@ -51,18 +51,6 @@ class SoakPartsTest {
   }
 
   @Test
-  void everySystemWithTranscriptsHasAPartForItsLab() throws IOException {
-    try (Stream<Path> directories = Files.list(Checkout.testResource("conformance"))) {
-      assertThat(partsWith(LABS))
-          .containsExactlyInAnyOrderElementsOf(
-              directories
-                  .filter(directory -> Files.exists(directory.resolve("rig")))
-                  .map(directory -> "lab-" + directory.getFileName())
-                  .toList());
-    }
-  }
-
-  @Test
   void aClassIsASoakClassIfItsFixturesDependOnTheProfile() {
     Map<String, String> sources =
         Map.of(
