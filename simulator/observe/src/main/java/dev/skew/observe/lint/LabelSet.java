@@ -33,7 +33,7 @@ record LabelSet(boolean isOpen, Set<String> names) {
     return !isOpen && names.isEmpty();
   }
 
-  private LabelSet with(Collection<String> added) {
+  LabelSet with(Collection<String> added) {
     return listing(added, !isOpen);
   }
 

@@ -9,6 +9,7 @@ import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -121,6 +122,11 @@ public final class LintContext {
         && expression.children().get(0) instanceof Expr.MatrixSelector matrix) {
       rated.add(matrix.vector().metric());
     }
+  }
+
+  /** Adds labels that the team's scrape configuration sets, so that no check calls them foreign. */
+  public void addTargetLabels(Collection<String> names) {
+    targetLabels.addAll(names);
   }
 
   long scrapeMillis() {
@@ -250,8 +256,14 @@ public final class LintContext {
         && !known.has(Property.DECLARED)
         && labelsByMetric.getOrDefault(histogram, Set.of()).stream()
             .filter(each -> !each.equals("le") && !known.labels().containsKey(each))
-            .filter(each -> !TargetLabelCheck.COMMON_TARGET_LABELS.contains(each))
-            .anyMatch(each -> !isTargetLabel(each) && !OF_DEPLOYMENT.matcher(each).matches());
+            .anyMatch(each -> !mayBeAddedByDeployment(each));
+  }
+
+  /** Whether service discovery or a collector is known or likely to add a label. */
+  boolean mayBeAddedByDeployment(String label) {
+    return TargetLabelCheck.COMMON_TARGET_LABELS.contains(label)
+        || isTargetLabel(label)
+        || OF_DEPLOYMENT.matcher(label).matches();
   }
 
   /** Whether the selected series are recorded only while a condition holds. */

@@ -148,12 +148,25 @@ final class MatchingCheck implements RuleLint.Check {
     if (labels.isEmpty()) {
       return labels;
     }
-    LabelSet possible = LabelSet.of(other);
+    LabelSet possible = possibleLabels(other, context);
     return labels.stream()
         .filter(name -> ExprTrees.matchesOn(binary, name))
         .filter(
             name -> !possible.mayHave(name) || SelectorCheck.lacksDimension(other, name, context))
         .toList();
+  }
+
+  /** Looks through a recording rule that reads no series, such as one for office hours. */
+  private static LabelSet possibleLabels(Expr operand, LintContext context) {
+    if (Comparison.unfiltered(operand) instanceof VectorSelector selector) {
+      List<Rule> writers = context.recordingRules().writersOf(selector);
+      if (writers.size() == 1
+          && writers.get(0) instanceof Rule.Recording rule
+          && !rule.expression().readsSeries()) {
+        return LabelSet.of(rule.expression()).with(rule.labels().names());
+      }
+    }
+    return LabelSet.of(operand);
   }
 
   private static List<String> groupedBy(Expr expression) {

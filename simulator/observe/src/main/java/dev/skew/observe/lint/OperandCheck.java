@@ -4,10 +4,12 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.BinaryOperator;
+import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds binary operations with unintended precedence, or that pair each series with itself. */
 final class OperandCheck implements RuleLint.Check {
@@ -16,6 +18,7 @@ final class OperandCheck implements RuleLint.Check {
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
     for (Binary binary : ExprTrees.walk(rule.expression(), Binary.class).toList()) {
       checkPrecedence(binary, findings);
+      checkSubtractedPart(binary, findings);
       findings
           .context()
           .ranges()
@@ -41,6 +44,50 @@ final class OperandCheck implements RuleLint.Check {
           findings.replacing(
               binary, ExprEdits.binary(difference, BinaryOperator.DIVIDE, ratio.right())));
     }
+  }
+
+  /**
+   * A rule that subtracts some series of a metric from all of them has no result while that part is
+   * empty. It is always empty if it is selected by a label that the exporter lacks, unless
+   * relabeling adds that label.
+   */
+  private static void checkSubtractedPart(Binary binary, FindingCollector findings) {
+    Expr.VectorSelector whole = summed(binary.left());
+    Expr.VectorSelector part = summed(binary.right());
+    if (binary.operator() != BinaryOperator.SUBTRACT
+        || whole == null
+        || part == null
+        || !whole.metric().equals(part.metric())
+        || findings.cannotFire()) {
+      return;
+    }
+    KnownMetric known = findings.context().known(part.metric());
+    part.matchers().stream()
+        .filter(each -> !each.matches(""))
+        .map(LabelMatcher::name)
+        .filter(
+            name ->
+                !known.has(KnownMetric.Property.OTHER_LABELS)
+                    && !known.labels().containsKey(name)
+                    && !name.equals("le"))
+        .filter(name -> whole.matchers().stream().noneMatch(each -> each.name().equals(name)))
+        .filter(name -> !findings.context().mayBeAddedByDeployment(name))
+        .findFirst()
+        .ifPresent(
+            name ->
+                findings.add(
+                    "no-such-label",
+                    Effect.NONE,
+                    part,
+                    "subtracts an empty vector and so has no result, unless relabeling gives %s the label %s"
+                        .formatted(part.metric(), name),
+                    "select by a label that the metric has, and add \"or vector(0)\" to the part that is subtracted"));
+  }
+
+  private static Expr.@Nullable VectorSelector summed(Expr operand) {
+    return ExprTrees.stripParens(operand) instanceof Aggregate sum
+        ? ExprTrees.selected(sum.operand())
+        : null;
   }
 
   private static void reportOwnPartner(Binary binary, Ratios.Part part, FindingCollector findings) {

@@ -21,9 +21,28 @@ final class QuantileCheck implements RuleLint.Check {
     for (Call call : ExprTrees.walk(rule.expression(), Call.class).toList()) {
       if (ExprTrees.isCall(call, QUANTILE)) {
         flaw(call, findings.context())
-            .ifPresent(flaw -> findings.add(call.arguments().get(1), flaw));
+            .ifPresentOrElse(
+                flaw -> findings.add(call.arguments().get(1), flaw),
+                () -> noteBareMetric(call.arguments().get(1), findings));
         checkParameter(call.arguments().get(0), findings);
       }
+    }
+  }
+
+  /**
+   * A native histogram is almost always read through {@code rate}, so a bare name suggests a
+   * mistake.
+   */
+  private static void noteBareMetric(Expr buckets, FindingCollector findings) {
+    if (ExprTrees.stripParens(buckets) instanceof VectorSelector selector
+        && selector.metric().matches("\\w+")
+        && !selector.metric().contains("bucket")
+        && findings.context().recordingRules().count(selector.metric()) == 0) {
+      findings.note(
+          "no-buckets",
+          buckets,
+          "returns no result unless " + selector.metric() + " is a native histogram",
+          "read the rate of " + selector.metric() + "_bucket");
     }
   }
 
