@@ -91,6 +91,11 @@ public final class YamlValue {
     return path;
   }
 
+  /** The line of its key, or of the value itself if it has none; from 1. */
+  public int line() {
+    return problemAt(origin.offset(key.getStartMark()), "").line();
+  }
+
   /** The value at a path of keys, or null. Reports nothing. */
   public @Nullable YamlValue at(String... keys) {
     YamlValue value = this;

@@ -96,6 +96,27 @@ public record RuleDocument(YamlValue body, String kind) {
     return groups().stream().flatMap(group -> group.itemsAt("rules").stream()).toList();
   }
 
+  /** Reads the valid rules, and reports the others as problems of the document. */
+  public RuleFile read(String file, RuleFile.Dialect dialect) {
+    RuleNotes notes = new RuleNotes();
+    return notes.toFile(file, read(file, dialect, notes));
+  }
+
+  List<RuleGroup> read(String file, RuleFile.Dialect dialect, RuleNotes notes) {
+    return isGrafana()
+        ? new GrafanaReader(file, dialect, notes).read(this)
+        : new GroupReader(file, dialect, notes, this).read();
+  }
+
+  /** Whether it has neither the form nor the query language of another ruler. */
+  public boolean isForPrometheus() {
+    return !isGrafana()
+        && !isSingleGroup()
+        && body.at("namespace") == null
+        && (kind.isEmpty() || kind.equals("PrometheusRule"))
+        && GroupReader.language(this, RuleFile.Dialect.DEFAULT) == QueryLanguage.PROMQL;
+  }
+
   boolean isGrafana() {
     return kind.equals(GRAFANA_KIND)
         || body.textAt("apiVersion").equals("1")

@@ -22,10 +22,7 @@ final class RuleFileReader {
   RuleFile read(String text) throws BadFileException {
     List<RuleGroup> groups = new ArrayList<>();
     for (RuleDocument document : documents(text)) {
-      groups.addAll(
-          document.isGrafana()
-              ? new GrafanaReader(file, dialect, notes).read(document)
-              : new GroupReader(file, dialect, notes, document).read());
+      groups.addAll(document.read(file, dialect, notes));
     }
     if (problems.count() > 0) {
       HelmTemplate.requireRendered(file, text);

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Redacts file content that could be a misplaced credential from error messages. */
-final class Redaction {
+public final class Redaction {
 
   /** A key of another shape may be a value, as in <code>{url:https://host/token}</code>. */
   private static final Pattern ORDINARY_PATH =
@@ -21,7 +21,7 @@ final class Redaction {
 
   private Redaction() {}
 
-  static Problem of(Problem problem) {
+  public static Problem of(Problem problem) {
     String message = WRONG_TYPE.matcher(problem.message()).replaceFirst("$1, got text");
     message = UNDEFINED.matcher(message).replaceFirst("$1; quote values that start with * or !");
     message = FOUND.matcher(message).replaceFirst("$1");

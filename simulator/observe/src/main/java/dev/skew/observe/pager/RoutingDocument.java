@@ -1,0 +1,50 @@
+package dev.skew.observe.pager;
+
+import dev.skew.kernel.text.YamlValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A routing with the places of its parts. It is valid only if reading it reported no problem.
+ *
+ * @param routes indexed by {@link Route#id}
+ * @param inhibitions in the order of the routing's
+ */
+public record RoutingDocument(
+    Routing routing,
+    List<YamlValue> routes,
+    List<YamlValue> receivers,
+    List<YamlValue> inhibitions) {
+
+  /** Reads a map with the keys of {@code alertmanager.yml}. */
+  public static Optional<RoutingDocument> read(YamlValue configuration) {
+    return new RoutingReader(List.of())
+        .read(configuration)
+        .map(routing -> of(routing, configuration, "inhibit_rules"));
+  }
+
+  /**
+   * Reads the {@code spec} of an AlertmanagerConfig. Its route is a branch of the cluster's tree,
+   * so the root can have matchers. Grouping and time intervals are left out.
+   */
+  public static Optional<RoutingDocument> readResource(YamlValue spec) {
+    return new RoutingResourceReader().read(spec).map(routing -> of(routing, spec, "inhibitRules"));
+  }
+
+  private static RoutingDocument of(Routing routing, YamlValue map, String inhibitionsKey) {
+    List<YamlValue> routes = new ArrayList<>();
+    collect(Objects.requireNonNull(map.at("route")), routes);
+    return new RoutingDocument(
+        routing, routes, map.itemsAt("receivers"), map.itemsAt(inhibitionsKey));
+  }
+
+  private static void collect(YamlValue route, List<YamlValue> routes) {
+    routes.add(route);
+    YamlValue children = GoYaml.entries(route).get("routes");
+    if (children != null) {
+      children.itemsAt().forEach(child -> collect(child, routes));
+    }
+  }
+}
