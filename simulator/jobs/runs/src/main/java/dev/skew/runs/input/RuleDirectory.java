@@ -29,14 +29,21 @@ public final class RuleDirectory {
   private static final List<String> KEYWORDS =
       List.of("groups", "expr", "Rule", "datasourceUid", "receivers", "Alertmanager", "Secret");
 
+  /** Dependencies, caches, the settings of editors, and the copies in a mounted ConfigMap. */
+  private static final Pattern OF_TOOL =
+      Pattern.compile(
+          "(?s)node_modules|site-packages|\\.\\..*|\\.(git|hg|svn|venv|tox|terraform|gradle|m2|yarn|next|idea|vscode|devcontainer|history|skew.*|.*cache|.*worktrees)");
+
   private final Path root;
+  private final boolean isRepository;
   private final Pattern candidate;
   private final Set<Path> visited = new HashSet<>();
   private final List<Path> files = new ArrayList<>();
   private int entries;
   private long bytes;
 
-  private RuleDirectory(Path root, Pattern candidate) {
+  private RuleDirectory(Path root, Pattern candidate, boolean isRepository) {
+    this.isRepository = isRepository;
     this.candidate = candidate;
     this.root = root;
   }
@@ -51,9 +58,24 @@ public final class RuleDirectory {
 
   /** The same for the files in whose path a pattern is found. */
   public static List<Path> files(Path root, Pattern candidate) {
-    RuleDirectory directory = new RuleDirectory(root, candidate);
+    RuleDirectory directory = new RuleDirectory(root, candidate, false);
     directory.visit(root, 0);
     return directory.files;
+  }
+
+  /**
+   * Also searches hidden directories such as {@code .k8s}, and lists broken links instead of
+   * refusing them.
+   */
+  public static List<Path> repositoryFiles(Path root, Pattern candidate) {
+    RuleDirectory directory = new RuleDirectory(root, candidate, true);
+    directory.visit(root, 0);
+    return directory.files;
+  }
+
+  /** Whether an entry of this name is left out of a repository's files. */
+  public static boolean belongsToTool(String name) {
+    return OF_TOOL.matcher(name).matches();
   }
 
   /**
@@ -89,7 +111,9 @@ public final class RuleDirectory {
           }
         }
       } else if (candidate.matcher(path.toString()).find()) {
-        if (!Files.exists(path)) {
+        if (isRepository && !Files.exists(path)) {
+          files.add(path);
+        } else if (!Files.exists(path)) {
           throw new BadInputException(path + ": broken symbolic link; repair or remove it");
         }
         if (Files.isRegularFile(path) && visited.add(path.toRealPath())) {
@@ -110,7 +134,10 @@ public final class RuleDirectory {
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
       for (Path child : stream) {
         requireAtMost(++entries, MAX_ENTRIES, "entries");
-        if (!String.valueOf(child.getFileName()).matches("(?s)\\..*|node_modules")) {
+        String name = String.valueOf(child.getFileName());
+        boolean isLeftOut =
+            isRepository ? belongsToTool(name) : name.matches("(?s)\\..*|node_modules");
+        if (!isLeftOut) {
           children.add(child);
         }
       }
