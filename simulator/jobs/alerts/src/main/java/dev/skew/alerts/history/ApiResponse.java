@@ -120,6 +120,10 @@ public final class ApiResponse {
     return sum;
   }
 
+  JsonNode data() {
+    return data;
+  }
+
   /** A text field of the data; empty if it is missing. */
   String field(String name) {
     return data.path(name).asText();

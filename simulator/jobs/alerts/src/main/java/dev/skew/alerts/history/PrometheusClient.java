@@ -2,6 +2,7 @@ package dev.skew.alerts.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.alerts.backtest.HistoryException;
 import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.alerts.history.QueryLimitException.Limit;
@@ -68,7 +69,7 @@ public final class PrometheusClient {
   }
 
   /** Fails unless the URL serves the query API and accepts the credentials. */
-  void checkAccess() {
+  public void checkAccess() {
     require(call("query", "query=" + URLEncoder.encode("vector(1)", UTF_8)));
   }
 
@@ -121,6 +122,19 @@ public final class PrometheusClient {
 
   private static String times(TimeRange range) {
     return "start=" + seconds(range.fromMillis()) + "&end=" + seconds(range.toMillis());
+  }
+
+  /** The data of an endpoint such as {@code rules}; empty unless the server gives all of it. */
+  public Optional<JsonNode> state(String path) {
+    return optional(path, "")
+        .filter(response -> response.warnings().isEmpty())
+        .map(ApiResponse::data);
+  }
+
+  /** The series of an instant query, without their samples. */
+  public ApiResponse instant(String query, long atMillis) {
+    return fetch(
+        "query", "query=" + URLEncoder.encode(query, UTF_8) + "&time=" + seconds(atMillis));
   }
 
   /** The types of the metrics, if the server keeps them. */

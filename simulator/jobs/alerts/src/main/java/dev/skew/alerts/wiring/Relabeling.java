@@ -1,0 +1,147 @@
+package dev.skew.alerts.wiring;
+
+import dev.skew.alerts.evidence.Answer;
+import dev.skew.alerts.evidence.Origin;
+import dev.skew.alerts.evidence.PartialLabels;
+import dev.skew.alerts.evidence.Placeholders;
+import dev.skew.alerts.repository.ConfigFile;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.relabel.RelabelConfig;
+import dev.skew.observe.relabel.RelabelConfig.Action;
+import dev.skew.observe.telemetry.AnchoredRegex;
+import dev.skew.observe.telemetry.Labels;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** A list of relabeling steps, for labels of which only some are known. */
+public record Relabeling(List<Step> steps) {
+  public static final Relabeling NONE = new Relabeling(List.of());
+
+  /** Tells a label set that a step has emptied from one that it has dropped. */
+  private static final String MARKER = "__skew_kept__";
+
+  /**
+   * One step. Its configuration is empty if it is invalid, or has a placeholder in a name or a
+   * pattern.
+   */
+  public record Step(Optional<RelabelConfig> config, Origin origin) {}
+
+  /** The labels after all steps, or before the step that certainly drops them. */
+  public record Result(PartialLabels labels, Optional<Origin> droppedAt, boolean mayBeDropped) {}
+
+  /** Accepts the keys of Prometheus and those of its operator. */
+  static Relabeling read(List<ConfigFile> steps) {
+    return new Relabeling(
+        steps.stream().map(each -> new Step(config(each), each.origin())).toList());
+  }
+
+  /** Steps that can do anything. */
+  static Relabeling unknown(Origin origin) {
+    return new Relabeling(List.of(new Step(Optional.empty(), origin)));
+  }
+
+  private static Optional<RelabelConfig> config(ConfigFile step) {
+    String regex = textOr(step, "regex", "(.*)");
+    String target = textOr(step, "target_label", step.text("targetLabel"));
+    if (Placeholders.areIn(regex) || Placeholders.areIn(target)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          new RelabelConfig(
+              Action.valueOf(textOr(step, "action", "replace").toUpperCase(Locale.ROOT)),
+              step.texts(step.has("sourceLabels") ? "sourceLabels" : "source_labels"),
+              textOr(step, "separator", ";"),
+              AnchoredRegex.compile(regex, true),
+              Math.max(1, Integer.parseInt(textOr(step, "modulus", "1"))),
+              target,
+              textOr(step, "replacement", "$1")));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static String textOr(ConfigFile step, String key, String absent) {
+    return step.has(key) ? step.text(key) : absent;
+  }
+
+  /** Whether a step can write a label that no step names. */
+  boolean mapsLabels() {
+    return steps.stream()
+        .anyMatch(
+            step ->
+                step.config
+                    .map(
+                        each ->
+                            each.action() == Action.LABELMAP || each.targetLabel().contains("$"))
+                    .orElse(true));
+  }
+
+  public boolean mayRenameMetrics() {
+    return steps.stream()
+        .anyMatch(
+            step -> step.config.map(each -> each.targetLabel().equals(Labels.NAME)).orElse(true));
+  }
+
+  public Result apply(PartialLabels initial) {
+    PartialLabels labels = initial;
+    boolean mayBeDropped = false;
+    for (Step step : steps) {
+      try {
+        Answer isDropped =
+            step.config.isPresent() ? drops(step.config.get(), labels) : Answer.UNKNOWN;
+        mayBeDropped |= isDropped.isPossible();
+        if (isDropped == Answer.YES) {
+          return new Result(labels, Optional.of(step.origin), true);
+        }
+        labels = step.config.isPresent() ? rewrite(step.config.get(), labels) : PartialLabels.ANY;
+      } catch (IllegalArgumentException beyondLimits) {
+        labels = PartialLabels.ANY;
+      }
+    }
+    return new Result(labels, Optional.empty(), mayBeDropped);
+  }
+
+  private static Answer drops(RelabelConfig step, PartialLabels labels) {
+    boolean comparesTarget = step.action() == Action.KEEPEQUAL || step.action() == Action.DROPEQUAL;
+    if (!comparesTarget && step.action() != Action.KEEP && step.action() != Action.DROP) {
+      return Answer.NO;
+    }
+    if (!knowsSources(step, labels)
+        || (comparesTarget && labels.value(step.targetLabel()).isEmpty())) {
+      return Answer.UNKNOWN;
+    }
+    return Answer.of(
+        RelabelConfig.process(labels.knownLabels().with(MARKER, "true"), List.of(step), Mode.V3)
+            .isEmpty());
+  }
+
+  private static PartialLabels rewrite(RelabelConfig step, PartialLabels labels) {
+    return switch (step.action()) {
+      case KEEP, DROP, KEEPEQUAL, DROPEQUAL -> labels;
+      case LABELMAP, LABELDROP, LABELKEEP -> rewriteKnown(step, labels);
+      case REPLACE, LOWERCASE, UPPERCASE, HASHMOD -> {
+        if (knowsSources(step, labels) && !Placeholders.areIn(step.replacement())) {
+          yield rewriteKnown(step, labels);
+        }
+        yield step.targetLabel().contains("$")
+            ? PartialLabels.ANY
+            : labels.withUnknown(List.of(step.targetLabel()));
+      }
+    };
+  }
+
+  private static boolean knowsSources(RelabelConfig step, PartialLabels labels) {
+    return step.sourceLabels().stream().allMatch(name -> labels.value(name).isPresent());
+  }
+
+  private static PartialLabels rewriteKnown(RelabelConfig step, PartialLabels labels) {
+    Labels before = labels.knownLabels();
+    Labels after = RelabelConfig.process(before, List.of(step), Mode.V3);
+    return labels
+        .without(before.names())
+        .overriddenBy(new PartialLabels(after.toMap(), Set.of(), false));
+  }
+}

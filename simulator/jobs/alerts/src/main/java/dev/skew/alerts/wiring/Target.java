@@ -1,0 +1,48 @@
+package dev.skew.alerts.wiring;
+
+import dev.skew.alerts.evidence.Origin;
+import dev.skew.alerts.evidence.PartialLabels;
+import java.util.Optional;
+
+/**
+ * A target after relabeling, or all targets of one service discovery.
+ *
+ * @param labels those of its series {@code up}
+ * @param address empty if it is not known
+ * @param probed what a prober at the address is asked to test
+ */
+public record Target(
+    PartialLabels labels, Optional<Address> address, Optional<Address> probed, Origin origin) {
+  static final String ADDRESS = "__address__";
+  static final String PROBED = "__param_target";
+
+  /**
+   * Relabels a target as Prometheus does ({@code scrape/target.go}); empty if it is dropped.
+   *
+   * @param discovered open if discovery adds meta labels that are not known
+   */
+  static Optional<Target> of(PartialLabels discovered, Relabeling relabeling, Origin origin) {
+    Relabeling.Result result = relabeling.apply(discovered);
+    if (result.droppedAt().isPresent()) {
+      return Optional.empty();
+    }
+    PartialLabels labels = result.labels();
+    Optional<String> address = labels.value(ADDRESS);
+    if (labels.closed().lacks("instance")) {
+      // Prometheus 2 adds the default port to an address without one, and Prometheus 3 does not.
+      labels = labels.with("instance", address.filter(text -> text.contains(":")));
+    }
+    PartialLabels stored =
+        labels.keeping(labels.names().stream().filter(name -> !name.startsWith("__")).toList());
+    return Optional.of(
+        new Target(
+            labels.isOpen() && relabeling.mapsLabels() ? stored.opened() : stored,
+            address.flatMap(Address::parse),
+            labels.value(PROBED).flatMap(Address::parse),
+            origin));
+  }
+
+  Target withAnyFurtherLabels() {
+    return new Target(labels.opened(), address, probed, origin);
+  }
+}

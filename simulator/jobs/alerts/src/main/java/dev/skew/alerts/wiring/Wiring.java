@@ -1,0 +1,206 @@
+package dev.skew.alerts.wiring;
+
+import dev.skew.alerts.evidence.Answer;
+import dev.skew.alerts.evidence.Conclusion;
+import dev.skew.alerts.evidence.Fact;
+import dev.skew.alerts.evidence.Origin;
+import dev.skew.alerts.repository.ConfigFile;
+import dev.skew.alerts.repository.Container;
+import dev.skew.alerts.repository.FileNames;
+import dev.skew.alerts.repository.Manifest;
+import dev.skew.alerts.repository.Mount;
+import dev.skew.alerts.repository.Overlays;
+import dev.skew.alerts.repository.References;
+import dev.skew.alerts.repository.Repository;
+import dev.skew.alerts.repository.Subject;
+import dev.skew.alerts.repository.UnreadFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The monitoring that a repository states. It can have several servers, such as one for each
+ * environment.
+ *
+ * @param unselected the monitors and routing resources that no server of the repository selects
+ * @param unread those of the repository, and those whose content is invalid
+ */
+public record Wiring(
+    Repository repository,
+    List<Container> containers,
+    Hosts hosts,
+    Overlays overlays,
+    References references,
+    List<RuleUnit> units,
+    List<PrometheusServer> servers,
+    List<Monitor> monitors,
+    List<Router> routers,
+    List<Unselected> unselected,
+    List<UnreadFile> unread) {
+
+  /** A resource, with the selectors that exclude it. */
+  public record Unselected(Manifest resource, List<Fact> evidence) {}
+
+  public static Wiring read(Repository repository) {
+    List<UnreadFile> unread = new ArrayList<>(repository.unread());
+    List<Container> containers = repository.readContainers();
+    Overlays overlays = new Overlays(repository);
+    List<RuleUnit> units = new RuleUnits(unread).in(repository);
+    References references =
+        new References(repository, interpretedFiles(repository, containers, units));
+    List<Monitor> monitors = new MonitorReader(repository, overlays).all();
+    List<OperatorSelection> operated =
+        OperatorSelection.ofKind("Prometheus", repository, overlays, references);
+    List<OperatorSelection> alertmanagers =
+        OperatorSelection.ofKind("Alertmanager", repository, overlays, references);
+
+    List<PrometheusServer> servers =
+        new ArrayList<>(
+            new PrometheusFiles(repository, containers, units, references, unread).servers());
+    servers.addAll(new OperatorServers(repository, monitors).of(operated));
+    List<Router> routers = new Routers(repository, alertmanagers, overlays, unread).all();
+
+    List<Unselected> unselected = new ArrayList<>();
+    if (!operated.isEmpty()) {
+      for (Monitor monitor : monitors) {
+        addIfUnselected(
+            monitor.resource(),
+            Conclusion.any(
+                operated.stream().map(each -> each.selects(monitor.resource())).toList()),
+            unselected);
+      }
+    }
+    repository
+        .ofKind("AlertmanagerConfig")
+        .forEach(
+            each -> addIfUnselected(each, Routers.isSelected(each, alertmanagers), unselected));
+    return new Wiring(
+        repository,
+        containers,
+        new Hosts(containers),
+        overlays,
+        references,
+        units,
+        servers,
+        monitors,
+        routers,
+        unselected,
+        unread);
+  }
+
+  private static void addIfUnselected(
+      Manifest resource, Conclusion isSelected, List<Unselected> unselected) {
+    if (isSelected.answer() == Answer.NO) {
+      unselected.add(new Unselected(resource, isSelected.evidence()));
+    }
+  }
+
+  /** The files whose references to other files are already accounted for. */
+  private static Set<String> interpretedFiles(
+      Repository repository, List<Container> containers, List<RuleUnit> units) {
+    return Stream.of(
+            containers.stream().map(Container::origin),
+            units.stream().map(each -> each.file().origin()),
+            repository.values().stream().map(each -> each.file().origin()),
+            repository.documents().stream()
+                .filter(each -> each.has("rule_files"))
+                .map(ConfigFile::origin))
+        .flatMap(origins -> origins)
+        .map(Origin::source)
+        .collect(Collectors.toSet());
+  }
+
+  public Optional<UnreadFile> firstUnread(Subject subject) {
+    return unread.stream().filter(each -> each.subjects().contains(subject)).findFirst();
+  }
+
+  /**
+   * A server whose selectors Skew has not read, and which may select any resource of the operator.
+   */
+  public Optional<Fact> otherOperatedServer() {
+    return Stream.of(
+            firstUnread(Subject.OPERATED_SERVER).stream().map(UnreadFile::origin),
+            repository.ofKind("PrometheusAgent", "ThanosRuler", "VMAlert", "VMAgent").stream()
+                .map(each -> each.file().origin()),
+            repository.values().stream()
+                .filter(each -> each.file().isTrue("thanosRuler", "enabled"))
+                .map(each -> each.file().originAt("thanosRuler")))
+        .flatMap(places -> places)
+        .findFirst()
+        .map(place -> place.says("defines another server, which may select it"));
+  }
+
+  /** Why there may be routes besides those that were read. */
+  public Optional<Fact> otherRoutes() {
+    Stream<ConfigFile> specs =
+        Stream.concat(
+            repository.ofKind("Alertmanager").stream()
+                .flatMap(each -> each.file().part("spec").stream()),
+            repository.values().stream()
+                .flatMap(each -> each.file().part("alertmanager", "alertmanagerSpec").stream()));
+    return firstUnread(Subject.ROUTING)
+        .map(each -> each.origin().says("was not read, and may route them"))
+        .or(
+            () ->
+                specs
+                    .flatMap(each -> each.part("alertmanagerConfigSelector").stream())
+                    .findFirst()
+                    .filter(each -> repository.ofKind("AlertmanagerConfig").isEmpty())
+                    .map(each -> each.origin().says("selects routes outside these files")));
+  }
+
+  /** The routing trees that the alerts of a server can enter. */
+  public List<Router> routersOf(PrometheusServer server) {
+    if (server.origin().kind() == Origin.Kind.MEASURED) {
+      return routers;
+    }
+    if (!(server.rules() instanceof RulePatterns)) {
+      // The operator's Alertmanager reads no file that a container of the repository mounts.
+      return routers.stream()
+          .filter(
+              each ->
+                  each.kind() != Router.Kind.FILE
+                      || (Mount.isEmbedded(each.file().id()) && !isMounted(each, containers)))
+          .toList();
+    }
+    String place = server.container().map(Container::origin).orElse(server.origin()).source();
+    List<Container> alertmanagers =
+        FileNames.nearest(
+            place,
+            server.alerting().alertmanagers().stream()
+                .flatMap(each -> hosts.of(each).stream())
+                .toList(),
+            each -> each.origin().source());
+    List<Router> inUse =
+        routers.stream().filter(each -> alertmanagers.stream().anyMatch(each::isRunBy)).toList();
+    boolean runsUnreadFile =
+        unread.stream()
+            .anyMatch(
+                file ->
+                    alertmanagers.stream()
+                        .anyMatch(each -> Router.runs(each, file.origin().source())));
+    return inUse.isEmpty() && !runsUnreadFile ? routersNear(server.origin().source()) : inUse;
+  }
+
+  /** The nearest configuration files; none if a nearer one could not be read. */
+  public List<Router> routersNear(String file) {
+    List<Router> whole =
+        routers.stream().filter(each -> each.kind() != Router.Kind.BRANCH).toList();
+    List<Origin> places =
+        Stream.concat(
+                whole.stream().map(each -> each.file().origin()),
+                unread.stream()
+                    .filter(each -> each.subjects().contains(Subject.ROUTING))
+                    .map(UnreadFile::origin))
+            .toList();
+    List<Origin> nearest = FileNames.nearest(file, places, Origin::source);
+    return whole.stream().filter(each -> nearest.contains(each.file().origin())).toList();
+  }
+
+  private static boolean isMounted(Router router, List<Container> candidates) {
+    return candidates.stream().anyMatch(each -> !each.pathsOf(router.file().id()).isEmpty());
+  }
+}
