@@ -1,0 +1,9 @@
+route:
+  receiver: chat
+  routes:
+    - { receiver: heartbeat, matchers: ['alertname="Heartbeat"'] }
+    - { receiver: pager, matchers: ['severity="page"'] }
+receivers:
+  - { name: chat, slack_configs: [{ api_url: "https://chat.example/hook" }] }
+  - { name: heartbeat, webhook_configs: [{ url: "https://heartbeat.example/" }] }
+  - { name: pager, pagerduty_configs: [{ routing_key: example }] }

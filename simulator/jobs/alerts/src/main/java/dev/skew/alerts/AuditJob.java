@@ -1,0 +1,36 @@
+package dev.skew.alerts;
+
+import dev.skew.alerts.audit.Audit;
+import dev.skew.alerts.audit.Auditor;
+import dev.skew.alerts.repository.Repository;
+import dev.skew.alerts.wiring.Wiring;
+import dev.skew.runs.input.BadInputException;
+
+/** Audits monitoring without a simulation, for {@code skew audit} and {@code POST /api/audits}. */
+public final class AuditJob {
+  private AuditJob() {}
+
+  /**
+   * Runs the audit.
+   *
+   * @throws BadInputException if the inputs have nothing to audit
+   * @throws dev.skew.alerts.history.HistoryException if the server cannot be queried
+   */
+  public static Audit run(AuditRequest request) {
+    Wiring wiring = Wiring.read(Repository.read(request.files()));
+    Audit audit =
+        request
+            .server()
+            .map(server -> Auditor.ofServer(server.client(), server.now().toEpochMilli(), wiring))
+            .orElseGet(() -> Auditor.ofFiles(wiring));
+    if (wiring.units().isEmpty()
+        && wiring.monitors().isEmpty()
+        && audit.servers().isEmpty()
+        && audit.routings().isEmpty()
+        && audit.findings().isEmpty()) {
+      throw new BadInputException(
+          "found no rules, and no Prometheus or Alertmanager configuration; give the files that configure your monitoring, or a Prometheus server");
+    }
+    return audit;
+  }
+}

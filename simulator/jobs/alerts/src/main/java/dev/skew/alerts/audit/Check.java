@@ -1,0 +1,40 @@
+package dev.skew.alerts.audit;
+
+import dev.skew.alerts.evidence.Origin;
+import dev.skew.kernel.text.Keyword;
+import java.util.List;
+
+/** The kinds of finding, besides those of the rule linter. {@code docs/audit.md} explains each. */
+public enum Check implements Keyword {
+  INVALID_FILE,
+  NOT_READ,
+  NOT_LOADED,
+  MISSING_RULE_FILE,
+  FAILING_RULE,
+  NOT_SCRAPED,
+  DROPPED_METRIC,
+  NOT_RECORDED,
+  MISSING_SERIES,
+  VANISHED_SERIES,
+  WRONG_ADDRESS,
+  TARGET_DOWN,
+  UNSCRAPED_WORKLOAD,
+  EMPTY_MONITOR,
+  NOT_SELECTED,
+  NO_ALERTMANAGER,
+  NOT_DELIVERED,
+  UNEXPANDED_VARIABLE,
+  MISSPELLED_LABEL,
+  UNREACHABLE_ROUTE,
+  UNREACHABLE_RECEIVER,
+  UNUSED_ROUTE,
+  INHIBITED_PAGE,
+  NO_PAGER,
+  NO_HEARTBEAT,
+  INVALID_IGNORE;
+
+  AuditFinding at(Origin place, Level level, String message, String fix) {
+    return new AuditFinding(
+        label(), level, place, message, List.of(), List.of(), fix, "docs/audit.md#checks");
+  }
+}

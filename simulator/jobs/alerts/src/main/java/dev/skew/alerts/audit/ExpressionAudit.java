@@ -1,0 +1,136 @@
+package dev.skew.alerts.audit;
+
+import dev.skew.alerts.evidence.Answer;
+import dev.skew.alerts.evidence.Fact;
+import dev.skew.alerts.evidence.Origin;
+import dev.skew.alerts.evidence.Placeholders;
+import dev.skew.alerts.repository.Mount;
+import dev.skew.alerts.wiring.PrometheusServer;
+import dev.skew.alerts.wiring.RuleUnit;
+import dev.skew.kernel.text.Problem;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.Finding;
+import dev.skew.observe.lint.LintContext;
+import dev.skew.observe.lint.RuleLint;
+import dev.skew.observe.promql.PromqlEngine;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Runs the rule linter on rules that are loaded together, with the scrape settings of their
+ * servers.
+ */
+final class ExpressionAudit {
+  /**
+   * If no file states the interval, no rule is blamed for a window that some interval would fill.
+   */
+  private static final long SHORTEST_INTERVAL_MILLIS = 1_000;
+
+  /** The checks that suspect an empty result even where they cannot prove it. */
+  private static final Set<String> OF_EMPTY_RESULTS =
+      Set.of("no-buckets", "no-partner", "no-such-label", "removed-metric", "short-window");
+
+  private final LintContext context;
+  private final List<AuditFinding> findings;
+
+  ExpressionAudit(
+      List<PlacedUnit> units, List<PrometheusServer> servers, List<AuditFinding> findings) {
+    this.findings = findings;
+    long intervalMillis =
+        servers.stream()
+            .mapToLong(ExpressionAudit::shortestIntervalMillis)
+            .min()
+            .orElse(SHORTEST_INTERVAL_MILLIS);
+    context =
+        new LintContext(
+            intervalMillis,
+            units.stream().flatMap(each -> each.unit().rules().groups().stream()).toList(),
+            List.of());
+    for (PrometheusServer server : servers) {
+      server
+          .jobs()
+          .forEach(
+              job ->
+                  job.targets()
+                      .forEach(
+                          target ->
+                              context.addTargetLabels(job.seriesOf("", target).labels().names())));
+    }
+  }
+
+  private static long shortestIntervalMillis(PrometheusServer server) {
+    boolean isComplete =
+        server.otherSources().isEmpty()
+            && (!server.hasUnknownJobs() || server.origin().kind() == Origin.Kind.MEASURED);
+    return server.jobs().stream()
+        .filter(job -> isComplete)
+        .mapToLong(job -> job.intervalMillis().orElse(SHORTEST_INTERVAL_MILLIS))
+        .min()
+        .orElse(SHORTEST_INTERVAL_MILLIS);
+  }
+
+  /**
+   * Returns whether the expression can match. The findings in its recording rules are reported at
+   * the alert.
+   */
+  Answer check(PlacedUnit placed, Rule.Alerting rule) {
+    AlertName alert = placed.nameOf(rule);
+    boolean hasPlaceholder = Placeholders.areIn(PromqlEngine.format(rule.expression()));
+    Answer canMatch = hasPlaceholder ? Answer.UNKNOWN : Answer.YES;
+    for (Finding finding : RuleLint.affecting(rule, context)) {
+      if (restsOnAssumption(finding, placed)) {
+        continue;
+      }
+      Level level = hasPlaceholder ? Level.NOTE : levelOf(finding);
+      boolean cannotFire = level == Level.ERROR && finding.effect() == Finding.Effect.CANNOT_FIRE;
+      if (cannotFire) {
+        canMatch = Answer.NO;
+      } else if (OF_EMPTY_RESULTS.contains(finding.check())) {
+        canMatch = canMatch.and(Answer.UNKNOWN);
+      }
+      findings.add(
+          new AuditFinding(
+              finding.check(),
+              level,
+              alert.origin(),
+              (cannotFire ? "cannot fire: " : "") + finding.reason(),
+              List.of(alert),
+              List.of(evidence(finding, alert)),
+              finding.suggestion(),
+              finding.page()));
+    }
+    return canMatch;
+  }
+
+  /**
+   * Groups are read with the default evaluation interval, and files that may be loaded can be
+   * alternatives.
+   */
+  private static boolean restsOnAssumption(Finding finding, PlacedUnit placed) {
+    return switch (finding.check()) {
+      case "rounded-for", "one-sample-for" -> true;
+      case "duplicate-alert" ->
+          placed.isLoaded().answer() != Answer.YES
+              || placed.unit().form() == RuleUnit.Form.RESOURCE;
+      default -> false;
+    };
+  }
+
+  private static Fact evidence(Finding finding, AlertName alert) {
+    Problem problem = finding.problem();
+    boolean hasOwnLines = alert.origin().isInFile() && !Mount.isEmbedded(problem.file());
+    return (hasOwnLines ? Origin.stated(problem.file(), problem.line()) : alert.origin())
+        .says("in " + problem.path());
+  }
+
+  private static Level levelOf(Finding finding) {
+    // Whether a limit is set is a matter of the deployment, which the linter does not see.
+    if (finding.isNote() || finding.check().equals("zero-divisor")) {
+      return Level.NOTE;
+    }
+    return finding.effect() == Finding.Effect.CANNOT_FIRE
+            || finding.effect() == Finding.Effect.ALWAYS_FIRES
+        ? Level.ERROR
+        : Level.WARNING;
+  }
+}

@@ -1,0 +1,115 @@
+package dev.skew.alerts.audit;
+
+import dev.skew.alerts.evidence.Answer;
+import dev.skew.alerts.evidence.Fact;
+import dev.skew.alerts.evidence.Origin;
+import dev.skew.alerts.evidence.PartialLabels;
+import dev.skew.alerts.repository.ConfigFile;
+import dev.skew.alerts.repository.LabelSelector;
+import dev.skew.alerts.repository.Manifest;
+import dev.skew.alerts.repository.Overlays;
+import dev.skew.alerts.wiring.Monitor;
+import dev.skew.alerts.wiring.Wiring;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reports the operator's resources that have no effect. A Service outside the repository is not
+ * missing.
+ */
+record MonitorAudit(Wiring wiring, List<AuditFinding> findings) {
+
+  void run() {
+    Optional<Fact> doubt = wiring.otherOperatedServer();
+    Level level = doubt.isPresent() ? Level.NOTE : Level.WARNING;
+    for (Wiring.Unselected each : wiring.unselected()) {
+      findings.add(
+          Check.NOT_SELECTED
+              .at(
+                  each.resource().file().origin(),
+                  level,
+                  "no server selects the " + each.resource(),
+                  "give it the labels and the namespace that the server selects, or widen the selector")
+              .because(each.evidence())
+              .because(doubt.stream().toList()));
+    }
+    for (Monitor monitor : wiring.monitors()) {
+      if (monitor.selected().isEmpty() && !monitor.endpoints().isEmpty()) {
+        checkSelector(monitor);
+      } else if (!wiring.overlays().mayPatch("ports")) {
+        monitor.endpoints().forEach(endpoint -> checkPort(monitor, endpoint));
+      }
+    }
+  }
+
+  private void checkSelector(Monitor monitor) {
+    Overlays overlays = wiring.overlays();
+    LabelSelector selector = monitor.selector();
+    Origin place = monitor.resource().file().originAt("spec", "selector");
+    for (Manifest object : monitor.candidates(wiring.repository())) {
+      PartialLabels labels = Monitor.labelsOf(object, overlays);
+      String message = "the %s does not select the %s".formatted(monitor.resource(), object);
+      Origin metadata = object.file().originAt("metadata");
+      if (selector.selects(labels) == Answer.YES && !selector.requirements().isEmpty()) {
+        findings.add(
+            Check.EMPTY_MONITOR
+                .at(
+                    place,
+                    Level.WARNING,
+                    message,
+                    "add its namespace to namespaceSelector.matchNames")
+                .because(
+                    metadata.says(
+                        "is in the namespace " + overlays.namespaceOf(object).orElseThrow())));
+        return;
+      }
+      if (isMeant(monitor, object) && monitor.selectsNamespaceOf(object, overlays).isPossible()) {
+        findings.add(
+            Check.EMPTY_MONITOR
+                .at(place, Level.WARNING, message, "make its labels match " + selector)
+                .because(metadata.says("has the labels " + labels.knownLabels())));
+        return;
+      }
+    }
+  }
+
+  /** A frequent mistake is to select the labels of the pods, which the Service itself lacks. */
+  private static boolean isMeant(Monitor monitor, Manifest object) {
+    String name = monitor.resource().name().replaceFirst("-(service-?|pod-?)?monitor$", "");
+    return name.equals(object.name().replaceFirst("-(service|svc|metrics)$", ""))
+        || (!monitor.isForPods()
+            && monitor.selector().selects(object.file().labels("spec", "selector")) == Answer.YES);
+  }
+
+  /** A sidecar that is injected into pods can have further ports. */
+  private void checkPort(Monitor monitor, ConfigFile endpoint) {
+    LabelSelector selector = monitor.selector();
+    Optional<Manifest> certain =
+        monitor.selected().stream()
+            .filter(
+                each -> selector.selects(Monitor.labelsOf(each, wiring.overlays())) == Answer.YES)
+            .findFirst();
+    if (certain.isEmpty()
+        || selector.requirements().stream().allMatch(each -> each.matches(""))
+        || monitor.selected().stream().anyMatch(each -> Monitor.mayHavePort(each, endpoint))) {
+      return;
+    }
+    List<String> names = Monitor.portNames(certain.get());
+    findings.add(
+        Check.EMPTY_MONITOR
+            .at(
+                endpoint.originAt("port"),
+                monitor.isForPods() ? Level.NOTE : Level.WARNING,
+                "the %s has no port named %s".formatted(certain.get(), endpoint.text("port")),
+                "name the port there, and use that name here")
+            .because(
+                certain
+                    .get()
+                    .file()
+                    .originAt("spec", "ports")
+                    .says(
+                        names.isEmpty()
+                            ? "its ports have no names"
+                            : "its ports are " + String.join(", ", names))));
+  }
+}

@@ -1,0 +1,167 @@
+package dev.skew.alerts.audit;
+
+import dev.skew.alerts.evidence.Origin;
+import dev.skew.alerts.wiring.PrometheusServer;
+import dev.skew.alerts.wiring.Router;
+import dev.skew.alerts.wiring.RuleUnit;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.RecordingRules;
+import dev.skew.observe.promql.BinaryOperator;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.Expr.VectorSelector;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * A server with the rules that it may load. It tells whether an expression gets the series that it
+ * needs.
+ */
+final class Ruler {
+  /** The length of a chain of recording rules beyond which nothing is concluded. */
+  static final int MAX_DEPTH = 16;
+
+  private final PrometheusServer server;
+  private final SeriesLookup series;
+  private final List<Router> routers;
+  private final RecordingRules recordingRules;
+  private final ExpressionLabels labels;
+  private final Map<String, Origin> unloadedRecords;
+  private final IdentityHashMap<Rule, Presence> recorded =
+      new IdentityHashMap<>(); // never iterated
+  private final NavigableSet<String> recordedNames = new TreeSet<>();
+  private int depth;
+
+  /**
+   * Creates a ruler.
+   *
+   * @param unloadedRecords the place of each metric that only the rules of an unloaded file record
+   */
+  Ruler(
+      PrometheusServer server,
+      SeriesLookup series,
+      List<Router> routers,
+      List<RuleUnit> units,
+      Map<String, Origin> unloadedRecords) {
+    this.server = server;
+    this.series = series;
+    this.routers = routers;
+    this.recordingRules =
+        RecordingRules.of(units.stream().flatMap(each -> each.rules().groups().stream()).toList());
+    this.labels = new ExpressionLabels(series::labelsOf, recordingRules);
+    this.unloadedRecords = unloadedRecords;
+    units.stream()
+        .flatMap(each -> each.allRules().stream())
+        .filter(Rule.Recording.class::isInstance)
+        .forEach(each -> recordedNames.add(each.name()));
+  }
+
+  PrometheusServer server() {
+    return server;
+  }
+
+  List<Router> routers() {
+    return routers;
+  }
+
+  ExpressionLabels labels() {
+    return labels;
+  }
+
+  Presence presenceOf(Expr expression) {
+    if (expression instanceof VectorSelector selector) {
+      return presenceOf(selector);
+    }
+    if (expression instanceof Expr.Binary binary && binary.operator() == BinaryOperator.OR) {
+      return presenceOfEither(binary);
+    }
+    if (expression instanceof Expr.Binary binary && binary.operator() == BinaryOperator.UNLESS) {
+      return presenceOf(binary.left());
+    }
+    if (expression instanceof Expr.Call call
+        && (isAbsence(call) || call.function().name().equals("scalar"))) {
+      return optional(presenceOf(call.arguments().get(0)));
+    }
+    return expression.children().stream()
+        .map(this::presenceOf)
+        .reduce(Presence.CERTAIN, Presence::and);
+  }
+
+  private Presence presenceOf(VectorSelector selector) {
+    String metric = selector.metric();
+    List<Rule> writers = recordingRules.writersOf(selector);
+    if (!writers.isEmpty()) {
+      Presence computed =
+          writers.stream().map(this::presenceOfRecord).reduce(Presence::or).orElseThrow();
+      // A name without a colon can also be that of a scraped metric.
+      return metric.contains(":") ? computed : computed.or(series.find(selector));
+    }
+    if (metric.isEmpty() || metric.startsWith("ALERTS")) {
+      return Presence.UNKNOWN;
+    }
+    if (!metric.contains(":") || server.origin().kind() == Origin.Kind.MEASURED) {
+      return series.find(selector);
+    }
+    return withoutRecordingRule(metric);
+  }
+
+  private Presence withoutRecordingRule(String metric) {
+    Origin record = unloadedRecords.get(metric);
+    boolean isClosed =
+        !server.hasUnknownJobs()
+            && server.otherSources().isEmpty()
+            && server.jobs().stream().noneMatch(job -> job.path().endsWith("/federate"));
+    if (record != null && isClosed) {
+      return Presence.missing(
+          new Presence.Gap(
+              Check.NOT_RECORDED,
+              Level.ERROR,
+              "the recording rules in " + record.source() + " are not loaded",
+              "load that file on the same server"),
+          List.of(record.says("records " + metric)));
+    }
+    // Some exporters use colons too, so the name has to resemble those of the team's own rules.
+    String family =
+        metric.substring(0, (isClosed ? metric.indexOf(':') : metric.lastIndexOf(':')) + 1);
+    String sibling = recordedNames.ceiling(family);
+    if (sibling == null || !sibling.startsWith(family) || recordedNames.contains(metric)) {
+      return Presence.UNKNOWN;
+    }
+    return Presence.missing(
+        new Presence.Gap(
+            Check.NOT_RECORDED,
+            isClosed ? Level.WARNING : Level.NOTE,
+            "no rule of this server records " + metric,
+            "correct the name, or add the recording rule"),
+        List.of(server.origin().says("has similar rules, such as " + sibling)));
+  }
+
+  /**
+   * A fallback such as {@code or vector(0)} gives a result, but does not show that anything is
+   * scraped.
+   */
+  private Presence presenceOfEither(Expr.Binary or) {
+    Presence left = presenceOf(or.left());
+    return or.right().readsSeries() ? left.or(presenceOf(or.right())) : optional(left);
+  }
+
+  private static Presence optional(Presence operand) {
+    return operand.gap().isEmpty() ? operand : Presence.UNKNOWN;
+  }
+
+  static boolean isAbsence(Expr.Call call) {
+    return call.function().name().startsWith("absent");
+  }
+
+  /** A cycle leaves the answer unknown. */
+  private Presence presenceOfRecord(Rule rule) {
+    if (depth < MAX_DEPTH && recorded.putIfAbsent(rule, Presence.UNKNOWN) == null) {
+      depth++;
+      recorded.put(rule, presenceOf(rule.expression()));
+      depth--;
+    }
+    return recorded.getOrDefault(rule, Presence.UNKNOWN);
+  }
+}

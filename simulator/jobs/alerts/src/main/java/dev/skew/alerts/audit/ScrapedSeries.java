@@ -1,0 +1,294 @@
+package dev.skew.alerts.audit;
+
+import dev.skew.alerts.audit.Scrapes.Scrape;
+import dev.skew.alerts.evidence.Answer;
+import dev.skew.alerts.evidence.Conclusion;
+import dev.skew.alerts.evidence.Fact;
+import dev.skew.alerts.evidence.Origin;
+import dev.skew.alerts.evidence.PartialLabels;
+import dev.skew.alerts.wiring.KnownExporter;
+import dev.skew.alerts.wiring.PrometheusServer;
+import dev.skew.alerts.wiring.ScrapeConfig;
+import dev.skew.alerts.wiring.Wiring;
+import dev.skew.kernel.text.Listing;
+import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.telemetry.LabelMatcher;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Concludes from the scrape configuration which series a server can have. */
+final class ScrapedSeries implements SeriesLookup {
+  private static final String JOB = "job";
+  private static final int MAX_LISTED = 12;
+
+  private final PrometheusServer server;
+  private final TargetPrograms programs;
+  private final TargetAudit addresses;
+  private final Scrapes scrapes;
+  private final List<Scrape> all;
+  private final Map<List<LabelMatcher>, Presence> found = new HashMap<>(); // never iterated
+  private final Map<String, List<String>> valuesByLabel = new HashMap<>(); // never iterated
+
+  ScrapedSeries(PrometheusServer server, Wiring wiring) {
+    this.server = server;
+    this.programs = new TargetPrograms(wiring.hosts());
+    this.addresses = new TargetAudit(wiring, server);
+    this.scrapes = new Scrapes(server, programs);
+    this.all = scrapes.all();
+  }
+
+  @Override
+  public PartialLabels labelsOf(VectorSelector selector) {
+    Scrapes.Selection selection = scrapes.select(selector);
+    PartialLabels shared = selection.sharedLabels();
+    boolean isComplete =
+        !server.hasUnknownJobs()
+            && server.otherSources().isEmpty()
+            && selection.scrapes().stream().noneMatch(each -> each.job().honorsLabels());
+    return isComplete ? shared : shared.or(PartialLabels.ANY);
+  }
+
+  @Override
+  public Presence find(VectorSelector selector) {
+    return found.computeIfAbsent(selector.allMatchers(), key -> conclude(selector));
+  }
+
+  private Presence conclude(VectorSelector selector) {
+    List<Scrape> selected = scrapes.select(selector).scrapes();
+    if (selected.isEmpty()) {
+      return withoutTarget(selector);
+    }
+    Optional<KnownExporter> exporter = KnownExporter.ofMetric(selector.metric());
+    List<Scrape> exporting = exporter.map(each -> thoseThatMayRun(each, selected)).orElse(selected);
+    if (exporting.isEmpty()) {
+      return withoutExporter(exporter.orElseThrow(), selected);
+    }
+    List<Scrape> keeping =
+        exporting.stream().filter(each -> each.series(selector).droppedAt().isEmpty()).toList();
+    if (keeping.isEmpty() || isDroppedByEveryApplication(selector, exporting, keeping)) {
+      return dropped(selector, exporting, keeping);
+    }
+    return keeping.stream()
+        .filter(
+            each -> isCertain(each, selector, exporter) && addresses.check(each.target()).isEmpty())
+        .findFirst()
+        .map(
+            each ->
+                Presence.of(
+                    Conclusion.of(
+                        Answer.YES,
+                        each.target()
+                            .origin()
+                            .says("the job " + each.job().name() + " scrapes it"))))
+        .orElse(Presence.UNKNOWN);
+  }
+
+  private List<Scrape> thoseThatMayRun(KnownExporter exporter, List<Scrape> selected) {
+    return selected.stream()
+        .filter(each -> programs.mayServe(exporter, each.job(), each.target()))
+        .toList();
+  }
+
+  /**
+   * The known exporters among the targets are unlikely to have a metric that another job takes the
+   * trouble to drop.
+   */
+  private boolean isDroppedByEveryApplication(
+      VectorSelector selector, List<Scrape> exporting, List<Scrape> keeping) {
+    Optional<KnownExporter> owner = KnownExporter.ofMetric(selector.metric());
+    return owner.isEmpty()
+        && exporting.stream()
+            .anyMatch(
+                each ->
+                    each.series(selector).droppedAt().isPresent()
+                        && programs.identify(each.job(), each.target()).isEmpty())
+        && keeping.stream()
+            .allMatch(each -> programs.identify(each.job(), each.target()).isPresent());
+  }
+
+  /** Only a server can tell whether an application has a metric, so the job has to be named. */
+  private boolean isCertain(
+      Scrape scrape, VectorSelector selector, Optional<KnownExporter> exporter) {
+    if (scrape.job().otherLabels().isPresent()
+        || scrape.job().metricRelabeling().mayRenameMetrics()) {
+      return false;
+    }
+    PartialLabels labels = scrape.series(selector).labels();
+    if (ScrapeConfig.isOfScrape(selector.metric())) {
+      return labels.satisfy(selector.matchers()) == Answer.YES;
+    }
+    List<LabelMatcher> onJob =
+        selector.matchers().stream().filter(each -> each.name().equals(JOB)).toList();
+    boolean isAttributed =
+        exporter.isPresent()
+            ? exporter.equals(programs.identify(scrape.job(), scrape.target()))
+            : onJob.stream().anyMatch(each -> !each.isNegated());
+    return isAttributed && labels.satisfy(onJob) == Answer.YES;
+  }
+
+  private Presence withoutTarget(VectorSelector selector) {
+    List<LabelMatcher> matchers =
+        selector.matchers().stream()
+            .filter(
+                matcher ->
+                    all.stream()
+                        .noneMatch(
+                            each -> each.series(selector).labels().satisfy(matcher).isPossible()))
+            .findFirst()
+            .map(List::of)
+            .orElse(selector.matchers());
+    String label = matchers.size() == 1 ? matchers.get(0).name() : JOB;
+    List<String> values = valuesByLabel.computeIfAbsent(label, this::valuesOf);
+    Optional<String> meant =
+        matchers.size() == 1 ? meant(matchers.get(0), values) : Optional.empty();
+    List<Fact> doubts = doubts();
+    all.stream().flatMap(each -> each.job().otherLabels().stream()).limit(1).forEach(doubts::add);
+    boolean isSuspect =
+        meant.isPresent()
+            || (ScrapeConfig.isOfScrape(selector.metric()) && !server.hasUnknownJobs());
+    if (!doubts.isEmpty() && !isSuspect) {
+      return Presence.of(new Conclusion(Answer.UNKNOWN, doubts));
+    }
+    String reason =
+        all.isEmpty()
+            ? "Prometheus has no target"
+            : "no target has " + Listing.of(matchers, MAX_LISTED);
+    String fix =
+        meant
+            .map(
+                value ->
+                    "select "
+                        + LabelMatcher.equal(label, value)
+                        + ", if that is the intended target")
+            .orElse("scrape the target with these labels, or correct the selector");
+    Fact listing =
+        values.isEmpty()
+            ? server.origin().says("gives no target the label " + label)
+            : placeOfJobs()
+                .says("the values of " + label + " are " + Listing.of(values, MAX_LISTED));
+    return missing(Check.NOT_SCRAPED, reason, fix, List.of(listing), doubts);
+  }
+
+  /** The URL of a probe can hold credentials. */
+  private List<String> valuesOf(String label) {
+    return all.stream()
+        .flatMap(each -> each.target().labels().value(label).stream())
+        .filter(value -> !value.isEmpty())
+        .map(
+            value ->
+                value
+                    .replaceFirst("(?s).*@", "")
+                    .replaceFirst("(?s)([.:][\\w)-]+)[/?].+", "$1/..."))
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * The job label of a scrape job or monitor that has the selected name, or else a similar value.
+   */
+  private Optional<String> meant(LabelMatcher matcher, List<String> values) {
+    if (matcher.kind() != LabelMatcher.Kind.EQUAL) {
+      return Optional.empty();
+    }
+    Optional<String> ofNamesake =
+        all.stream()
+            .filter(each -> matcher.name().equals(JOB) && each.job().name().equals(matcher.value()))
+            .flatMap(each -> each.target().labels().value(JOB).stream())
+            .findFirst();
+    return ofNamesake.or(
+        () ->
+            values.stream()
+                .filter(
+                    value ->
+                        matcher.name().equals(JOB)
+                            ? Spellings.areRelated(matcher.value(), value)
+                            : Spellings.isMisspelling(matcher.value(), value))
+                .findFirst());
+  }
+
+  private Presence withoutExporter(KnownExporter exporter, List<Scrape> selected) {
+    List<Fact> doubts = doubts();
+    if (!doubts.isEmpty()) {
+      return Presence.of(new Conclusion(Answer.UNKNOWN, doubts));
+    }
+    List<String> possible =
+        selected.stream()
+            .filter(each -> !programs.cannotServe(exporter, each.job(), each.target()))
+            .map(each -> each.job().name())
+            .distinct()
+            .toList();
+    if (!possible.isEmpty()) {
+      doubts.add(
+          Origin.ASSUMED.says(
+              "no metric of that name comes from " + Listing.of(possible, MAX_LISTED)));
+    }
+    boolean selectsAll = selected.size() == all.size();
+    List<String> jobs = selected.stream().map(each -> each.job().name()).distinct().toList();
+    return missing(
+        Check.NOT_SCRAPED,
+        (selectsAll ? "no job scrapes " : "no selected job scrapes ") + exporter.title(),
+        "scrape "
+            + exporter.title()
+            + (selectsAll ? ", or remove the alerts" : ", and select its job"),
+        List.of(
+            placeOfJobs()
+                .says(
+                    (selectsAll ? "the jobs are " : "the selected jobs are ")
+                        + Listing.of(jobs, MAX_LISTED))),
+        doubts);
+  }
+
+  private Presence dropped(VectorSelector selector, List<Scrape> exporting, List<Scrape> keeping) {
+    boolean namesJob =
+        selector.matchers().stream().anyMatch(each -> each.name().equals(JOB) && !each.isNegated());
+    List<Fact> doubts = doubts();
+    if (!doubts.isEmpty() && !namesJob) {
+      return Presence.of(new Conclusion(Answer.UNKNOWN, doubts));
+    }
+    if (!keeping.isEmpty()) {
+      doubts.add(
+          Origin.ASSUMED.says("the exporters of the other jobs have no metric of that name"));
+    }
+    List<Fact> steps =
+        exporting.stream()
+            .flatMap(
+                each ->
+                    each
+                        .series(selector)
+                        .droppedAt()
+                        .map(step -> step.says("drops it from the job " + each.job().name()))
+                        .stream())
+            .distinct()
+            .toList();
+    return missing(
+        Check.DROPPED_METRIC,
+        "metric relabeling drops " + selector.metric(),
+        "change the step so that it keeps this metric",
+        steps,
+        doubts);
+  }
+
+  /** Why the server may have series that none of the known jobs explains. */
+  private List<Fact> doubts() {
+    List<Fact> doubts = new ArrayList<>(server.otherSources());
+    if (server.hasUnknownJobs()) {
+      doubts.add(server.origin().says("further jobs can be defined outside these files"));
+    }
+    return doubts;
+  }
+
+  private Origin placeOfJobs() {
+    return server.jobs().isEmpty() ? server.origin() : server.jobs().get(0).origin();
+  }
+
+  private static Presence missing(
+      Check check, String reason, String fix, List<Fact> evidence, List<Fact> doubts) {
+    return Presence.missing(
+        new Presence.Gap(check, doubts.isEmpty() ? Level.ERROR : Level.NOTE, reason, fix),
+        Stream.concat(evidence.stream(), doubts.stream()).toList());
+  }
+}

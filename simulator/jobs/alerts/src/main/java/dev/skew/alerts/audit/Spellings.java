@@ -1,0 +1,55 @@
+package dev.skew.alerts.audit;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Tells a slip of the keyboard from a name that is merely similar. */
+final class Spellings {
+  private static final int MIN_LENGTH = 5;
+  private static final Pattern NO_DIGIT = Pattern.compile("\\D");
+  private static final Pattern SEPARATOR = Pattern.compile("[-_ ]");
+
+  private Spellings() {}
+
+  /** Whether two different words differ only in case, in separators, or by one edit of a letter. */
+  static boolean isMisspelling(String first, String second) {
+    if (first.equals(second) || !digits(first).equals(digits(second))) {
+      return false;
+    }
+    String one = plain(first);
+    String other = plain(second);
+    return one.equals(other)
+        || (Math.min(one.length(), other.length()) >= MIN_LENGTH && differByOneEdit(one, other));
+  }
+
+  /** Also accepts a name with a further word, as in {@code cart} and {@code cart-service}. */
+  static boolean areRelated(String first, String second) {
+    return isMisspelling(first, second) || addsWord(first, second) || addsWord(second, first);
+  }
+
+  private static boolean addsWord(String longer, String shorter) {
+    return longer.startsWith(shorter + "-") || longer.endsWith("-" + shorter);
+  }
+
+  private static String digits(String word) {
+    return NO_DIGIT.matcher(word).replaceAll("");
+  }
+
+  private static String plain(String word) {
+    return SEPARATOR.matcher(word.toLowerCase(Locale.ROOT)).replaceAll("");
+  }
+
+  /**
+   * A letter is added or left out, or two are swapped. A replaced letter often tells siblings
+   * apart.
+   */
+  private static boolean differByOneEdit(String one, String other) {
+    int start = Arrays.mismatch(one.toCharArray(), other.toCharArray());
+    String longer = (one.length() >= other.length() ? one : other).substring(start);
+    String shorter = (one.length() >= other.length() ? other : one).substring(start);
+    return longer.substring(1).equals(shorter)
+        || (longer.length() > 1
+            && shorter.equals(longer.substring(1, 2) + longer.charAt(0) + longer.substring(2)));
+  }
+}

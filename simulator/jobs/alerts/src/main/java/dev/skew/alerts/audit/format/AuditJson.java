@@ -1,0 +1,75 @@
+package dev.skew.alerts.audit.format;
+
+import dev.skew.alerts.audit.AlertName;
+import dev.skew.alerts.audit.AlertPath;
+import dev.skew.alerts.audit.Audit;
+import dev.skew.alerts.audit.AuditFinding;
+import dev.skew.alerts.evidence.Fact;
+import dev.skew.alerts.evidence.Origin;
+import dev.skew.kernel.text.JsonObject;
+import java.util.stream.Stream;
+
+/** An audit as JSON. The schema {@code Audit} in {@code openapi.yaml} describes the fields. */
+public final class AuditJson {
+  private AuditJson() {}
+
+  public static void write(JsonObject json, Audit audit) {
+    json.put("passed", audit.defects().isEmpty())
+        .put("summary", AuditText.summary(audit))
+        .putObjects("findings", audit.findings(), AuditJson::writeFinding)
+        .putObjects(
+            "silenced",
+            audit.silenced(),
+            (fields, each) -> {
+              writeFinding(fields, each.finding());
+              fields.put("reason", each.reason().text());
+            })
+        .putObjects("alerts", audit.alerts(), AuditJson::writePath)
+        .putObjects("servers", audit.servers(), AuditJson::writeOrigin)
+        .putObjects("routings", audit.routings(), AuditJson::writeOrigin)
+        .put("skipped", audit.skipped());
+  }
+
+  public static void writeFinding(JsonObject json, AuditFinding finding) {
+    json.put("check", finding.check())
+        .put("level", finding.level().label())
+        .put("message", finding.message())
+        .put("origin", JsonObject.of(finding.place(), AuditJson::writeOrigin))
+        .putObjects("alerts", finding.alerts(), AuditJson::writeName)
+        .putObjects("evidence", finding.evidence(), AuditJson::writeFact)
+        .put("fix", finding.fix())
+        .put("page", finding.page());
+  }
+
+  private static void writePath(JsonObject json, AlertPath path) {
+    writeName(json, path.alert());
+    json.put("wired", path.isWired().label())
+        .put("loaded", path.loaded().answer().label())
+        .put("scraped", path.scraped().answer().label())
+        .put("canMatch", path.canMatch().label())
+        .put("delivered", path.delivered().label())
+        .put("receivers", path.receivers())
+        .putObjects(
+            "evidence",
+            Stream.concat(path.loaded().evidence().stream(), path.scraped().evidence().stream())
+                .toList(),
+            AuditJson::writeFact);
+  }
+
+  private static void writeName(JsonObject json, AlertName alert) {
+    json.put("name", alert.name())
+        .put("origin", JsonObject.of(alert.origin(), AuditJson::writeOrigin));
+  }
+
+  private static void writeFact(JsonObject json, Fact fact) {
+    json.put("text", fact.text())
+        .put("origin", JsonObject.of(fact.origin(), AuditJson::writeOrigin));
+  }
+
+  private static void writeOrigin(JsonObject json, Origin origin) {
+    json.put("kind", origin.kind().label()).putUnlessEmpty("source", origin.source());
+    if (origin.isInFile()) {
+      json.put("line", origin.line());
+    }
+  }
+}

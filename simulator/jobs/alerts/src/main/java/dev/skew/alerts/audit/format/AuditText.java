@@ -1,0 +1,142 @@
+package dev.skew.alerts.audit.format;
+
+import dev.skew.alerts.audit.AlertPath;
+import dev.skew.alerts.audit.Audit;
+import dev.skew.alerts.audit.AuditFinding;
+import dev.skew.alerts.audit.Level;
+import dev.skew.alerts.evidence.Answer;
+import dev.skew.alerts.evidence.Origin;
+import dev.skew.kernel.text.Listing;
+import dev.skew.rehearse.meter.Sentences;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** An audit for a terminal. */
+public final class AuditText {
+  static final int MAX_ALERTS = 8;
+  static final int MAX_EVIDENCE = 6;
+
+  private AuditText() {}
+
+  /** With {@code isVerbose}, also lists every alert and the silenced findings. */
+  public static List<String> lines(Audit audit, boolean isVerbose) {
+    List<String> lines = new ArrayList<>();
+    for (AuditFinding finding : audit.findings()) {
+      lines.addAll(lines(finding));
+      lines.add("");
+    }
+    if (isVerbose && !audit.alerts().isEmpty()) {
+      lines.addAll(table(audit.alerts()));
+      lines.add("");
+    }
+    if (isVerbose) {
+      audit
+          .silenced()
+          .forEach(
+              each ->
+                  lines.add(
+                      oneLine("Silenced " + each.finding().check() + " at " + each.reason())));
+    }
+    summary(audit).forEach(line -> lines.add(oneLine(line)));
+    return lines;
+  }
+
+  public static List<String> lines(AuditFinding finding) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%s: %s: %s (%s)"
+            .formatted(
+                finding.place(), finding.level().label(), finding.message(), finding.check()));
+    details(finding).forEach(each -> lines.add("    " + each));
+    return lines.stream().map(AuditText::oneLine).toList();
+  }
+
+  static List<String> details(AuditFinding finding) {
+    List<String> details = new ArrayList<>();
+    if (!finding.alerts().isEmpty()) {
+      details.add(
+          (finding.alerts().size() == 1 ? "alert: " : "alerts: ")
+              + Listing.of(finding.alerts(), MAX_ALERTS));
+    }
+    finding.evidence().stream().limit(MAX_EVIDENCE).forEach(each -> details.add(each.toString()));
+    if (finding.evidence().size() > MAX_EVIDENCE) {
+      details.add(
+          "and " + Sentences.count(finding.evidence().size() - MAX_EVIDENCE, "further fact"));
+    }
+    details.add("fix: " + finding.fix());
+    return details;
+  }
+
+  /** Names come from the user's files, and must neither start a line nor control the terminal. */
+  private static String oneLine(String text) {
+    return text.replaceAll("\\R|\\p{Cc}", " ");
+  }
+
+  private static List<String> table(List<AlertPath> alerts) {
+    int width =
+        Math.min(
+            60,
+            alerts.stream().mapToInt(each -> each.alert().name().length()).reduce(5, Math::max));
+    String row = "%-" + width + "s  %-7s  %-7s  %-9s  %s";
+    List<String> lines =
+        new ArrayList<>(
+            List.of(row.formatted("ALERT", "LOADED", "SCRAPED", "CAN MATCH", "REACHES")));
+    alerts.forEach(each -> lines.add(oneLine(row.formatted(cells(each).toArray()))));
+    return lines;
+  }
+
+  static List<String> cells(AlertPath path) {
+    String receivers = String.join(", ", path.receivers());
+    String reaches =
+        switch (path.delivered()) {
+          case YES -> receivers;
+          case UNKNOWN -> receivers.isEmpty() ? "unknown" : "possibly " + receivers;
+          case NO -> "no one";
+        };
+    return List.of(
+        path.alert().name(),
+        path.loaded().answer().label(),
+        path.scraped().answer().label(),
+        path.canMatch().label(),
+        reaches);
+  }
+
+  static List<String> summary(Audit audit) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        audit.servers().isEmpty()
+            ? "No Prometheus configuration was read, so what is loaded is unknown."
+            : "Prometheus: " + sources(audit.servers()));
+    lines.add(
+        audit.routings().isEmpty()
+            ? "No Alertmanager configuration was read, so the receivers are unknown."
+            : "Routing: " + sources(audit.routings()));
+    if (!audit.skipped().isEmpty()) {
+      lines.add("Left out as tests or examples: " + Listing.of(audit.skipped(), 3));
+    }
+    lines.add(
+        audit.alerts().isEmpty()
+            ? "No alerting rules were read."
+            : "%s: %d wired to a receiver, %d unable to notify, %d unknown."
+                .formatted(
+                    Sentences.count(audit.alerts().size(), "alert"),
+                    audit.countWired(Answer.YES),
+                    audit.countWired(Answer.NO),
+                    audit.countWired(Answer.UNKNOWN)));
+    String counts =
+        Stream.of(Level.values())
+            .map(level -> Sentences.count(audit.count(level), level.label()))
+            .collect(Collectors.joining(", "));
+    lines.add(
+        counts
+            + (audit.silenced().isEmpty() ? "" : ", " + audit.silenced().size() + " silenced")
+            + ".");
+    return lines;
+  }
+
+  private static String sources(List<Origin> origins) {
+    return Listing.of(origins.stream().map(Origin::source).distinct().toList(), 3);
+  }
+}

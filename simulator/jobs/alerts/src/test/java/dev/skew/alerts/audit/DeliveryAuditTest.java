@@ -1,0 +1,144 @@
+package dev.skew.alerts.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.alerts.evidence.Answer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DeliveryAuditTest {
+  private static final Team TEAM = Team.ON_COMPOSE;
+  private static final String ROUTING = "ops/alertmanager.yml";
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      'alerting: {'                                   | '# {'                             | error no-alertmanager
+      , pagerduty_configs: [{ routing_key: hunter2 }] | ''                                | error not-delivered
+      severity=critical                               | severity=page                     | warning unused-route
+      severity=critical                               | severity=critical, team=shop      | warning unused-route
+      severity=critical                               | severity=critical, job=storefront | ''
+      severity=critical                               | severity=critical, severity=page  | warning unreachable-route
+      severity: critical                              | severity: critcal                 | warning misspelled-label, note unused-route
+      severity: critical                              | 'severity: "{{ $labels.level }}"' | ''
+      receiver: pager,                                | receiver: chat,                   | warning unreachable-receiver
+      receiver: pager,                                | receiver: pagr,                   | error invalid-file
+      , matchers: [severity=critical]                 | ''                                | warning unreachable-route, warning unreachable-receiver
+      routing_key: hunter2                            | routing_key: a, subject: b        | warning invalid-file
+      routing_key: hunter2                            | 'routing_key: "${KEY}"'           | warning unexpanded-variable
+      https://outside.invalid/                        | http://127.0.0.1:5001/            | warning wrong-address
+      vector(1)                                       | node_load1 > 9                    | note no-heartbeat
+      """)
+  void aChangedRoutingIsReported(String text, String replacement, String expected) {
+    assertThat(TEAM.replacing(text, replacement).findings()).isEqualTo(expected);
+  }
+
+  @Test
+  void aLabelThatAnApplicationMaySetLeavesBothReceiversPossible() {
+    Team team =
+        TEAM.replacing("severity=critical", "service=cart")
+            .replacing("up{job=\"storefront\"} == 0", "queue > 1");
+
+    assertThat(team.findings()).isEmpty();
+    assertThat(team.path("WebDown").receivers()).containsExactly("pager", "chat");
+  }
+
+  @Test
+  void anAlertThatIsDiscardedByNameIsANote() {
+    Team team =
+        TEAM.replacing(
+                "  routes:\n",
+                "  routes:\n    - { receiver: nobody, matchers: [alertname=LoadHigh] }\n")
+            .adding(ROUTING, "  - name: nobody");
+
+    assertThat(team.findings()).isEqualTo("note not-delivered");
+  }
+
+  @Test
+  void aRouteOnALabelThatAnApplicationMayExportIsNoDefect() {
+    Team team =
+        TEAM.replacing("severity=critical", "team=shop")
+            .replacing("up{job=\"storefront\"} == 0", "queue > 1");
+
+    assertThat(team.findings()).isEqualTo("note unused-route");
+  }
+
+  @Test
+  void anExternalUrlMovesTheApiOfAlertmanager() {
+    Team team =
+        TEAM.replacing(
+            "image: prom/alertmanager",
+            "image: prom/alertmanager\n    command: [--web.external-url=https://shop.invalid/alerts]");
+
+    assertThat(team.findings()).isEqualTo("warning wrong-address");
+    assertThat(team.path("WebDown").isWired()).isEqualTo(Answer.UNKNOWN);
+    assertThat(
+            team.replacing("alertmanagers: [{", "alertmanagers: [{ path_prefix: /alerts,")
+                .findings())
+        .isEmpty();
+  }
+
+  @Test
+  void theSameServerMustScrapeAndDeliver() {
+    Team team =
+        TEAM.replacing("job_name: storefront", "job_name: web")
+            .adding(
+                "ops/prometheus.dev.yml",
+                "rule_files: [alerts/shop.yml]\nscrape_configs: [{job_name: storefront, static_configs: [{targets: ['web:8080']}]}]");
+
+    assertThat(team.path("WebDown").isWired()).isEqualTo(Answer.NO);
+  }
+
+  @Test
+  void anUnusedRoutingDoesNotStandInForAnInvalidOne() {
+    Team team =
+        TEAM.replacing("receiver: pager,", "receiver: pagr,").adding("ops/spare.yml", Team.ROUTING);
+
+    assertThat(team.path("WebDown").receivers()).isEmpty();
+  }
+
+  @Test
+  void alertRelabelingCanDropAPage() {
+    Team team =
+        TEAM.replacing(
+            "alerting: {",
+            "alerting: { alert_relabel_configs: [{ action: drop, source_labels: [job], regex: store.* }],");
+
+    assertThat(team.findings()).isEqualTo("error not-delivered");
+  }
+
+  @Test
+  void oneEnvironmentWithoutAnAlertmanagerIsANote() {
+    assertThat(TEAM.adding("ops/prometheus.dev.yml", "rule_files: [alerts/shop.yml]").findings())
+        .isEqualTo("note no-alertmanager");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      severity=critical   | severity=warning  | ''        | ''
+      severity=warning    | severity=critical | ''        | warning inhibited-page
+      severity=warning    | severity=critical | alertname | ''
+      severity=warning    | severity=critical | instance  | ''
+      alertname=LoadHigh  | severity=critical | ''        | note inhibited-page
+      severity!=critical  | severity=critical | cluster   | error inhibited-page
+      alertname=~".+"     | alertname=~".+"   | ''        | ''
+      """)
+  void anInhibitionMustNotSwallowPages(
+      String source, String target, String equal, String expected) {
+    String rule =
+        "inhibit_rules: [{ source_matchers: ['%s'], target_matchers: ['%s'], equal: [%s] }]"
+            .formatted(source, target, equal);
+
+    assertThat(
+            TEAM.replacing("node_load5", "node_load5{job=\"machines\"}")
+                .adding(ROUTING, rule)
+                .findings())
+        .isEqualTo(expected);
+  }
+}

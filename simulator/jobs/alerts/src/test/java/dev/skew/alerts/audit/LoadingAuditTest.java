@@ -1,0 +1,190 @@
+package dev.skew.alerts.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.skew.alerts.evidence.Answer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LoadingAuditTest {
+  private static final Team TEAM = Team.ON_COMPOSE;
+  private static final String MORE =
+      "groups: [{name: more, rules: [{alert: More, expr: up == 0}]}]";
+
+  @Test
+  void aCorrectSetUpHasNoFinding() {
+    assertThat(TEAM.findings()).isEmpty();
+    assertThat(TEAM.audit().countWired(Answer.YES)).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      ops/alerts/more.yml          | ''
+      ops/alerts/more.yaml         | error not-loaded
+      ops/alerts/team/more.yml     | error not-loaded
+      ops/more.yml                 | error not-loaded
+      ops/.hidden/more.yml         | error not-loaded
+      ops/alerts/more.yml.tmpl     | ''
+      library/mixin/more.yml       | note not-loaded
+      examples/more.yml            | ''
+      ops/node_modules/a/more.yml  | ''
+      """)
+  void aFileIsLoadedIfItsMountedPathMatches(String name, String expected) {
+    assertThat(TEAM.adding(name, MORE).findings()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      ./ops/alerts:/etc/prometheus/rules/:ro                                 | YES
+      { type: bind, source: ./ops/alerts, target: /etc/prometheus/rules }    | YES
+      ./ops/alerts/shop.yml:/etc/prometheus/rules/renamed.yml                | YES
+      ./ops/alerts:/etc/prometheus/alerts                                    | NO
+      data:/prometheus                                                       | NO
+      rules:/etc/prometheus/rules                                            | UNKNOWN
+      /srv/rules:/etc/prometheus/rules                                       | UNKNOWN
+      ${RULES:-./rules}:/etc/prometheus/rules                                | UNKNOWN
+      ./generated:/etc/prometheus/rules                                      | UNKNOWN
+      """)
+  void whatIsMountedFromOutsideIsUnknown(String volume, Answer expected) {
+    assertThat(
+            TEAM.replacing("./ops/alerts:/etc/prometheus/rules", volume)
+                .path("WebDown")
+                .loaded()
+                .answer())
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void aBuildOrAnOverrideCanAddTheFile() {
+    String mount = "      - ./ops/alerts:/etc/prometheus/rules\n";
+    Team unmounted = TEAM.replacing(mount, "");
+
+    assertThat(unmounted.findings()).isEqualTo("error not-loaded");
+    assertThat(unmounted.adding("compose.yaml", "    build: ops\n").findings()).isEmpty();
+    assertThat(
+            unmounted
+                .adding("compose.prod.yaml", "services:\n  prometheus:\n    volumes:\n" + mount)
+                .findings())
+        .isEmpty();
+  }
+
+  @Test
+  void aScriptThatDeploysTheFileLeavesOnlyANote() {
+    Team team = TEAM.adding("ops/more.yml", MORE);
+
+    assertThat(team.adding("deploy.sh", "scp ops/more.yml monitor:").findings())
+        .isEqualTo("note not-loaded");
+    assertThat(team.adding("lint.sh", "promtool check rules ops/more.yml").findings())
+        .isEqualTo("error not-loaded");
+  }
+
+  @Test
+  void aPrivateImageOrAnUploadCanDeployTheRules() {
+    Team unmounted = TEAM.replacing("./ops/alerts:/etc/prometheus/rules", "data:/prometheus");
+
+    assertThat(unmounted.replacing("prom/prometheus:", "shop/prometheus:").findings()).isEmpty();
+    assertThat(unmounted.adding("deploy.sh", "mimirtool rules sync ops/alerts/*").findings())
+        .isEqualTo("note not-loaded");
+  }
+
+  @Test
+  void anInvalidFileLeavesTheOtherRulesOfItsServerInDoubt() {
+    for (Team team :
+        List.of(
+            TEAM.adding("ops/alerts/more.yml", MORE.replace("== 0", "==")),
+            TEAM.adding("ops/prometheus.yml", "  - job_name: machines"),
+            TEAM.adding("ops/prometheus.yml", "    scrape_timeout: 30s"))) {
+      assertThat(team.findings()).isEqualTo("error invalid-file");
+      assertThat(team.path("WebDown").isWired()).isEqualTo(Answer.UNKNOWN);
+    }
+  }
+
+  @Test
+  void aConfigurationThatNothingRunsDoesNotProveThatRulesAreLoaded() {
+    Team team =
+        TEAM.replacing("rules/*.yml", "")
+            .adding("ops/spare.yml", Team.PROMETHEUS.replace("rules/", "alerts/"));
+
+    assertThat(team.path("WebDown").loaded().answer()).isEqualTo(Answer.UNKNOWN);
+  }
+
+  @Test
+  void aListedDirectoryIsNoExample() {
+    Team team =
+        TEAM.replacing("rules/*.yml", "rules/*.yml, rules/*/*.yml")
+            .adding("ops/alerts/vendor/more.yml", MORE);
+
+    assertThat(team.path("More").isWired()).isEqualTo(Answer.YES);
+  }
+
+  @Test
+  void aPathThatMatchesNothingIsReported() {
+    assertThat(TEAM.replacing("rules/*.yml", "rules/*.yml, slo.yml").findings())
+        .isEqualTo("warning missing-rule-file");
+  }
+
+  @Test
+  void oneInvalidRuleKeepsItsFileFromLoading() {
+    Team team = TEAM.replacing("node_load5 > 8", "node_load5 >");
+
+    assertThat(team.findings()).isEqualTo("error invalid-file");
+    assertThat(team.path("WebDown").isWired()).isEqualTo(Answer.NO);
+  }
+
+  @Test
+  void theEntriesOfAConfigMapHaveTheirOwnLines() {
+    String manifests =
+        """
+        kind: Deployment
+        metadata: { name: prometheus }
+        spec:
+          template:
+            spec:
+              containers: [{ image: prom/prometheus, volumeMounts: [{ name: files, mountPath: /etc/prometheus }] }]
+              volumes: [{ name: files, configMap: { name: monitoring } }]
+        ---
+        kind: ConfigMap
+        metadata: { name: monitoring }
+        data:
+          shop.yml: |
+        """
+            + Team.RULES.indent(4)
+            + "  prometheus.yml: |\n"
+            + Team.PROMETHEUS.indent(4);
+    Team team = new Team(Map.of("all.yaml", manifests));
+
+    assertThat(team.findings()).isEqualTo("error not-loaded");
+    assertThat(team.replacing("rules/*.yml", "shop.yml").path("WebDown").loaded().answer())
+        .isEqualTo(Answer.YES);
+    assertThat(team.path("WebDown").alert().origin()).hasToString("all.yaml:16");
+  }
+
+  @Test
+  void rulesThatCannotBeReadAreNamed() {
+    assertThat(
+            TEAM.adding("chart/Chart.yaml", "name: shop")
+                .adding(
+                    "chart/templates/rules.yaml",
+                    "{{- if .Values.on }}\nkind: PrometheusRule\n{{- end }}")
+                .findings())
+        .isEqualTo("note not-read");
+    assertThat(TEAM.adding("values.yaml", "alerts: [{alert: More, expr: up == 0}]").findings())
+        .isEqualTo("note not-read");
+  }
+
+  @Test
+  void inputsWithoutMonitoringAreRefused() {
+    assertThatThrownBy(() -> new Team(Map.of("compose.yaml", Team.COMPOSE)).audit())
+        .hasMessageContaining("found no rules");
+  }
+}
