@@ -1,8 +1,8 @@
 name: Skew
-description: Check alert rules, or evaluate them against simulated faults. Needs Java 17 or later.
+description: Audit your monitoring, check alert rules, or evaluate them against simulated faults. Needs Java 17 or later.
 inputs:
   command:
-    description: check or tune.
+    description: audit, check or tune.
     default: check
   arguments:
     description: Files and options, one per line, without quotes. They are not read by a shell.
@@ -30,7 +30,7 @@ runs:
         INPUT_SHA256: ${{ inputs.sha256 }}
       run: |
         fail() { echo "skew: $1" >&2; exit 2; }
-        [[ $INPUT_COMMAND == check || $INPUT_COMMAND == tune ]] || fail "command must be check or tune"
+        [[ $INPUT_COMMAND =~ ^(audit|check|tune)$ ]] || fail "command must be audit, check or tune"
 
         if [[ -n $INPUT_ARCHIVE ]]; then
           home=$(mktemp -d "$RUNNER_TEMP/skew.XXXXXX")

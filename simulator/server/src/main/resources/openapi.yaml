@@ -3353,6 +3353,51 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "429": { $ref: "#/components/responses/TooMany" }
 
+  /api/audits:
+    post:
+      tags: [Sweeps]
+      operationId: auditMonitoring
+      summary: Find alerts that cannot notify anyone
+      description: Reads the files as `skew audit` reads a directory. Nothing is stored, rendered or executed.
+      security: [{ server: [] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              description: Needs `files`, `source` or both.
+              properties:
+                files:
+                  description: Each name is a relative path with slashes. A file can have 8 MiB, and all files 32 MiB.
+                  type: array
+                  maxItems: 5000
+                  items: { $ref: "#/components/schemas/NamedFile" }
+                source: { type: string, description: The name of a configured Prometheus server. Never a URL. }
+            examples:
+              unscraped:
+                summary: An alert on a job that Prometheus does not scrape
+                value:
+                  files:
+                    - name: prometheus.yml
+                      text: |
+                        rule_files: [rules.yml]
+                        scrape_configs: [{job_name: web, static_configs: [{targets: ["web:80"]}]}]
+                    - name: rules.yml
+                      text: |
+                        groups: [{name: shop, rules: [{alert: ApiDown, expr: 'up{job="api"} == 0'}]}]
+      responses:
+        "200":
+          description: The audit, whether or not it has findings.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Audit" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "429": { $ref: "#/components/responses/TooMany" }
+
   /api/rules/check:
     post:
       tags: [Sweeps]
@@ -4906,6 +4951,66 @@ components:
           event: { type: string }
           value: { type: [number, "null"], description: In seconds for `for`. }
           text: { type: string }
+    Audit:
+      type: object
+      required: [passed, summary, findings, silenced, alerts, servers, routings, skipped]
+      properties:
+        passed: { type: boolean, description: Whether there is no error and no warning. }
+        summary: { type: array, items: { type: string } }
+        findings: { type: array, items: { $ref: "#/components/schemas/AuditFinding" } }
+        silenced: { type: array, items: { $ref: "#/components/schemas/AuditFinding" } }
+        alerts:
+          type: array
+          items:
+            type: object
+            required: [name, origin, wired, loaded, scraped, canMatch, delivered, receivers, evidence]
+            properties:
+              name: { type: string }
+              origin: { $ref: "#/components/schemas/FactOrigin" }
+              wired: { $ref: "#/components/schemas/AuditAnswer" }
+              loaded: { $ref: "#/components/schemas/AuditAnswer" }
+              scraped: { $ref: "#/components/schemas/AuditAnswer" }
+              canMatch: { $ref: "#/components/schemas/AuditAnswer" }
+              delivered: { $ref: "#/components/schemas/AuditAnswer" }
+              receivers: { type: array, items: { type: string }, description: Those that it can reach and that have an integration. }
+              evidence: { type: array, items: { $ref: "#/components/schemas/SourcedFact" } }
+        servers: { type: array, items: { $ref: "#/components/schemas/FactOrigin" }, description: The Prometheus configurations and servers that were read. }
+        routings: { type: array, items: { $ref: "#/components/schemas/FactOrigin" } }
+        skipped: { type: array, items: { type: string }, description: The tests and examples that were left out. }
+    AuditAnswer: { type: string, enum: ["yes", "no", unknown] }
+    AuditFinding:
+      type: object
+      required: [check, level, message, origin, alerts, evidence, fix, page]
+      properties:
+        check: { type: string }
+        level: { type: string, enum: [error, warning, note] }
+        message: { type: string }
+        origin: { $ref: "#/components/schemas/FactOrigin" }
+        alerts:
+          type: array
+          items:
+            type: object
+            required: [name, origin]
+            properties:
+              name: { type: string }
+              origin: { $ref: "#/components/schemas/FactOrigin" }
+        evidence: { type: array, items: { $ref: "#/components/schemas/SourcedFact" } }
+        fix: { type: string }
+        page: { type: string, description: The page of the manual that explains the check. }
+        reason: { type: string, description: That of the comment which silences the finding. }
+    SourcedFact:
+      type: object
+      required: [text, origin]
+      properties:
+        text: { type: string }
+        origin: { $ref: "#/components/schemas/FactOrigin" }
+    FactOrigin:
+      type: object
+      required: [kind]
+      properties:
+        kind: { type: string, enum: [measured, stated, assumed] }
+        source: { type: string, description: The server or the file. }
+        line: { type: integer }
     SweepSummary:
       description: |
         The summary of `skew run --seeds --format json`, without `replay`. Absent until the sweep is over,

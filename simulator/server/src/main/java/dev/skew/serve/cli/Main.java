@@ -11,6 +11,7 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.parallel.FailedSeedException;
 import dev.skew.runs.result.BuildInfo;
 import dev.skew.runs.result.DisplayText;
+import dev.skew.serve.cli.alert.AuditCommand;
 import dev.skew.serve.cli.alert.BacktestCommand;
 import dev.skew.serve.cli.alert.TestRulesCommand;
 import dev.skew.serve.cli.alert.TuneCommand;
@@ -123,6 +124,7 @@ public final class Main {
     commands.put("chaos", ChaosCommand::new);
     commands.put("promql-test", PromqlTestCommand::new);
     commands.put("tune", TuneCommand::new);
+    commands.put("audit", AuditCommand::new);
     commands.put("backtest", BacktestCommand::new);
     commands.put("test-rules", TestRulesCommand::new);
     commands.put("warm-up", WarmUpCommand::new);

@@ -33,7 +33,7 @@ final class SkewCommand implements Runnable {
   private static final List<Job> JOBS =
       List.of(
           new Job("Describe your system", List.of("init", "check", "list", "show")),
-          new Job("Validate alerts", List.of("tune", "backtest", "search", "test-rules")),
+          new Job("Validate alerts", List.of("audit", "tune", "backtest", "search", "test-rules")),
           new Job("Train on-call engineers", List.of("train", "connect", "drill", "shell")),
           new Job("Score scripts and agents", List.of("score", "mcp")),
           new Job("Replay incidents and run scenarios", List.of("import", "run", "replay", "fork")),

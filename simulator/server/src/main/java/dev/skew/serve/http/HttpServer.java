@@ -9,6 +9,7 @@ import dev.skew.serve.http.content.OperationsEndpoints;
 import dev.skew.serve.http.content.WebUi;
 import dev.skew.serve.http.draft.DraftEndpoints;
 import dev.skew.serve.http.jaeger.JaegerEndpoints;
+import dev.skew.serve.http.job.AuditEndpoints;
 import dev.skew.serve.http.job.BacktestEndpoints;
 import dev.skew.serve.http.job.DebtEndpoints;
 import dev.skew.serve.http.job.RuleFileEndpoints;
@@ -139,6 +140,7 @@ public final class HttpServer {
                 new CourseEndpoints(archiver, factory, course).all(),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
                 new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all(),
+                new AuditEndpoints(settings.historySources(), blocking).all(),
                 new DraftEndpoints(scenarios, factory, settings.historySources(), blocking).all(),
                 computeJobs(jobs, budget, scenarios, factory, course),
                 new EventEndpoints(sandboxes, system.executionContext(), streams).all(),

@@ -55,6 +55,17 @@ class ActionAndHooksIT {
   }
 
   @Test
+  void theActionAndTheHookAuditTheWorkingDirectory() throws Exception {
+    Files.writeString(directory.resolve("rules.yml"), RULES);
+    Files.writeString(directory.resolve("prometheus.yml"), "rule_files: []");
+
+    assertThat(action(Map.of("command", "audit")))
+        .contains("rules.yml:1: error: no Prometheus loads this file")
+        .endsWith("exit 1\n");
+    assertThat(yaml(".pre-commit-hooks.yaml").at("/2/entry").asText()).isEqualTo("skew audit");
+  }
+
+  @Test
   void theActionRefusesBadInputs() throws Exception {
     Files.writeString(directory.resolve("other.tar.gz"), "");
 

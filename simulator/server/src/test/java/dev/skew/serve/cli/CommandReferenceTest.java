@@ -52,6 +52,7 @@ class CommandReferenceTest {
           "backup",
           "restore",
           "chaos",
+          "audit",
           "tune",
           "backtest",
           "import",
@@ -92,7 +93,7 @@ class CommandReferenceTest {
     assertThat(help("--help"))
         .doesNotContain("Commands:")
         .containsPattern("Describe your system:\\R  init ")
-        .containsPattern("Validate alerts:\\R  tune .*\\R  backtest ")
+        .containsPattern("Validate alerts:\\R  audit .*\\R  tune .*\\R  backtest ")
         .containsSubsequence("Train on-call engineers:", "  connect ", "Run a server:", "  serve ");
     assertThat(help("help")).isEqualTo(help("--help"));
     assertThat(help("run", "--help")).doesNotContain("Validate alerts:");

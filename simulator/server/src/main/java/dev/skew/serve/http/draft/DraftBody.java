@@ -1,12 +1,11 @@
 package dev.skew.serve.http.draft;
 
-import dev.skew.kernel.text.YamlTree;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.MatchOption;
 import dev.skew.serve.history.HistorySources;
 import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.scenario.UploadedFiles;
 import dev.skew.setup.DraftRequest;
 import dev.skew.setup.source.Source;
 import dev.skew.setup.source.Uploads;
@@ -28,10 +27,6 @@ record DraftBody(
     @Nullable List<@Nullable String> corrections,
     @Nullable String environment) {
 
-  private static final int MAX_FILES = 5_000;
-  private static final String EXPECTED_FILES =
-      "files must be a list of 1 to %d files".formatted(MAX_FILES);
-
   DraftRequest toRequest(HistorySources configured) {
     List<Source> all = new ArrayList<>();
     for (String name : new LinkedHashSet<>(texts(sources))) {
@@ -41,7 +36,7 @@ record DraftBody(
       all.add(uploads(files));
     }
     if (all.isEmpty()) {
-      throw HttpProblem.badRequest(EXPECTED_FILES);
+      throw HttpProblem.badRequest(UploadedFiles.EXPECTED);
     }
     return new DraftRequest(
         all,
@@ -53,29 +48,8 @@ record DraftBody(
   }
 
   private static Uploads uploads(List<@Nullable SourceText> given) {
-    if (given.size() > MAX_FILES) {
-      throw HttpProblem.tooLarge(EXPECTED_FILES + "; send fewer");
-    }
-    List<SourceText> valid = new ArrayList<>();
-    long characters = 0;
-    for (SourceText file : given) {
-      if (file == null
-          || file.name() == null
-          || file.text() == null
-          || !file.name().matches("\\P{Cc}{1,500}")) {
-        throw HttpProblem.badRequest(
-            "files: each entry requires a text, and a name of 1 to 500 printable characters");
-      }
-      characters += file.text().length();
-      if (file.text().length() > YamlTree.MAX_STREAM_CHARACTERS
-          || characters > InputFiles.MAX_TOTAL_CHARACTERS) {
-        throw HttpProblem.tooLarge(
-            file.name() + ": a file can have 8 MiB, and all files 32 MiB; send fewer or split it");
-      }
-      valid.add(file);
-    }
     try {
-      return new Uploads(valid);
+      return new Uploads(UploadedFiles.validate(given));
     } catch (BadInputException e) {
       throw HttpProblem.invalid("files", e.problems());
     }

@@ -1,0 +1,129 @@
+package dev.skew.serve.cli.alert;
+
+import dev.skew.alerts.AuditJob;
+import dev.skew.alerts.AuditRequest;
+import dev.skew.alerts.audit.Audit;
+import dev.skew.alerts.audit.format.AuditJson;
+import dev.skew.alerts.audit.format.AuditMarkdown;
+import dev.skew.alerts.audit.format.AuditSarif;
+import dev.skew.alerts.audit.format.AuditText;
+import dev.skew.alerts.repository.RepositoryFile;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.runs.file.OutputFile;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.serve.cli.console.CliCommand;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.input.HistoryConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Audits the path from metrics to receivers. */
+@Command(
+    name = "audit",
+    description = {
+      "Find alerts that cannot notify anyone.",
+      "",
+      "Reads your Prometheus and Alertmanager configuration, and checks for each alert that it is"
+          + " loaded, that its series are scraped, that its expression can match, and whom it"
+          + " reaches. It needs no set-up and simulates nothing. The exit code is 1 for errors and"
+          + " warnings. See docs/audit.md."
+    })
+public final class AuditCommand extends CliCommand {
+  private static final Predicate<String> IS_URL =
+      Pattern.compile("(?is)[a-z][a-z0-9+.-]+://.*").asMatchPredicate();
+
+  enum Format {
+    TEXT,
+    JSON,
+    MARKDOWN,
+    SARIF
+  }
+
+  @Parameters(
+      paramLabel = "PATH_OR_URL",
+      arity = "0..*",
+      description =
+          "Directories and files, and at most one Prometheus server (default: the working directory).")
+  private List<String> inputs = List.of();
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description = "text (default), json, markdown or sarif.")
+  private Format format = Format.TEXT;
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "Write the report in that format to a file, and print it as text.")
+  private @Nullable Path output;
+
+  @Option(
+      names = {"-v", "--verbose"},
+      description = "List every alert, and the silenced findings.")
+  private boolean verbose;
+
+  @Mixin private HistoryConnection connection = new HistoryConnection();
+
+  @Override
+  public Integer call() {
+    Audit audit = AuditJob.run(new AuditRequest(files(), server()));
+    if (output != null) {
+      OutputFile.replace(output, String.join("\n", lines(audit, format)) + "\n");
+    }
+    lines(audit, output == null ? format : Format.TEXT).forEach(console::println);
+    return audit.defects().isEmpty() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private List<String> lines(Audit audit, Format wanted) {
+    return switch (wanted) {
+      case TEXT -> AuditText.lines(audit, verbose);
+      case JSON -> List.of(JsonText.object(json -> AuditJson.write(json, audit)));
+      case MARKDOWN -> AuditMarkdown.lines(audit);
+      case SARIF ->
+          List.of(JsonText.object(json -> AuditSarif.write(json, audit, services.version())));
+    };
+  }
+
+  private List<RepositoryFile> files() {
+    List<Path> paths =
+        inputs.isEmpty()
+            ? List.of(services.directory())
+            : inputs.stream().filter(IS_URL.negate()).map(Path::of).toList();
+    for (Path path : paths) {
+      if (Files.notExists(path)) {
+        // It can be a URL without its scheme, and with a password.
+        throw new BadInputException(
+            path.toString().replaceFirst("(?s).*@", "")
+                + ": no such file; a URL begins with http:// or https://");
+      }
+    }
+    return paths.stream().flatMap(path -> RepositoryFile.at(path).stream()).toList();
+  }
+
+  private Optional<AuditRequest.Server> server() {
+    List<String> urls = inputs.stream().filter(IS_URL).toList();
+    if (urls.size() > 1) {
+      throw new BadInputException("an audit reads one Prometheus server; run it once for each");
+    }
+    if (urls.isEmpty() && connection.isGiven()) {
+      throw new BadInputException("the options for a connection require a URL");
+    }
+    return urls.stream()
+        .findFirst()
+        .map(
+            url ->
+                new AuditRequest.Server(
+                    connection.client(url, System.getenv(), console), Instant.now()));
+  }
+}
