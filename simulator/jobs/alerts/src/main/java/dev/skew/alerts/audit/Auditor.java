@@ -57,32 +57,7 @@ public final class Auditor {
   public static Audit ofServer(PrometheusClient client, long nowMillis, Wiring wiring) {
     RunningPrometheus running = RunningPrometheus.read(client);
     Auditor auditor = new Auditor(wiring, List.of(running.server()));
-    Origin origin = running.server().origin();
-    running
-        .failingRules()
-        .forEach(
-            (name, error) ->
-                auditor.findings.add(
-                    Check.FAILING_RULE
-                        .at(
-                            origin,
-                            Level.ERROR,
-                            "the evaluation of " + name + " fails",
-                            "correct the rule")
-                        .affecting(List.of(new AlertName(name, origin)))
-                        .because(origin.says(error))));
-    running
-        .downTargets()
-        .forEach(
-            target ->
-                auditor.findings.add(
-                    Check.TARGET_DOWN
-                        .at(
-                            origin,
-                            Level.WARNING,
-                            "the job " + target.job() + " has a target that is down",
-                            "repair the target or its address, or remove it")
-                        .because(origin.says(target.error()))));
+    auditor.reportHealth(running);
     Set<String> inFiles =
         wiring.units().stream()
             .filter(each -> each.form() != RuleUnit.Form.FOREIGN)
@@ -95,6 +70,25 @@ public final class Auditor {
                 running.units().stream().map(each -> each.without(inFiles)))
             .toList();
     return auditor.run(units, server -> new StoredSeries(client, server, nowMillis));
+  }
+
+  private void reportHealth(RunningPrometheus running) {
+    Origin origin = running.server().origin();
+    for (Map.Entry<String, String> rule : running.failingRules().entrySet()) {
+      String message = "the evaluation of " + rule.getKey() + " fails";
+      findings.add(
+          Check.FAILING_RULE
+              .at(origin, Level.ERROR, message, "correct the rule")
+              .affecting(List.of(new AlertName(rule.getKey(), origin)))
+              .because(origin.says(rule.getValue())));
+    }
+    for (RunningPrometheus.DownTarget target : running.downTargets()) {
+      String message = "the job " + target.job() + " has a target that is down";
+      findings.add(
+          Check.TARGET_DOWN
+              .at(origin, Level.WARNING, message, "repair the target or its address, or remove it")
+              .because(origin.says(target.error())));
+    }
   }
 
   private Audit run(List<RuleUnit> units, Function<PrometheusServer, SeriesLookup> series) {

@@ -60,8 +60,7 @@ final class ExpressionAudit {
 
   private static long shortestIntervalMillis(PrometheusServer server) {
     boolean isComplete =
-        server.otherSources().isEmpty()
-            && (!server.hasUnknownJobs() || server.origin().kind() == Origin.Kind.MEASURED);
+        server.otherSources().isEmpty() && (!server.hasUnknownJobs() || server.isRunning());
     return server.jobs().stream()
         .filter(job -> isComplete)
         .mapToLong(job -> job.intervalMillis().orElse(SHORTEST_INTERVAL_MILLIS))

@@ -51,17 +51,12 @@ final class ReceiverAudit {
 
   /** A later version can add a key, so this is no error. */
   private void checkKeys(List<Integration> integrations) {
-    List<Fact> unknown =
-        integrations.stream()
-            .flatMap(
-                each ->
-                    each.unknownKeys().stream()
-                        .map(
-                            key ->
-                                each.settings()
-                                    .originAt(key)
-                                    .says(each.list() + " has no key " + key)))
-            .toList();
+    List<Fact> unknown = new ArrayList<>();
+    for (Integration each : integrations) {
+      for (String key : each.unknownKeys()) {
+        unknown.add(each.settings().originAt(key).says(each.list() + " has no key " + key));
+      }
+    }
     if (!unknown.isEmpty()) {
       sound.clear();
       findings.add(

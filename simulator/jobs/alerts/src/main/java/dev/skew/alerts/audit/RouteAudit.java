@@ -188,22 +188,15 @@ final class RouteAudit {
         alerts.stream().anyMatch(each -> each.receivers().contains(route.receiver()));
     List<AlertName> passing =
         alerts.stream()
-            .filter(
-                each ->
-                    each.isUrgent()
-                        && each.matches().stream()
-                            .allMatch(match -> match.route().id() == parent.id()))
+            .filter(each -> each.isUrgent() && each.endsAt(parent))
             .map(RoutedAlert::name)
             .toList();
+    boolean mayBeMatched =
+        alerts.stream()
+            .filter(RoutedAlert::mayHaveAnyLabel)
+            .anyMatch(each -> each.labels().satisfy(route.matchers()).isPossible());
     boolean missesPages =
-        !passing.isEmpty()
-            && !isReachedOtherwise
-            && isForPages(route)
-            && alerts.stream()
-                .noneMatch(
-                    each ->
-                        each.mayHaveAnyLabel()
-                            && each.labels().satisfy(route.matchers()).isPossible());
+        !passing.isEmpty() && !isReachedOtherwise && !mayBeMatched && isForPages(route);
     String message =
         (isReachedOtherwise ? "no alert takes this route to " : "no alert reaches the receiver ")
             + Quotes.quote(route.receiver());
@@ -216,16 +209,11 @@ final class RouteAudit {
                 "make the matchers and the labels of the rules agree, or remove the route")
             .because(
                 router.originOf(route).says("the route needs " + Listing.of(route.matchers(), 5)));
-    findings.add(
-        missesPages
-            ? finding
-                .affecting(passing)
-                .because(
-                    router
-                        .originOf(parent)
-                        .says(
-                            "urgent alerts go to " + Quotes.quote(parent.receiver()) + " instead"))
-            : finding);
+    if (missesPages) {
+      String instead = "urgent alerts go to " + Quotes.quote(parent.receiver()) + " instead";
+      finding = finding.affecting(passing).because(router.originOf(parent).says(instead));
+    }
+    findings.add(finding);
   }
 
   private boolean isForPages(Route route) {

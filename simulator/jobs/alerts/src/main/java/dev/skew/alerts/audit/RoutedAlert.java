@@ -5,6 +5,7 @@ import dev.skew.alerts.evidence.PartialLabels;
 import dev.skew.alerts.wiring.Router;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Receiver;
+import dev.skew.observe.pager.Route;
 import java.util.List;
 
 /**
@@ -26,6 +27,10 @@ record RoutedAlert(
 
   boolean isUrgent() {
     return labels.value("severity").filter(PagingPolicy::isUrgent).isPresent();
+  }
+
+  boolean endsAt(Route route) {
+    return matches.stream().allMatch(match -> match.route().id() == route.id());
   }
 
   /** The receivers with an integration. */

@@ -101,7 +101,7 @@ final class Ruler {
     if (metric.isEmpty() || metric.startsWith("ALERTS")) {
       return Presence.UNKNOWN;
     }
-    if (!metric.contains(":") || server.origin().kind() == Origin.Kind.MEASURED) {
+    if (!metric.contains(":") || server.isRunning()) {
       return series.find(selector);
     }
     return withoutRecordingRule(metric);

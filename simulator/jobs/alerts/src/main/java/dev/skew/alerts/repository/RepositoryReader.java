@@ -171,21 +171,18 @@ final class RepositoryReader {
       documents.add(document);
       values.addAll(ChartValues.inFile(document));
       if (document.has("services")) {
-        // Compose reads $$ as a dollar sign.
         document
             .entries("configs")
-            .forEach(
-                (name, config) ->
-                    config
-                        .part("content")
-                        .ifPresent(
-                            content ->
-                                addEmbedded(
-                                    Mount.inlineConfig(document, name),
-                                    content,
-                                    content.text().replace("$$", "$"))));
+            .forEach((name, config) -> addInlineConfig(Mount.inlineConfig(document, name), config));
       }
     }
+  }
+
+  /** Compose reads two dollar signs as one. */
+  private void addInlineConfig(String id, ConfigFile config) {
+    config
+        .part("content")
+        .ifPresent(content -> addEmbedded(id, content, content.text().replace("$$", "$")));
   }
 
   private void addManifest(Manifest manifest) {

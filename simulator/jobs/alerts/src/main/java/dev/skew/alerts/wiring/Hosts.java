@@ -14,17 +14,9 @@ public final class Hosts {
 
   Hosts(List<Container> containers) {
     for (Container each : containers) {
-      each.network()
-          .ifPresent(
-              network ->
-                  network
-                      .hostNames()
-                      .forEach(
-                          name ->
-                              byName
-                                  .computeIfAbsent(
-                                      name.toLowerCase(Locale.ROOT), key -> new ArrayList<>())
-                                  .add(each)));
+      for (String name : each.network().map(Container.Network::hostNames).orElse(Set.of())) {
+        byName.computeIfAbsent(name.toLowerCase(Locale.ROOT), key -> new ArrayList<>()).add(each);
+      }
     }
   }
 

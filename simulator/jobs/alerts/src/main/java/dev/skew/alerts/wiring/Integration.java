@@ -27,21 +27,13 @@ public record Integration(
 
   public static List<Integration> of(Router router) {
     List<Integration> all = new ArrayList<>();
+    Optional<ConfigFile> global = router.file().part("global");
     for (ConfigFile receiver : router.file().items("receivers")) {
-      receiver
-          .entries()
-          .forEach(
-              (list, entries) ->
-                  entries
-                      .items()
-                      .forEach(
-                          each ->
-                              all.add(
-                                  new Integration(
-                                      receiver.text("name"),
-                                      list,
-                                      each,
-                                      router.file().part("global")))));
+      for (String list : receiver.entries().keySet()) {
+        for (ConfigFile settings : receiver.items(list)) {
+          all.add(new Integration(receiver.text("name"), list, settings, global));
+        }
+      }
     }
     return all;
   }

@@ -52,6 +52,11 @@ public record PrometheusServer(
     }
   }
 
+  /** Whether it was read from its API instead of from files. */
+  public boolean isRunning() {
+    return origin.kind() == Origin.Kind.MEASURED;
+  }
+
   public List<Target> targets() {
     return jobs.stream().flatMap(job -> job.targets().stream()).toList();
   }

@@ -103,15 +103,9 @@ public record RulePatterns(ConfigFile config, List<Entry> entries, Optional<Cont
                 entries.isEmpty()
                     ? "has no rule_files"
                     : "rule_files has " + Listing.of(config.texts("rule_files"), 6)));
-    container.ifPresent(
-        each ->
-            evidence.add(
-                each.origin()
-                    .says(
-                        each.name()
-                            + (paths.isEmpty()
-                                ? " does not mount the file"
-                                : " mounts the file at " + paths.get(0)))));
+    String mount =
+        paths.isEmpty() ? " does not mount the file" : " mounts the file at " + paths.get(0);
+    container.ifPresent(each -> evidence.add(each.origin().says(each.name() + mount)));
     return new Conclusion(Answer.NO, evidence);
   }
 

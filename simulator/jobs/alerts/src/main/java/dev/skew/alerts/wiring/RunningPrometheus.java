@@ -59,14 +59,7 @@ public record RunningPrometheus(
     List<DownTarget> down =
         targets.stream()
             .filter(each -> each.path("health").asText().equals("down"))
-            .map(
-                each ->
-                    new DownTarget(
-                        each.path("labels").path("job").asText(),
-                        client
-                            .endpoint()
-                            .sanitize(
-                                each.path("lastError").asText().replaceAll("\\?[^\\s\"]*", ""))))
+            .map(each -> downTarget(each, client))
             .toList();
     PrometheusServer server =
         new PrometheusServer(
@@ -78,6 +71,13 @@ public record RunningPrometheus(
             alerting(client, origin),
             Optional.empty());
     return new RunningPrometheus(server, units, failing, down);
+  }
+
+  /** The error quotes the URL of the scrape, whose parameters can hold credentials. */
+  private static DownTarget downTarget(JsonNode target, PrometheusClient client) {
+    String error = target.path("lastError").asText().replaceAll("\\?[^\\s\"]*", "");
+    return new DownTarget(
+        target.path("labels").path("job").asText(), client.endpoint().sanitize(error));
   }
 
   private static List<JsonNode> items(Optional<JsonNode> data, String key) {
@@ -172,16 +172,7 @@ public record RunningPrometheus(
     List<ScrapeConfig> jobs = new ArrayList<>();
     pools.forEach(
         (name, members) -> {
-          List<Target> targets =
-              members.stream()
-                  .map(
-                      each ->
-                          new Target(
-                              new PartialLabels(texts(each.path("labels")), Set.of(), false),
-                              Address.parse(each.path("scrapeUrl").asText()),
-                              Optional.empty(),
-                              origin))
-                  .toList();
+          List<Target> targets = members.stream().map(each -> target(each, origin)).toList();
           jobs.add(
               new ScrapeConfig(
                   name,
@@ -194,6 +185,12 @@ public record RunningPrometheus(
                   Optional.empty()));
         });
     return jobs;
+  }
+
+  private static Target target(JsonNode active, Origin origin) {
+    PartialLabels labels = new PartialLabels(texts(active.path("labels")), Set.of(), false);
+    return new Target(
+        labels, Address.parse(active.path("scrapeUrl").asText()), Optional.empty(), origin);
   }
 
   private static PrometheusServer.Alerting alerting(PrometheusClient client, Origin origin) {

@@ -154,7 +154,7 @@ public record Wiring(
 
   /** The routing trees that the alerts of a server can enter. */
   public List<Router> routersOf(PrometheusServer server) {
-    if (server.origin().kind() == Origin.Kind.MEASURED) {
+    if (server.isRunning()) {
       return routers;
     }
     if (!(server.rules() instanceof RulePatterns)) {

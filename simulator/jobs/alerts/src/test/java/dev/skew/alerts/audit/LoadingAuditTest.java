@@ -137,6 +137,8 @@ class LoadingAuditTest {
   void oneInvalidRuleKeepsItsFileFromLoading() {
     Team team = TEAM.replacing("node_load5 > 8", "node_load5 >");
 
+    assertThat(team.without("ops/prometheus.yml").findings()).isEqualTo("error invalid-file");
+
     assertThat(team.findings()).isEqualTo("error invalid-file");
     assertThat(team.path("WebDown").isWired()).isEqualTo(Answer.NO);
   }
