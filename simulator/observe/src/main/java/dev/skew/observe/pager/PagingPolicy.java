@@ -6,7 +6,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides which notifications are pages. Chat and email only warn. */
+/**
+ * Decides which notifications are pages. Chat and email only warn, unless the team says otherwise.
+ */
 public final class PagingPolicy {
 
   private static final Set<IntegrationType> PAGERS =
@@ -52,7 +54,10 @@ public final class PagingPolicy {
     return receiver != null
         && receiver.integrations().stream()
             .map(Receiver.Integration::type)
-            .anyMatch(type -> PAGERS.contains(type) || (isUrgent && RELAYS.contains(type)));
+            .anyMatch(
+                type ->
+                    PAGERS.contains(type)
+                        || (isUrgent && (RELAYS.contains(type) || receiver.isPager())));
   }
 
   /** Why none of an alert's receivers pages; empty if one does. */

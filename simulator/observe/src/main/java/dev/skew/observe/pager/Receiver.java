@@ -7,8 +7,10 @@ import java.util.List;
  * A named set of integrations, without their addresses and credentials.
  *
  * @param labels by which the API selects receivers; they include {@code name}
+ * @param isPager whether the team says that its urgent alerts are pages, whatever the integration
  */
-public record Receiver(String name, List<Integration> integrations, Labels labels) {
+public record Receiver(
+    String name, List<Integration> integrations, Labels labels, boolean isPager) {
 
   /** One entry of a list such as {@code webhook_configs}. */
   public record Integration(IntegrationType type, boolean sendsResolved) {}
@@ -20,6 +22,14 @@ public record Receiver(String name, List<Integration> integrations, Labels label
 
   public Receiver(String name, List<Integration> integrations) {
     this(name, integrations, Labels.EMPTY);
+  }
+
+  public Receiver(String name, List<Integration> integrations, Labels labels) {
+    this(name, integrations, labels, false);
+  }
+
+  Receiver asPager() {
+    return new Receiver(name, integrations, labels, true);
   }
 
   /** Whether this receiver has any integration. */

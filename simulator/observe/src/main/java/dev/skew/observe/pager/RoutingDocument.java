@@ -33,6 +33,19 @@ public record RoutingDocument(
     return new RoutingResourceReader().read(spec).map(routing -> of(routing, spec, "inhibitRules"));
   }
 
+  /** Marks the receivers that comments among the lines of its file call pagers. */
+  public RoutingDocument withPagersOf(String file, List<String> lines) {
+    return new RoutingDocument(
+        PagerComments.apply(routing, file, lines), routes, receivers, inhibitions);
+  }
+
+  /**
+   * The text in an entry of a Secret, which can be gzipped; empty if it is encrypted or too long.
+   */
+  public static Optional<String> decodeSecret(String base64) {
+    return RoutingFile.decode(base64);
+  }
+
   private static RoutingDocument of(Routing routing, YamlValue map, String inhibitionsKey) {
     List<YamlValue> routes = new ArrayList<>();
     collect(Objects.requireNonNull(map.at("route")), routes);

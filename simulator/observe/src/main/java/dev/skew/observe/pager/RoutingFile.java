@@ -69,7 +69,7 @@ final class RoutingFile {
   static Routing read(String name, String text) throws BadFileException {
     RoutingFile file = new RoutingFile(name, text);
     file.documents.forEach(file::search);
-    return file.readCandidate();
+    return PagerComments.apply(file.readCandidate(), name, text.lines().toList());
   }
 
   private void search(YamlValue document) {
@@ -184,7 +184,7 @@ final class RoutingFile {
   }
 
   /** Empty if the data is invalid or expands beyond the limit. */
-  private static Optional<String> decode(String base64) {
+  static Optional<String> decode(String base64) {
     try {
       byte[] bytes = Base64.getDecoder().decode(base64.replaceAll("\\s", ""));
       if (bytes.length > 1 && bytes[0] == 0x1f && bytes[1] == (byte) 0x8b) {

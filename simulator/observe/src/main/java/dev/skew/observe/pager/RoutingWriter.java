@@ -21,7 +21,8 @@ final class RoutingWriter {
 
   static String write(Routing routing) {
     Map<String, TimeInterval> intervals = new TreeMap<>();
-    return "route:\n"
+    return PagerComments.of(routing)
+        + "route:\n"
         + route(routing.root(), Grouping.DEFAULT, intervals).indent(2)
         + block("receivers", routing.receivers().values(), RoutingWriter::receiver)
         + block("inhibit_rules", routing.inhibitions(), RoutingWriter::inhibition)

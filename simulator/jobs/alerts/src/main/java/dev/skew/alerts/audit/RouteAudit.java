@@ -301,7 +301,7 @@ final class RouteAudit {
               router.file().originAt("receivers"),
               Level.NOTE,
               "this routing can page nobody: urgent alerts go only to chat, email or tickets",
-              "add a pager; if your chat is your pager, silence this note"));
+              "add a pager; if your chat is your pager, say so with the comment # skew pager: RECEIVER"));
     }
   }
 }

@@ -54,7 +54,11 @@ record RuleProblems(List<PrometheusServer> servers, List<AuditFinding> findings)
       String message = "some rules were not audited: " + rule.reason();
       findings.add(
           Check.NOT_READ
-              .at(file, Level.NOTE, message, "check them with the tools of their own ruler")
+              .at(
+                  file,
+                  Level.NOTE,
+                  message,
+                  "fill in any placeholders, or check them with the tools of their own ruler")
               .affecting(List.of(new AlertName(rule.name(), file))));
     }
     List<Fact> problems = firstProblems(unit);

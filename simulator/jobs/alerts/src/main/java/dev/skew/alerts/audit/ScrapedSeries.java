@@ -9,6 +9,7 @@ import dev.skew.alerts.evidence.PartialLabels;
 import dev.skew.alerts.wiring.KnownExporter;
 import dev.skew.alerts.wiring.PrometheusServer;
 import dev.skew.alerts.wiring.ScrapeConfig;
+import dev.skew.alerts.wiring.TargetPrograms;
 import dev.skew.alerts.wiring.Wiring;
 import dev.skew.kernel.text.Listing;
 import dev.skew.observe.promql.Expr.VectorSelector;

@@ -6,6 +6,7 @@ import dev.skew.alerts.wiring.PrometheusServer;
 import dev.skew.alerts.wiring.Relabeling;
 import dev.skew.alerts.wiring.ScrapeConfig;
 import dev.skew.alerts.wiring.Target;
+import dev.skew.alerts.wiring.TargetPrograms;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.ArrayList;

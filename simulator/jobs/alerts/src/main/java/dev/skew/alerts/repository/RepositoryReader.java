@@ -8,11 +8,10 @@ import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.HelmTemplate;
 import dev.skew.observe.pager.Redaction;
+import dev.skew.observe.pager.RoutingDocument;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -197,7 +196,12 @@ final class RepositoryReader {
         file.entries("stringData")
             .forEach((key, entry) -> addEmbedded(volume + key, entry, entry.text()));
         file.entries("data")
-            .forEach((key, entry) -> addEmbedded(volume + key, entry, decode(entry.text())));
+            .forEach(
+                (key, entry) ->
+                    addEmbedded(
+                        volume + key,
+                        entry,
+                        RoutingDocument.decodeSecret(entry.text()).orElse("")));
       }
       case "HelmRelease" -> values.addAll(ChartValues.inRelease(manifest));
       case "Application" ->
@@ -205,16 +209,6 @@ final class RepositoryReader {
               ChartValues.inApplication(
                   manifest, text -> parseEmbedded(file.id(), text, text.text())));
       default -> {}
-    }
-  }
-
-  /** Empty if the value is encrypted or a placeholder. */
-  private static String decode(String base64) {
-    try {
-      return new String(
-          Base64.getDecoder().decode(base64.replaceAll("\\s", "")), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
-      return "";
     }
   }
 

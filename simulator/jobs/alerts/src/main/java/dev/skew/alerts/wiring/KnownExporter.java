@@ -11,7 +11,13 @@ import java.util.regex.Pattern;
 
 /** An entry of {@code exporters.yaml}, which describes the fields. */
 public record KnownExporter(
-    String title, Pattern names, String port, Pattern metrics, boolean isExclusive) {
+    String title,
+    Pattern names,
+    String port,
+    Pattern metrics,
+    boolean isExclusive,
+    List<String> servers,
+    String upMetric) {
   private static final String FILE = "exporters.yaml";
   private static final List<KnownExporter> ALL =
       YamlValue.readAll(
@@ -30,7 +36,9 @@ public record KnownExporter(
         Pattern.compile(entry.textAt("names"), Pattern.CASE_INSENSITIVE),
         entry.textAt("port"),
         Pattern.compile(entry.textAt("metrics")),
-        Boolean.parseBoolean(entry.textAt("exclusive")));
+        Boolean.parseBoolean(entry.textAt("exclusive")),
+        entry.itemsAt("servers").stream().map(YamlValue::textAt).toList(),
+        entry.textAt("up"));
   }
 
   /** A name with a colon is that of a recording rule. */

@@ -48,6 +48,7 @@ record MonitorReader(Repository repository, Overlays overlays) {
               .flatMap(
                   each ->
                       Target.of(labels(bare, endpoint, each), relabeling, endpoint.origin())
+                          .map(target -> target.ofWorkload(each))
                           .stream())
               .toList();
       jobs.add(job(resource, endpoint, endpoint.text("path"), targets));

@@ -82,7 +82,8 @@ record Routers(
       ConfigFile file, Function<YamlValue, Optional<RoutingDocument>> reader, boolean isPartial) {
     ConfigFile.Reading<Optional<RoutingDocument>> reading = file.readWith(reader);
     if (reading.problems().isEmpty()) {
-      return reading.result();
+      String name = file.origin().source();
+      return reading.result().map(each -> each.withPagersOf(name, repository.linesOf(name)));
     }
     Problem first = Redaction.of(reading.problems().get(0));
     unread.add(

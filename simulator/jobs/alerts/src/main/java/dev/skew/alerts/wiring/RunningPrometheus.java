@@ -16,12 +16,15 @@ import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleDocument;
 import dev.skew.rehearse.meter.Sentences;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -35,6 +38,8 @@ public record RunningPrometheus(
     List<RuleUnit> units,
     Map<String, String> failingRules,
     List<DownTarget> downTargets) {
+
+  private static final Pattern PROBED = Pattern.compile("[?&]target=((?:[^&%]|%\\p{XDigit}{2})++)");
 
   /** A target whose last scrape failed. */
   public record DownTarget(String job, String error) {}
@@ -189,8 +194,14 @@ public record RunningPrometheus(
 
   private static Target target(JsonNode active, Origin origin) {
     PartialLabels labels = new PartialLabels(texts(active.path("labels")), Set.of(), false);
-    return new Target(
-        labels, Address.parse(active.path("scrapeUrl").asText()), Optional.empty(), origin);
+    String url = active.path("scrapeUrl").asText();
+    Optional<String> probed =
+        PROBED
+            .matcher(url)
+            .results()
+            .findFirst()
+            .map(each -> URLDecoder.decode(each.group(1), StandardCharsets.UTF_8));
+    return new Target(labels, Address.parse(url), probed, Optional.empty(), origin);
   }
 
   private static PrometheusServer.Alerting alerting(PrometheusClient client, Origin origin) {

@@ -2,6 +2,7 @@ package dev.skew.alerts.wiring;
 
 import dev.skew.alerts.evidence.Origin;
 import dev.skew.alerts.evidence.PartialLabels;
+import dev.skew.alerts.repository.Manifest;
 import java.util.Optional;
 
 /**
@@ -9,10 +10,15 @@ import java.util.Optional;
  *
  * @param labels those of its series {@code up}
  * @param address empty if it is not known
- * @param probed what a prober at the address is asked to test
+ * @param probedUrl what a prober at the address is asked to test; it can hold credentials
+ * @param workload the Service or the workload of the repository that discovery finds
  */
 public record Target(
-    PartialLabels labels, Optional<Address> address, Optional<Address> probed, Origin origin) {
+    PartialLabels labels,
+    Optional<Address> address,
+    Optional<String> probedUrl,
+    Optional<Manifest> workload,
+    Origin origin) {
   static final String ADDRESS = "__address__";
   static final String PROBED = "__param_target";
 
@@ -38,11 +44,20 @@ public record Target(
         new Target(
             labels.isOpen() && relabeling.mapsLabels() ? stored.opened() : stored,
             address.flatMap(Address::parse),
-            labels.value(PROBED).flatMap(Address::parse),
+            labels.value(PROBED).filter(url -> !url.isEmpty()),
+            Optional.empty(),
             origin));
   }
 
   Target withAnyFurtherLabels() {
-    return new Target(labels.opened(), address, probed, origin);
+    return new Target(labels.opened(), address, probedUrl, workload, origin);
+  }
+
+  Target ofWorkload(Manifest object) {
+    return new Target(labels, address, probedUrl, Optional.of(object), origin);
+  }
+
+  public Optional<Address> probed() {
+    return probedUrl.flatMap(Address::parse);
   }
 }

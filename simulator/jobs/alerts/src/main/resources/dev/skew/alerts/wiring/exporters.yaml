@@ -4,6 +4,8 @@
 #   port       its default port
 #   metrics    a regular expression for its metrics; it need not cover all of them
 #   exclusive  true if applications do not use these names for metrics of their own
+#   servers    words in the image of the server that it watches, if a plain service stands in for that
+#   up         the metric that says whether that server answers
 - title: node_exporter
   names: node.?exporter|^nodes?$
   port: 9100
@@ -43,16 +45,23 @@
 - title: redis_exporter
   names: (redis|valkey).?exporter
   port: 9121
+  servers: [redis, valkey]
+  up: redis_up
   metrics: redis_(up|memory_(used|max)_bytes|connected_(clients|slaves)|(keyspace|evicted|rejected|rdb|config)_.*)
 - title: the NGINX exporter
   names: nginx.?(prometheus.)?exporter
   port: 9113
+  servers: [nginx, openresty]
+  up: nginx_up
   metrics: nginx_(up|connections_.*)
 - title: kafka_exporter
   names: kafka.?exporter
   port: 9308
+  servers: [kafka, redpanda]
   metrics: kafka_(brokers|consumergroup_lag.*|topic_partition.*)
 - title: mongodb_exporter
   names: mongo(db)?.?exporter
   port: 9216
+  servers: [mongo]
+  up: mongodb_up
   metrics: mongodb_(up|ss_.*)

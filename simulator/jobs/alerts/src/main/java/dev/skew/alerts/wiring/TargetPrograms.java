@@ -1,10 +1,6 @@
-package dev.skew.alerts.audit;
+package dev.skew.alerts.wiring;
 
 import dev.skew.alerts.repository.Container;
-import dev.skew.alerts.wiring.Hosts;
-import dev.skew.alerts.wiring.KnownExporter;
-import dev.skew.alerts.wiring.ScrapeConfig;
-import dev.skew.alerts.wiring.Target;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -12,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Judges which program answers at a target. */
-final class TargetPrograms {
+public final class TargetPrograms {
   /** These programs pass on the metrics of others, including {@code up}. */
   private static final Pattern COLLECTOR =
       Pattern.compile(
@@ -39,20 +35,25 @@ final class TargetPrograms {
       boolean isRelay,
       boolean isOtherService) {}
 
-  TargetPrograms(Hosts hosts) {
+  public TargetPrograms(Hosts hosts) {
     this.hosts = hosts;
   }
 
-  Optional<KnownExporter> identify(ScrapeConfig job, Target target) {
+  public Optional<KnownExporter> identify(ScrapeConfig job, Target target) {
     return programAt(job, target).exporter;
   }
 
-  boolean canRelayTargets(ScrapeConfig job, Target target) {
+  /** Whether the target can serve the metrics of other programs. */
+  public boolean isRelay(ScrapeConfig job, Target target) {
+    return programAt(job, target).isRelay;
+  }
+
+  public boolean canRelayTargets(ScrapeConfig job, Target target) {
     return target.address().isEmpty() || programAt(job, target).isCollector;
   }
 
   /** Whether anything points to the exporter, or the target can be any program. */
-  boolean mayServe(KnownExporter exporter, ScrapeConfig job, Target target) {
+  public boolean mayServe(KnownExporter exporter, ScrapeConfig job, Target target) {
     Program program = programAt(job, target);
     return program.isRelay
         || exporter.names().matcher(job.name()).find()
@@ -65,7 +66,7 @@ final class TargetPrograms {
   }
 
   /** Whether a target that nothing links to the exporter is known to be something else. */
-  boolean cannotServe(KnownExporter exporter, ScrapeConfig job, Target target) {
+  public boolean cannotServe(KnownExporter exporter, ScrapeConfig job, Target target) {
     Program program = programAt(job, target);
     return program.exporter.isPresent() || (exporter.isExclusive() && program.isOtherService);
   }

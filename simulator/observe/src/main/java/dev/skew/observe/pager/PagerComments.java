@@ -1,0 +1,53 @@
+package dev.skew.observe.pager;
+
+import dev.skew.kernel.text.Problem;
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.Suggestions;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The comments with which a team says that a receiver is its pager, such as {@code # skew pager:
+ * chat}. Alertmanager refuses unknown keys, so this cannot be a setting.
+ */
+final class PagerComments {
+  private static final Pattern COMMENT = Pattern.compile("(?:^|\\s|\\uFEFF)#\\s*skew pager:(.*)");
+
+  private PagerComments() {}
+
+  /** Marks the receivers that the lines of a file name. An unknown name gets a note. */
+  static Routing apply(Routing routing, String file, List<String> lines) {
+    Map<String, Receiver> receivers = new LinkedHashMap<>(routing.receivers());
+    Problems unknown = new Problems(file);
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher comment = COMMENT.matcher(lines.get(i));
+      if (!comment.find()) {
+        continue;
+      }
+      String name = comment.group(1).strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
+      if (receivers.computeIfPresent(name, (key, receiver) -> receiver.asPager()) == null) {
+        unknown.add(
+            i + 1,
+            1,
+            "",
+            "skew pager must be followed by the name of one receiver"
+                + Suggestions.hint(name, receivers.keySet()));
+      }
+    }
+    List<Problem> notes =
+        Stream.concat(routing.notes().stream(), unknown.inOrder().stream()).toList();
+    return new Routing(routing.root(), routing.inhibitions(), receivers, notes);
+  }
+
+  static String of(Routing routing) {
+    return routing.receivers().values().stream()
+        .filter(Receiver::isPager)
+        .map(each -> "# skew pager: \"" + each.name() + "\"\n")
+        .collect(Collectors.joining());
+  }
+}
