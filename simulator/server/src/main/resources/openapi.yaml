@@ -5155,6 +5155,7 @@ components:
               rule: { type: string }
               place: { type: string }
               reason: { type: string }
+        audit: { $ref: "#/components/schemas/Audit" }
         undelivered:
           type: array
           description: With `routing`, the alerts that would reach no receiver.
@@ -5324,6 +5325,11 @@ components:
             firing alerts. Those on the coverage map need `system`, and `new-gaps` also needs `against` or `againstSystem`.
         allowUntested: { type: boolean, description: Untested rules do not fail the requirements. The default is `false`. }
         allowUndelivered: { type: boolean, description: Alerts that reach no receiver do not fail the requirements. The default is `false`. }
+        monitoring:
+          description: Files as for an audit, which then leads the report. An alert that they keep from Alertmanager notifies nobody. The files are not stored.
+          type: array
+          maxItems: 5000
+          items: { $ref: "#/components/schemas/NamedFile" }
         allowAssumed: { type: boolean, description: Rules with assumed bindings count for the requirements. The default is `false`. }
         baseline:
           description: Weekly rates of routine events, as an object or as `rolling-restart=2,pause=0`; `off` disables them.
@@ -5556,7 +5562,7 @@ components:
             properties:
               name: { type: string }
               component: { type: string }
-              reason: { enum: [equivalent, smaller, rare-job, refused, aborted] }
+              reason: { enum: [equivalent, smaller, rare-job, refused, added, aborted, sampled] }
               instead: { type: [string, "null"], description: The fault that stands for it. }
         untested: { type: array, description: Alerts that may page but could not be evaluated., items: { type: string } }
         changes:
@@ -5578,7 +5584,7 @@ components:
         component: { type: string }
         standard: { type: boolean, description: Whether it is planned whatever the rules. }
         outcome: { type: string, enum: [gap, pages, harmless, not-tested, skipped] }
-        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, aborted, sampled, no-requests] }
+        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, aborted, sampled, no-requests] }
         reasonText: { type: string }
         instead: { type: [string, "null"], description: The fault that ran in its place. }
     MapComponent:
@@ -5637,6 +5643,7 @@ components:
               namesComponent: { type: boolean }
               assumed: { type: boolean, description: Whether it rests on an assumed binding. }
               quietAfterSeconds: { type: number, description: When it resolved although the harm continued. }
+        advice: { type: string, description: What to change if one of your alerts already fires for it. It then has no `catcher`. }
         catcher:
           type: object
           description: A rule that fires for it and on no routine event; harmless conditions are not tried.
@@ -5657,6 +5664,7 @@ components:
         summary: { type: array, items: { type: string }, description: "The result in a few sentences, the verdict first." }
         assumptions: { type: array, items: { type: string }, description: The unconfirmed assumptions of the scenario; absent if there are none. }
         changes: { type: string, description: The changes to make as YAML; those to make by hand are comments. }
+        audit: { $ref: "#/components/schemas/Audit" }
         confirmingProfile: { type: string, description: A profile that confirms all assumed bindings; empty if there are none. }
         assumed:
           type: array

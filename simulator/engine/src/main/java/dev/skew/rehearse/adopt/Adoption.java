@@ -40,6 +40,7 @@ public final class Adoption {
   private final boolean hasRuntimes;
   private final Labels rulerLabels;
   private final MetricChoice choice;
+  private final AdoptedExporters exporters;
   private final NamedExamples.Shared shared;
   private final Evidence evidence = new Evidence();
   private final List<AdoptedAlert> alerts = new ArrayList<>();
@@ -118,7 +119,11 @@ public final class Adoption {
                 : new KnownSeries(Optional.empty(), declared, isRead, hasRuntimes),
             selections,
             name -> !spellings.contains(name) && evidence.isMisspelled(name, spellings));
-    MonitoringProfile profile = choice.profile();
+    this.exporters =
+        system
+            .map(own -> AdoptedExporters.of(own, asDeclared, selections))
+            .orElse(AdoptedExporters.NONE);
+    MonitoringProfile profile = exporters.addTo(choice.profile());
     KnownSeries known =
         profile.equals(declared)
             ? asDeclared
@@ -364,7 +369,13 @@ public final class Adoption {
         .filter(
             text ->
                 !text.equals(
-                    ProfileText.of(declared, declared.mode(), Naming.NONE, List.of(), false)));
+                    ProfileText.of(
+                        declared,
+                        declared.mode(),
+                        Naming.NONE,
+                        AdoptedExporters.NONE,
+                        List.of(),
+                        false)));
   }
 
   /** The user's profile with the names of a group and of the alerts that belong to every group. */
@@ -393,6 +404,7 @@ public final class Adoption {
         declared,
         profile().mode(),
         Naming.NONE.with(steps),
+        exporters,
         choice.linesFor(metrics),
         system.isEmpty());
   }

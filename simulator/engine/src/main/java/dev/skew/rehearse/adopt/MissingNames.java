@@ -4,6 +4,7 @@ import dev.skew.kernel.text.Listing;
 import dev.skew.observe.binding.Binding;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.scenario.DraftFacts;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.List;
 import java.util.Locale;
@@ -20,8 +21,13 @@ record MissingNames(OwnSystem system, Refusals refusals) {
   void reportMetric(String metric) {
     Optional<Binding> binding = system.known().binding(metric);
     if (binding.isPresent()) {
+      boolean scrapesAll =
+          system.known().profile().services().values().stream()
+              .allMatch(each -> each.scraping().isScraped());
       reportPart(
-          "component with the signal " + binding.get().signal().name().toLowerCase(Locale.ROOT));
+          (scrapesAll ? "" : "scraped ")
+              + "component with the signal "
+              + binding.get().signal().name().toLowerCase(Locale.ROOT));
       return;
     }
     ScrapeJob job = exporterOf(metric).orElse(null);
@@ -48,9 +54,18 @@ record MissingNames(OwnSystem system, Refusals refusals) {
   }
 
   void reportService(List<LabelMatcher> matchers) {
-    refusals.addMissing(
+    reportName(
         matchers,
         "no such service (it has %s)".formatted(Listing.of(system.services(), MAX_LISTED)));
+  }
+
+  /** A draft can have left out what a rule selects, which is no defect of the rule. */
+  private void reportName(List<LabelMatcher> matchers, String instead) {
+    if (system.known().system().map(DraftFacts::of).filter(DraftFacts::partial).isPresent()) {
+      refusals.addUndrafted(matchers);
+    } else {
+      refusals.addMissing(matchers, instead);
+    }
   }
 
   void reportAmbiguousService(LabelMatcher matcher) {
@@ -74,7 +89,7 @@ record MissingNames(OwnSystem system, Refusals refusals) {
       refusals.add("the system does not describe " + name);
     } else {
       List<String> quoted = values.stream().map(value -> '"' + value + '"').toList();
-      refusals.addMissing(unmatched, "only " + Listing.of(quoted, MAX_LISTED));
+      reportName(unmatched, "only " + Listing.of(quoted, MAX_LISTED));
     }
   }
 

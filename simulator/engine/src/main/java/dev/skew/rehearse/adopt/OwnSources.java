@@ -108,6 +108,10 @@ record OwnSources(OwnSystem system, MissingNames missing) {
     if (withSimilarJob.isPresent()) {
       return List.of(withSimilarJob.get());
     }
+    // Nothing else may be scraped, but the simulated clients are no target of the team.
+    if (use.metric().equals("up") && all.size() == 1) {
+      return List.of();
+    }
     if (beside.isPresent()
         && all.contains(beside.get())
         && !system.isApplication(beside.get().service())) {

@@ -21,6 +21,9 @@ record OwnSystem(Application application, List<String> services, KnownSeries kno
     String value = target.labels().get(label);
     String template = settings.labels().get(label);
     if (label.equals(JOB) || "${job}".equals(template)) {
+      if (settings.scraping().isStated()) {
+        return true;
+      }
       // One pattern for all services says nothing about the exporter of a proxy or a broker.
       boolean isLeftOpen = hasVariable(settings.name()) && !isApplication(discovered.service());
       return !isLeftOpen && !value.equals(discovered.job().label());

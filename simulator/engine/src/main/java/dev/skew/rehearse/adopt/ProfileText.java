@@ -29,6 +29,7 @@ final class ProfileText {
       MonitoringProfile declared,
       Mode mode,
       Naming naming,
+      AdoptedExporters exporters,
       List<String> metrics,
       boolean isPlanned) {
     YamlBlock added = new YamlBlock();
@@ -36,7 +37,7 @@ final class ProfileText {
       added.put("promql_mode", mode == Mode.V2 ? 2 : 3);
     }
     added.put(JOBS, sources(naming, false));
-    YamlBlock services = sources(naming, true);
+    YamlBlock services = sources(naming, true).merged(exporters.settings(), "", path -> {});
     if (isPlanned && !services.isEmpty()) {
       added.comment("The services of the automatic plan. With your own scenario, use its names.");
     }

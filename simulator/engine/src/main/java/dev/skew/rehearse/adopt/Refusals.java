@@ -35,6 +35,11 @@ final class Refusals {
     }
   }
 
+  void addUndrafted(List<LabelMatcher> matchers) {
+    lacksPart = true;
+    matchers.forEach(each -> lines.add("the draft has no target with " + each));
+  }
+
   boolean isEmpty() {
     return lines.isEmpty();
   }

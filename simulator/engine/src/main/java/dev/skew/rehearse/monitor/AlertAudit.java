@@ -55,7 +55,8 @@ public final class AlertAudit {
                     status.rule().name(), Durations.format(status.group().intervalMillis())));
       }
     }
-    Routing routing = config.routing().orElse(null);
+    Routing routing =
+        config.routing().map(own -> config.routingFor(monitoring.scenario())).orElse(null);
     this.deliveries =
         routing == null
             ? monitoring.episodes().stream()
@@ -232,7 +233,7 @@ public final class AlertAudit {
     if (config.routing().isEmpty() || !alarms().isEmpty()) {
       return Optional.empty();
     }
-    DeliveryCheck check = new DeliveryCheck(config.routing().get(), coverage);
+    DeliveryCheck check = new DeliveryCheck(config.routingFor(monitoring.scenario()), coverage);
     List<String> reasons = new ArrayList<>();
     for (Rule.Alerting rule : pagingRules()) {
       if (coverage.of(rule).isTestable()) {

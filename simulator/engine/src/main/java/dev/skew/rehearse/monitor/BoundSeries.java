@@ -50,7 +50,11 @@ final class BoundSeries {
   }
 
   private static List<Binding> bindingsOf(Scenario scenario, DiscoveredTarget target) {
-    return scenario.monitoring().metrics().bindingsOf(target.service(), scenario.model());
+    List<Binding> all =
+        scenario.monitoring().metrics().bindingsOf(target.service(), scenario.model());
+    return target.exporter(scenario.monitoring()).isEmpty()
+        ? all
+        : all.stream().filter(each -> each.signal() != Signal.REQUEST_DURATION).toList();
   }
 
   /** The metrics of the signals that follow a schedule. */

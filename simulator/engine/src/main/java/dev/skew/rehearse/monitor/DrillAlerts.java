@@ -2,10 +2,15 @@ package dev.skew.rehearse.monitor;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.ExprTrees;
+import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.Expr;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.template.AlertTemplate;
 import dev.skew.rehearse.scenario.DrillPart;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Scenario;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +36,43 @@ final class DrillAlerts {
 
   static List<RuleGroup> adapt(List<RuleGroup> groups, DrillPart drill) {
     return groups.stream().map(group -> group.with(adaptRules(group.rules(), drill))).toList();
+  }
+
+  /** Leaves out the team's alerts that would fire only because a series is not simulated. */
+  static List<RuleGroup> withoutSpurious(List<RuleGroup> groups, Scenario scenario) {
+    if (!ModelFeature.TESTED_DRILL_ALERTS.isIn(scenario.model())
+        || groups.equals(scenario.builtInRules())
+        || !testAbsence(groups)) {
+      return groups;
+    }
+    List<Labels> series =
+        SystemSeries.byTarget(scenario, SelectorCoverage.metricsReadBy(groups)).values().stream()
+            .flatMap(List::stream)
+            .toList();
+    SelectorCoverage coverage = new SelectorCoverage(groups, series);
+    return groups.stream()
+        .map(
+            group ->
+                group.only(
+                    rule ->
+                        rule instanceof Rule.Recording || !coverage.of(rule).firesWithoutData()))
+        .toList();
+  }
+
+  /**
+   * Whether any rule can give a result for a missing series. If none can, the series need not be
+   * listed.
+   */
+  private static boolean testAbsence(List<RuleGroup> groups) {
+    return groups.stream()
+        .flatMap(group -> group.rules().stream())
+        .map(Rule::expression)
+        .anyMatch(
+            expression ->
+                ExprTrees.walk(expression, Expr.Binary.class)
+                        .anyMatch(each -> each.operator().isSet())
+                    || ExprTrees.walk(expression, Expr.Call.class)
+                        .anyMatch(each -> each.function().name().matches("absent.*|scalar")));
   }
 
   private static List<Rule> adaptRules(List<Rule> rules, DrillPart drill) {

@@ -109,7 +109,10 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     this.scenario = request.scenario();
     List<RuleGroup> all = needsAdapting(groups) ? scenario.builtInRules() : List.copyOf(groups);
     List<RuleGroup> adapted =
-        scenario.drill().map(drill -> DrillAlerts.adapt(all, drill)).orElse(all);
+        scenario
+            .drill()
+            .map(drill -> DrillAlerts.adapt(DrillAlerts.withoutSpurious(all, scenario), drill))
+            .orElse(all);
     this.groups = selection.apply(adapted);
     this.requestedGroups = this.groups.equals(adapted) ? List.copyOf(groups) : this.groups;
     this.dates = new RunDates(request.scenario().start().toEpochMilli());

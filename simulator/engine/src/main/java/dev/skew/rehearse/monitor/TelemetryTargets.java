@@ -82,8 +82,7 @@ public final class TelemetryTargets {
       for (DiscoveredTarget target : DiscoveredTarget.of(cluster.scenario(), node)) {
         if (target.job().equals(ScrapeJob.NODE) || !hasOwnTargets) {
           candidate(
-                  new Server(target, node.id(), () -> Optional.of(host)),
-                  listing(target, node.id()))
+                  endpoint(target, node.id(), () -> Optional.of(host)), listing(target, node.id()))
               .ifPresent(candidates::add);
         }
       }
@@ -100,9 +99,20 @@ public final class TelemetryTargets {
         .stream()
         .flatMap(
             target ->
-                candidate(new Server(target, guest.machine().id(), guest.host()), () -> true)
+                candidate(endpoint(target, guest.machine().id(), guest.host()), () -> true)
                     .stream())
         .toList();
+  }
+
+  private ScrapeEndpoint endpoint(
+      DiscoveredTarget target, NodeId machine, Supplier<Optional<Cluster.Host>> host) {
+    ScrapeEndpoint own = new Server(target, machine, host);
+    return target
+        .exporter(profile)
+        .<ScrapeEndpoint>map(
+            exporter ->
+                new ExporterEndpoint(own, exporter, () -> host.get().map(Cluster.Host::handle)))
+        .orElse(own);
   }
 
   /** Empty if the profile drops the target. */
@@ -209,7 +219,7 @@ public final class TelemetryTargets {
             .forEach(each -> all.add(each.exporter(cluster, server, clock)));
         return all;
       }
-      if (!target.job().equals(ScrapeJob.BLACKBOX)) {
+      if (!target.job().equals(ScrapeJob.BLACKBOX) && target.exporter(profile).isEmpty()) {
         all.add(join(system.exporter(server, clock), system.inHouseExporter(server, clock)));
       }
       if (system instanceof SignalSource source) {

@@ -119,6 +119,13 @@ public record DiscoveredTarget(
         : profile.job(job);
   }
 
+  /** The exporter that is scraped in place of a service's instance, if the profile has one. */
+  public Optional<Scraping.SeparateExporter> exporter(MonitoringProfile profile) {
+    return ScrapeJob.ofServices().contains(job)
+        ? settings(profile).scraping().exporter()
+        : Optional.empty();
+  }
+
   /** The name of its pod, or else of its node. */
   public String host() {
     return isPod() ? pod.name() : node;
@@ -136,14 +143,14 @@ public record DiscoveredTarget(
   /**
    * Applies a profile, as {@code PopulateLabels} does in Prometheus.
    *
-   * @return empty if relabeling drops the target
+   * @return empty if it is not scraped, or relabeling drops it
    * @throws IllegalArgumentException if relabeling makes it invalid
    */
   public Optional<Resolved> resolve(MonitoringProfile profile) {
     JobSettings settings = settings(profile);
     Labels labels =
         RelabelConfig.process(discoveredLabels(settings), settings.relabeling(), profile.mode());
-    if (labels.isEmpty()) {
+    if (labels.isEmpty() || !settings.scraping().isScraped()) {
       return Optional.empty();
     }
     for (String required : List.of(ADDRESS, INTERVAL, TIMEOUT)) {

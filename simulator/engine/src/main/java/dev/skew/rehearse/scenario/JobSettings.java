@@ -26,13 +26,36 @@ public record JobSettings(
     Map<String, String> labels,
     List<RelabelConfig> relabeling,
     List<RelabelConfig> metricRelabeling,
-    Optional<Boolean> staticTargets) {
+    Optional<Boolean> staticTargets,
+    Scraping scraping) {
   static final JobSettings NONE = named("");
 
   public JobSettings {
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
     relabeling = List.copyOf(relabeling);
     metricRelabeling = List.copyOf(metricRelabeling);
+  }
+
+  /** For targets that are scraped directly. */
+  public JobSettings(
+      String name,
+      Optional<Duration> interval,
+      Optional<Duration> timeout,
+      Optional<Boolean> honorLabels,
+      Map<String, String> labels,
+      List<RelabelConfig> relabeling,
+      List<RelabelConfig> metricRelabeling,
+      Optional<Boolean> staticTargets) {
+    this(
+        name,
+        interval,
+        timeout,
+        honorLabels,
+        labels,
+        relabeling,
+        metricRelabeling,
+        staticTargets,
+        Scraping.INHERITED);
   }
 
   /** Without a choice of static targets. */
@@ -82,7 +105,21 @@ public record JobSettings(
         merged,
         Stream.concat(base.relabeling.stream(), relabeling.stream()).toList(),
         Stream.concat(base.metricRelabeling.stream(), metricRelabeling.stream()).toList(),
-        staticTargets.or(base::staticTargets));
+        staticTargets.or(base::staticTargets),
+        scraping.over(base.scraping));
+  }
+
+  JobSettings with(Scraping other) {
+    return new JobSettings(
+        name,
+        interval,
+        timeout,
+        honorLabels,
+        labels,
+        relabeling,
+        metricRelabeling,
+        staticTargets,
+        other);
   }
 
   /** The scrape interval, or its default. */

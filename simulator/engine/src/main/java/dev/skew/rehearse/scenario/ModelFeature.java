@@ -111,7 +111,10 @@ public enum ModelFeature {
   /**
    * The preset {@code celery} loses the task counters of workers that have been gone for a while.
    */
-  PURGED_TASK_COUNTERS(Model.V5);
+  PURGED_TASK_COUNTERS(Model.V5),
+
+  /** A drill leaves out a team's alerts that would fire only because a series is not simulated. */
+  TESTED_DRILL_ALERTS(Model.V5);
 
   private final Model first;
 

@@ -7,6 +7,7 @@ import dev.skew.kernel.text.YamlTree;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlOptions;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.ScrapeSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
  * @param source the file that it was read from; empty if the scenario file determines the profile
  * @param services the overrides for the instances of a service, on top of those of their job
  * @param hasTraces whether the traces of requests are collected
+ * @param externalLabels added to the alerts that lack them, before they are routed
  */
 public record MonitoringProfile(
     Mode mode,
@@ -37,7 +39,8 @@ public record MonitoringProfile(
     Optional<SourceText> source,
     Map<String, JobSettings> services,
     MetricSettings metrics,
-    boolean hasTraces) {
+    boolean hasTraces,
+    Labels externalLabels) {
 
   public static final MonitoringProfile DEFAULT =
       new MonitoringProfile(
@@ -59,6 +62,20 @@ public record MonitoringProfile(
   public MonitoringProfile {
     jobs = Collections.unmodifiableMap(new TreeMap<>(jobs));
     services = Collections.unmodifiableMap(new TreeMap<>(services));
+  }
+
+  /** Without external labels. */
+  public MonitoringProfile(
+      Mode mode,
+      Duration evaluationInterval,
+      JobSettings global,
+      Map<ScrapeJob, JobSettings> jobs,
+      Optional<SourceText> source,
+      Map<String, JobSettings> services,
+      MetricSettings metrics,
+      boolean hasTraces) {
+    this(
+        mode, evaluationInterval, global, jobs, source, services, metrics, hasTraces, Labels.EMPTY);
   }
 
   /** With traces. */
@@ -114,19 +131,53 @@ public record MonitoringProfile(
 
   MonitoringProfile withSource(Optional<SourceText> other) {
     return new MonitoringProfile(
-        mode, evaluationInterval, global, jobs, other, services, metrics, hasTraces);
+        mode,
+        evaluationInterval,
+        global,
+        jobs,
+        other,
+        services,
+        metrics,
+        hasTraces,
+        externalLabels);
   }
 
   /** The same profile in another PromQL mode. */
   public MonitoringProfile withMode(Mode other) {
     return new MonitoringProfile(
-        other, evaluationInterval, global, jobs, source, services, metrics, hasTraces);
+        other,
+        evaluationInterval,
+        global,
+        jobs,
+        source,
+        services,
+        metrics,
+        hasTraces,
+        externalLabels);
   }
 
   /** The same profile with other metric names. */
   public MonitoringProfile withMetrics(MetricSettings other) {
     return new MonitoringProfile(
-        mode, evaluationInterval, global, jobs, source, services, other, hasTraces);
+        mode, evaluationInterval, global, jobs, source, services, other, hasTraces, externalLabels);
+  }
+
+  /** The same profile with a separate exporter for a service, unless it has one. */
+  public MonitoringProfile withExporter(String service, String upMetric) {
+    Scraping scraping =
+        new Scraping(Optional.empty(), Optional.of(new Scraping.SeparateExporter(upMetric)), "");
+    Map<String, JobSettings> changed = new TreeMap<>(services);
+    changed.merge(service, JobSettings.NONE.with(scraping), JobSettings::over);
+    return new MonitoringProfile(
+        mode,
+        evaluationInterval,
+        global,
+        jobs,
+        source,
+        changed,
+        metrics,
+        hasTraces,
+        externalLabels);
   }
 
   /** The default profile with the metric names of this one, which belong to the processes. */

@@ -4,7 +4,9 @@ import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Mode;
+import dev.skew.observe.promql.Quotes;
 import dev.skew.observe.relabel.RelabelConfig;
+import dev.skew.observe.telemetry.Labels;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,24 @@ final class ProfileTable {
           Shapes.optional(Scalars.BOOLEAN),
           JobSettings::staticTargets,
           "Whether a removed server stays a target, as with static_configs (default: true for etcd from model 3).");
+  private static final Field<JobSettings, Optional<Boolean>> SCRAPED =
+      Field.of(
+          "scraped",
+          Shapes.optional(Scalars.BOOLEAN),
+          job -> job.scraping().scraped(),
+          "Whether Prometheus has these targets (default: true).");
+  private static final Field<JobSettings, Optional<Scraping.SeparateExporter>> EXPORTER =
+      Field.of(
+          "exporter",
+          Shapes.optional(exporterShape()),
+          job -> job.scraping().exporter(),
+          "For a service: a separate exporter is scraped in its place.");
+  private static final Field<JobSettings, String> SOURCE =
+      Field.of(
+          "source",
+          Scalars.text(500),
+          job -> job.scraping().source(),
+          "The file and line or the server that states the job, or `assumed`, which a coverage map reports.");
   private static final List<Field<JobSettings, ?>> SHARED =
       List.of(INTERVAL, TIMEOUT, HONOR, LABELS, RELABEL, METRIC_RELABEL, STATIC);
 
@@ -100,6 +120,12 @@ final class ProfileTable {
           new MetricsShape(),
           MonitoringProfile::metrics,
           "Presets and bindings that [name the metrics of services](../docs/signals.md).");
+  private static final Field<MonitoringProfile, Map<String, String>> EXTERNAL =
+      Field.of(
+          "external_labels",
+          new MapShape<>(RelabelTable.LABEL_NAME, Scalars.text(4_096)),
+          profile -> profile.externalLabels().toMap(),
+          "Labels with which the alerts that lack them are routed.");
   private static final Field<MonitoringProfile, Boolean> TRACES =
       Field.of(
           "traces",
@@ -135,17 +161,43 @@ final class ProfileTable {
         .withSource(Optional.empty());
   }
 
+  private static Shape<Scraping.SeparateExporter> exporterShape() {
+    return ObjectShape.of(
+            "separate-exporter",
+            new Scraping.SeparateExporter(""),
+            "A target that stays up while its service is down.")
+        .field(
+            "up_metric",
+            new ParsedShape<>("a metric name", ProfileTable::metricName, name -> name),
+            Scraping.SeparateExporter::upMetric,
+            "The metric that is 1 while the service answers, such as `redis_up`.")
+        .makeRecord();
+  }
+
+  private static String metricName(String name) {
+    if (!Quotes.isLegacyMetricName(name) || name.equals("up")) {
+      throw new IllegalArgumentException(
+          "must be the name of an exporter's metric, such as redis_up");
+    }
+    return name;
+  }
+
+  private static JobSettings job(Values values) {
+    return settings(values.get(NAME), values)
+        .with(new Scraping(values.get(SCRAPED), values.get(EXPORTER), values.get(SOURCE)));
+  }
+
   private static Shape<JobSettings> jobShape() {
     ObjectShape.Builder<JobSettings> shape =
         ObjectShape.of(
                 "scrape-job",
                 JobSettings.NONE,
                 "Settings of one job, on top of those of the profile.")
-            .with(NAME);
+            .with(NAME, SCRAPED, EXPORTER, SOURCE);
     SHARED.forEach(shape::with);
     return new EitherShape<>(
         NAME.shape(),
-        shape.make(values -> settings(values.get(NAME), values)),
+        shape.make(ProfileTable::job),
         JobSettings::named,
         job -> job,
         job -> Optional.empty());
@@ -160,12 +212,11 @@ final class ProfileTable {
             .with(EXTENDS, MODE, EVALUATION);
     SHARED.forEach(field -> shape.with(field.in(MonitoringProfile::global)));
     return shape
-        .with(JOBS, SERVICES, METRICS, TRACES)
+        .with(JOBS, SERVICES, METRICS, TRACES, EXTERNAL)
         .reserve("global", "is not supported; move its keys to the top level of the profile")
         .reserve(
             "scrape_configs",
             "is not supported; put each job under jobs, as in jobs: {etcd: {job_name: kube-etcd}}")
-        .reserve("external_labels", "is not supported; use labels")
         .check(ProfileTable::checkJobs, EXTENDS, INTERVAL, JOBS)
         .make(ProfileTable::profile);
   }
@@ -197,7 +248,8 @@ final class ProfileTable {
         Optional.empty(),
         values.get(SERVICES),
         values.get(METRICS),
-        values.get(TRACES));
+        values.get(TRACES),
+        Labels.of(values.get(EXTERNAL)));
   }
 
   private static void checkJobs(Values values) {

@@ -20,7 +20,10 @@ public final class ProfileWarnings {
 
   /** At most one message per job and cause. */
   public static List<String> of(Scenario scenario) {
-    List<DiscoveredTarget> all = DiscoveredTarget.of(scenario);
+    List<DiscoveredTarget> all =
+        DiscoveredTarget.of(scenario).stream()
+            .filter(each -> each.settings(scenario.monitoring()).scraping().isScraped())
+            .toList();
     List<String> warnings = new ArrayList<>(ofSample(scenario));
     Set<Labels> seen = new HashSet<>();
     for (ScrapeJob job : ScrapeJob.all()) {

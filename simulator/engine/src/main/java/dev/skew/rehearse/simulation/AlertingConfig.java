@@ -47,7 +47,9 @@ public record AlertingConfig(
 
   /** The user's routing, or else the scenario's default, which honors the pages of its drill. */
   public Routing routingFor(Scenario scenario) {
-    return routing.orElseGet(scenario::routing);
+    return routing
+        .map(own -> own.withExternalLabels(scenario.monitoring().externalLabels()))
+        .orElseGet(scenario::routing);
   }
 
   /** The user's routing, or else the model's default. */

@@ -1,6 +1,7 @@
 package dev.skew.alerts;
 
 import dev.skew.alerts.report.CheckedRules;
+import dev.skew.alerts.report.WiringReport;
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
@@ -30,7 +31,7 @@ public final class CheckJob {
       findings.sort(Comparator.comparing(Finding::problem));
       files.add(new CheckReport.LintedFile(file, List.copyOf(findings)));
     }
-    return new CheckReport(List.copyOf(files), coverage);
+    return new CheckReport(List.copyOf(files), coverage, WiringReport.of(request.monitoring()));
   }
 
   private static CheckedRules coverage(CheckRequest request) {

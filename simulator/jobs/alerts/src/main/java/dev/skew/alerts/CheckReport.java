@@ -1,6 +1,7 @@
 package dev.skew.alerts;
 
 import dev.skew.alerts.report.CheckedRules;
+import dev.skew.alerts.report.WiringReport;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.lint.Finding;
@@ -14,8 +15,10 @@ import java.util.Optional;
  *
  * @param files in the order of the request
  * @param coverage which alerts can be exercised, and which a routing delivers
+ * @param wiring the audit of the monitoring files, if there is one
  */
-public record CheckReport(List<LintedFile> files, CheckedRules coverage) {
+public record CheckReport(
+    List<LintedFile> files, CheckedRules coverage, Optional<WiringReport> wiring) {
 
   /** A file with its findings and lint notes, by position. */
   public record LintedFile(RuleFile rules, List<Finding> findings) {}

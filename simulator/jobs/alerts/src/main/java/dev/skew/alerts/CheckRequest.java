@@ -1,6 +1,7 @@
 package dev.skew.alerts;
 
 import dev.skew.alerts.context.OptionStyle;
+import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.scenario.Model;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param system empty to match the rules against the built-in systems
  * @param adopts whether the names that the rules select are adopted
  * @param scrapeMillis the scrape interval that the linter assumes; empty for the profile's
+ * @param monitoring the files whose wiring is audited
  */
 public record CheckRequest(
     List<RuleFile> files,
@@ -27,7 +29,8 @@ public record CheckRequest(
     Model model,
     Optional<OwnSystem> system,
     boolean adopts,
-    Optional<Long> scrapeMillis) {
+    Optional<Long> scrapeMillis,
+    List<RepositoryFile> monitoring) {
 
   /**
    * A team's system.

@@ -11,6 +11,7 @@ import dev.skew.alerts.context.JobObserver;
 import dev.skew.alerts.history.HistoryReader;
 import dev.skew.alerts.history.HistoryRequest;
 import dev.skew.alerts.report.TuneReport;
+import dev.skew.alerts.report.WiringReport;
 import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.alerts.trial.RunCache;
 import dev.skew.alerts.trial.TrialOutcome;
@@ -41,6 +42,7 @@ import java.util.Optional;
 public final class TuneJob {
 
   private final TuneRequest request;
+  private final Optional<WiringReport> wiring;
   private final RuleSet rules;
   private final Optional<RuleSet> against;
   private final Tuner.Setup setup;
@@ -53,6 +55,7 @@ public final class TuneJob {
    */
   public TuneJob(TuneRequest request) {
     this.request = request;
+    this.wiring = WiringReport.of(request.monitoring());
     this.rules = ruleSet(request.rules(), request.effectiveRouting());
     this.against = request.against().map(old -> ruleSet(old, request.effectiveRouting()));
     this.setup = withComparisonAndNoise(faultSetup());
@@ -88,7 +91,7 @@ public final class TuneJob {
             plan(),
             request.target().profile(),
             request.effectiveRouting())
-        .withExamples(tuner.examples());
+        .with(tuner.examples(), wiring);
   }
 
   public TuneRequest request() {
@@ -146,9 +149,10 @@ public final class TuneJob {
     return seeds.last() - seeds.first() + 1;
   }
 
-  private static RuleSet ruleSet(RuleFile file, Routing routing) {
+  private RuleSet ruleSet(RuleFile file, Routing routing) {
     try {
-      return RuleSet.of(file, routing);
+      return RuleSet.of(file, routing)
+          .withUnsent(wiring.map(WiringReport::unsentAlerts).orElse(Map.of()));
     } catch (BadFileException e) {
       throw new BadInputException(e.problems());
     }

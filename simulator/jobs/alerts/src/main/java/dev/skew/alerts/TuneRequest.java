@@ -5,6 +5,7 @@ import dev.skew.alerts.context.OptionStyle;
 import dev.skew.alerts.history.HistoryRequest;
 import dev.skew.alerts.report.Gate;
 import dev.skew.alerts.report.Requirement;
+import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
 import java.util.List;
@@ -17,11 +18,14 @@ import java.util.Optional;
  *
  * @param against earlier rules to compare with on the same runs
  * @param routing empty to route by severity
+ * @param monitoring the files whose audit leads the report. An alert that they keep from
+ *     Alertmanager notifies nobody.
  */
 public record TuneRequest(
     RuleFile rules,
     Optional<RuleFile> against,
     Optional<Routing> routing,
+    List<RepositoryFile> monitoring,
     TuneTarget target,
     Seeds seeds,
     NoiseSources noise,
@@ -67,6 +71,8 @@ public record TuneRequest(
   }
 
   Routing effectiveRouting() {
-    return routing.orElseGet(() -> target.model().routing());
+    return routing
+        .map(own -> own.withExternalLabels(target.profile().externalLabels()))
+        .orElseGet(() -> target.model().routing());
   }
 }

@@ -57,7 +57,7 @@ class AuditJobTest {
   @ParameterizedTest
   @ValueSource(strings = {"misrouted.yml", "dropped.yml"})
   void aPagerThatNoAlertReachesIsADefect(String routing) {
-    assertThat(audit("node-stack/rules.yml", "node-stack/" + routing).defects())
+    assertThat(audit("node-stack/team/rules.yml", "node-stack/" + routing).defects())
         .map(AuditFinding::message)
         .contains("no alert reaches the receiver \"pager\"");
   }

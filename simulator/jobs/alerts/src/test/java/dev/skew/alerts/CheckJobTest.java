@@ -34,7 +34,8 @@ class CheckJobTest {
                 Model.DEFAULT,
                 Optional.of(new CheckRequest.OwnSystem(system, isExclusive)),
                 true,
-                Optional.empty()));
+                Optional.empty(),
+                List.of()));
 
     assertThat(report.findingsOf(rules))
         .filteredOn(each -> each.check().equals("missing-name"))

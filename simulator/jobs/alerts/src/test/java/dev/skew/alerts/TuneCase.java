@@ -162,6 +162,7 @@ final class TuneCase {
             rules(paths, target),
             against.map(old -> rules(List.of(old), target)),
             routing,
+            List.of(),
             target,
             Tuning.Seeds.of(1, seeds),
             new TuneRequest.NoiseSources(routine, Optional.empty(), Optional.empty()),

@@ -15,6 +15,7 @@ import dev.skew.setup.project.AlertingFiles;
 import dev.skew.setup.project.ProjectChanges;
 import dev.skew.setup.project.ProjectWriter;
 import dev.skew.setup.project.StoredCorrections;
+import dev.skew.setup.project.Workflow;
 import dev.skew.setup.read.Inputs;
 import dev.skew.setup.read.SourceFile;
 import dev.skew.setup.source.SourceReader;
@@ -71,10 +72,11 @@ public final class DraftJob {
     project.requireAbsentOrDrafted(List.of(Starter.SCENARIO_FILE, Starter.PROFILE_FILE));
     Corrections corrections = StoredCorrections.update(project, request.corrections());
     readSources(project.generatedFiles());
-    Optional<SourceFile> routing = chooseRouting(AlertingFiles.usableRouting(inputs, notes));
+    Optional<SourceFile> routing = chooseRouting(inputs.routingFiles());
     DraftReport report = draft(corrections, routing);
-    AlertingFiles alerting = AlertingFiles.of(inputs, routing, request.sources());
+    AlertingFiles alerting = AlertingFiles.of(inputs, routing, report.routing(), request.sources());
     project.putDraft(report.draft(), alerting.texts(directory));
+    Workflow.addTo(project, !report.rules().isEmpty());
     return report.with(project.write());
   }
 
@@ -95,6 +97,9 @@ public final class DraftJob {
         routing.isPresent()
             ? Optional.of(Routing.withoutCredentials(routing.get().name(), routing.get().text()))
             : AlertingFiles.assumedRouting(inputs);
+    if (inputs.ruleFiles().isEmpty()) {
+      notes.omit("Alerts, because the inputs have no rules");
+    }
     Starter draft = Starter.draft(inputs, measurements, corrections, runner, notes);
     List<SourceText> rules =
         inputs.ruleFiles().stream()

@@ -210,6 +210,7 @@ final class GroupReader {
     if (OTHER_TYPES.containsKey(type)) {
       throw new UnsupportedRuleException(OTHER_TYPES.get(type) + " is not supported");
     }
+    DeploymentVariables.requireNoneIn(rule.textAt("for") + rule.textAt("keep_firing_for"));
     Expr expression = expression(rule, fields);
     Map<String, YamlValue> labels = new TreeMap<>(shared);
     labels.putAll(labels(fields, "labels"));
@@ -266,6 +267,7 @@ final class GroupReader {
     try {
       return language.parse(text, engine);
     } catch (PromqlParseException e) {
+      DeploymentVariables.requireNoneAt(text, e.offset());
       source.reject(e.offset(), "invalid PromQL: " + e.reason());
       return null;
     }

@@ -94,7 +94,8 @@ public final class DeliveryCheck {
     collectUndecided(routing.root(), Labels.EMPTY, routed);
     Set<Labels> alerts = new TreeSet<>();
     for (Labels series : coverage.labels(rule).orElse(Set.of(Labels.EMPTY))) {
-      Map<String, String> labels = series.withoutName().toMap();
+      Map<String, String> labels = routing.externalLabels().toMap();
+      labels.putAll(series.withoutName().toMap());
       rule.labels().forEach((name, text) -> labels.put(name, text.isConstant() ? text.text() : ""));
       labels.put(AlertTransition.ALERT_NAME, rule.name());
       alerts.add(Labels.of(labels).keeping(routed));

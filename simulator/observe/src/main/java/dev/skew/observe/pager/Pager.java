@@ -84,7 +84,7 @@ public final class Pager {
       firing.remove(labels);
     }
     groups.values().removeIf(group -> isExpired(group, at));
-    for (Route route : routing.root().routesOf(labels)) {
+    for (Route route : routing.routesOf(labels)) {
       Labels group = route.grouping().of(labels);
       groups
           .computeIfAbsent(new Key(route, group), key -> new AlertGroup(route, at))

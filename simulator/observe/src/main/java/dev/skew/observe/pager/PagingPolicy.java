@@ -1,10 +1,13 @@
 package dev.skew.observe.pager;
 
+import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides which notifications are pages. Chat and email only warn, unless the team says otherwise.
@@ -58,6 +61,33 @@ public final class PagingPolicy {
                 type ->
                     PAGERS.contains(type)
                         || (isUrgent && (RELAYS.contains(type) || receiver.isPager())));
+  }
+
+  /**
+   * The labels that make an alert page: its own if they do, or else with the values that the first
+   * route to a pager asks for. Its own if no route can be entered in that way.
+   */
+  public static Labels labelsToPage(Routing routing, Labels alert) {
+    return entering(routing.root(), alert)
+        .filter(each -> whyNotPaging(routing, each).isEmpty())
+        .findFirst()
+        .orElse(alert);
+  }
+
+  /** For a route and each one below it, an alert that is changed so as to match. */
+  private static Stream<Labels> entering(Route route, Labels alert) {
+    Map<String, String> labels = alert.toMap();
+    for (LabelMatcher matcher : route.matchers()) {
+      // Other labels say what failed, and must come from the series.
+      boolean isOfRule =
+          alert.has(matcher.name()) || matcher.name().matches("team|priority|pager?|urgency");
+      if (isOfRule && !matcher.matches(alert) && !matcher.listedValues().isEmpty()) {
+        labels.put(matcher.name(), matcher.listedValues().get(0));
+      }
+    }
+    Labels changed = Labels.of(labels);
+    return Stream.concat(
+        Stream.of(changed), route.routes().stream().flatMap(child -> entering(child, changed)));
   }
 
   /** Why none of an alert's receivers pages; empty if one does. */

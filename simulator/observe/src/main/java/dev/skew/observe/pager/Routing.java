@@ -23,12 +23,14 @@ import java.util.stream.Collectors;
  * @param root the route that every alert takes
  * @param receivers by name, in the order of the file
  * @param notes warnings about the file
+ * @param externalLabels those that Prometheus adds to the alerts that lack them
  */
 public record Routing(
     Route root,
     List<Inhibition> inhibitions,
     Map<String, Receiver> receivers,
-    List<Problem> notes) {
+    List<Problem> notes,
+    Labels externalLabels) {
 
   /** Pages go to the person on call, all else to the team's queue; a page inhibits its warning. */
   private static final String BUILT_IN =
@@ -58,6 +60,25 @@ public record Routing(
     inhibitions = List.copyOf(inhibitions);
     receivers = Collections.unmodifiableMap(new LinkedHashMap<>(receivers));
     notes = List.copyOf(notes);
+  }
+
+  /** Without external labels. */
+  public Routing(
+      Route root,
+      List<Inhibition> inhibitions,
+      Map<String, Receiver> receivers,
+      List<Problem> notes) {
+    this(root, inhibitions, receivers, notes, Labels.EMPTY);
+  }
+
+  public Routing withExternalLabels(Labels labels) {
+    return new Routing(root, inhibitions, receivers, notes, labels);
+  }
+
+  List<Route> routesOf(Labels alert) {
+    Map<String, String> sent = externalLabels.toMap();
+    alert.forEach(sent::put);
+    return root.routesOf(Labels.of(sent));
   }
 
   /** The default, which pages on the severities {@code page} and {@code critical}. */
@@ -99,7 +120,8 @@ public record Routing(
   }
 
   /**
-   * Reads a configuration: plain, in a Secret or ConfigMap, or in Helm values.
+   * Reads a configuration: plain, in a Secret or ConfigMap, in Helm values, or as
+   * AlertmanagerConfig resources.
    *
    * @param name the file name for error messages
    * @throws BadFileException with every problem, none of which quotes a credential
@@ -120,7 +142,12 @@ public record Routing(
    * @throws BadFileException as {@link #read} does
    */
   public static String withoutCredentials(String name, String text) throws BadFileException {
-    return RoutingWriter.write(read(name, text));
+    return read(name, text).text();
+  }
+
+  /** As a configuration file, with placeholders for addresses and credentials. */
+  public String text() {
+    return RoutingWriter.write(this);
   }
 
   /** As a file whose receivers have only names, because amtool rejects placeholders in them. */
@@ -141,7 +168,7 @@ public record Routing(
 
   /** The group of an alert in each matching route. */
   public List<Group> groupsOf(Labels alert, long atMillis) {
-    return root.routesOf(alert).stream()
+    return routesOf(alert).stream()
         .map(
             route ->
                 new Group(
@@ -159,7 +186,7 @@ public record Routing(
 
   /** The receiver of each matching route, as {@code amtool config routes test} lists them. */
   public List<String> receiversOf(Labels alert) {
-    return root.routesOf(alert).stream().map(Route::receiver).toList();
+    return routesOf(alert).stream().map(Route::receiver).toList();
   }
 
   /**
@@ -170,7 +197,7 @@ public record Routing(
    */
   public List<Undelivered> undelivered(Labels alert, long atMillis, Collection<Labels> firing) {
     List<Undelivered> reasons = new ArrayList<>();
-    for (Route route : root.routesOf(alert)) {
+    for (Route route : routesOf(alert)) {
       Optional<Undelivered> reason =
           whyBlocked(route, atMillis).or(() -> whyInhibited(route, alert, firing));
       if (reason.isEmpty()) {
@@ -184,7 +211,7 @@ public record Routing(
   /** A warning for each route of an alert whose delivery depends on the date or time of day. */
   public List<String> mutedAtOtherTimes(Labels alert) {
     Set<String> warnings = new LinkedHashSet<>();
-    for (Route route : root.routesOf(alert)) {
+    for (Route route : routesOf(alert)) {
       if (receiver(route).delivers() && !route.muteIntervals().isEmpty()) {
         warnings.add(during(route, "muted", route.muteIntervals()));
       }

@@ -27,7 +27,7 @@ public record RoutingDocument(
 
   /**
    * Reads the {@code spec} of an AlertmanagerConfig. Its route is a branch of the cluster's tree,
-   * so the root can have matchers. Grouping and time intervals are left out.
+   * so the root can have matchers. Time intervals are left out.
    */
   public static Optional<RoutingDocument> readResource(YamlValue spec) {
     return new RoutingResourceReader().read(spec).map(routing -> of(routing, spec, "inhibitRules"));

@@ -111,6 +111,14 @@ final class RoutingFile {
   }
 
   private Routing readCandidate() throws BadFileException {
+    if (candidates.isEmpty()
+        && !operatorResources.isEmpty()
+        && operatorResources.stream()
+            .allMatch(each -> each.textAt("kind").equals("AlertmanagerConfig"))) {
+      Routing routing = new RoutingResourceReader().readAll(operatorResources);
+      throwIfInvalid();
+      return routing;
+    }
     if (candidates.isEmpty() && problems.count() == 0) {
       problems.add(
           1,
@@ -118,7 +126,7 @@ final class RoutingFile {
           "",
           operatorResources.isEmpty()
               ? "no Alertmanager configuration found; expected route and receivers, or a Secret or ConfigMap with alertmanager.yaml"
-              : "AlertmanagerConfig resources are not supported; use the Secret that the operator generates from them");
+              : "VMAlertmanagerConfig resources are not supported; use the Secret that the operator generates from them");
     }
     candidates.stream()
         .skip(1)

@@ -23,7 +23,7 @@ final class RoutingReader {
   private static final String BY_ALL = "...";
 
   /** Bounds the number of flushes in a run. */
-  private static final long MIN_INTERVAL_MILLIS = 1_000;
+  static final long MIN_INTERVAL_MILLIS = 1_000;
 
   private final Map<String, Receiver> receivers = new LinkedHashMap<>();
   private final Map<String, TimeInterval> intervals = new LinkedHashMap<>();

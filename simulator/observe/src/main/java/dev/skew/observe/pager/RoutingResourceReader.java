@@ -2,33 +2,92 @@ package dev.skew.observe.pager;
 
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Reads an AlertmanagerConfig as the Prometheus Operator does ({@code pkg/alertmanager/amcfg.go}).
  */
 final class RoutingResourceReader {
+  private static final String OUTSIDE = "(outside these resources)";
+  private static final String LIMITS =
+      "read without time intervals, the cluster's other routes, and the operator's matcher on the namespace; the Secret that the operator generates has all of these";
+
   private final Map<String, Receiver> receivers = new LinkedHashMap<>();
   private int routeCount;
 
+  /** Keeps apart the receivers of several resources. */
+  private String prefix = "";
+
+  /**
+   * Joins resources into one tree, in which each gets every alert that it matches. The rest of the
+   * cluster's tree is not known, and notifies nobody here.
+   */
+  Routing readAll(List<YamlValue> resources) {
+    int rootId = routeCount++;
+    receivers.put(OUTSIDE, new Receiver(OUTSIDE, List.of()));
+    List<Route> branches = new ArrayList<>();
+    List<Inhibition> inhibitions = new ArrayList<>();
+    for (YamlValue resource : resources) {
+      prefix = resources.size() == 1 ? "" : resource.textAt("metadata", "name") + "/";
+      Optional<Routing> branch = Optional.ofNullable(resource.at("spec")).flatMap(this::read);
+      if (branch.isPresent()) {
+        branches.add(continued(branch.get().root()));
+        inhibitions.addAll(branch.get().inhibitions());
+      }
+    }
+    if (branches.isEmpty()) {
+      resources.get(0).reject("spec.route is required to route alerts");
+    }
+    Route root =
+        new Route(
+            rootId,
+            OUTSIDE,
+            List.of(),
+            false,
+            Route.Grouping.DEFAULT,
+            List.of(),
+            List.of(),
+            branches);
+    return new Routing(root, inhibitions, receivers, List.of(resources.get(0).problem(0, LIMITS)));
+  }
+
+  private static Route continued(Route route) {
+    return new Route(
+        route.id(),
+        route.receiver(),
+        route.matchers(),
+        true,
+        route.grouping(),
+        route.muteIntervals(),
+        route.activeIntervals(),
+        route.routes());
+  }
+
   /** Empty if the resource has no route. */
   Optional<Routing> read(YamlValue spec) {
-    spec.itemsAt("receivers").forEach(each -> receivers.put(each.textAt("name"), receiver(each)));
+    spec.itemsAt("receivers")
+        .forEach(each -> receivers.put(prefix + each.textAt("name"), receiver(each)));
     List<Inhibition> inhibitions =
         spec.itemsAt("inhibitRules").stream().map(RoutingResourceReader::inhibition).toList();
     return Optional.ofNullable(spec.at("route"))
         .filter(YamlValue::isMap)
-        .map(root -> new Routing(route(root, ""), inhibitions, receivers, List.of()));
+        .map(
+            root ->
+                new Routing(
+                    route(root, "", Route.Grouping.DEFAULT), inhibitions, receivers, List.of()));
   }
 
-  private static Receiver receiver(YamlValue receiver) {
+  private Receiver receiver(YamlValue receiver) {
     List<Receiver.Integration> integrations = new ArrayList<>();
     for (IntegrationType type : IntegrationType.values()) {
       for (YamlValue each : receiver.itemsAt(type.name().toLowerCase(Locale.ROOT) + "Configs")) {
@@ -37,7 +96,7 @@ final class RoutingResourceReader {
                 type, GoYaml.bool(each.at("sendResolved"), type.sendsResolvedByDefault())));
       }
     }
-    return new Receiver(receiver.textAt("name"), integrations);
+    return new Receiver(prefix + receiver.textAt("name"), integrations);
   }
 
   private static Inhibition inhibition(YamlValue rule) {
@@ -47,8 +106,10 @@ final class RoutingResourceReader {
         rule.itemsAt("equal").stream().map(YamlValue::textAt).toList());
   }
 
-  private Route route(YamlValue route, String inherited) {
-    String receiver = route.textAt("receiver").isEmpty() ? inherited : route.textAt("receiver");
+  private Route route(YamlValue route, String inherited, Route.Grouping ofParent) {
+    Route.Grouping grouping = grouping(route, ofParent);
+    String receiver =
+        route.textAt("receiver").isEmpty() ? inherited : prefix + route.textAt("receiver");
     if (!receivers.containsKey(receiver)) {
       route.reject(
           receiver.isEmpty()
@@ -60,10 +121,36 @@ final class RoutingResourceReader {
         receiver,
         matchers(route, "matchers"),
         GoYaml.bool(route.at("continue"), false),
-        Route.Grouping.DEFAULT,
+        grouping,
         List.of(),
         List.of(),
-        route.itemsAt("routes").stream().map(each -> route(each, receiver)).toList());
+        route.itemsAt("routes").stream().map(each -> route(each, receiver, grouping)).toList());
+  }
+
+  private static Route.Grouping grouping(YamlValue route, Route.Grouping inherited) {
+    Set<String> labels = new LinkedHashSet<>();
+    route.itemsAt("groupBy").forEach(each -> labels.add(each.textAt()));
+    return new Route.Grouping(
+        labels.isEmpty() ? inherited.labels() : labels,
+        labels.isEmpty() ? inherited.isByAll() : labels.contains("..."),
+        millis(route, "groupWait", inherited.waitMillis()),
+        Math.max(
+            RoutingReader.MIN_INTERVAL_MILLIS,
+            millis(route, "groupInterval", inherited.intervalMillis())),
+        Math.max(
+            RoutingReader.MIN_INTERVAL_MILLIS,
+            millis(route, "repeatInterval", inherited.repeatMillis())));
+  }
+
+  private static long millis(YamlValue route, String key, long inherited) {
+    try {
+      return route.textAt(key).isEmpty()
+          ? inherited
+          : Math.min(Durations.parse(route.textAt(key)), Long.MAX_VALUE / 1_000_000);
+    } catch (IllegalArgumentException e) {
+      route.reject(key + " must be a duration such as 30s or 1h30m");
+      return inherited;
+    }
   }
 
   private static List<LabelMatcher> matchers(YamlValue parent, String key) {

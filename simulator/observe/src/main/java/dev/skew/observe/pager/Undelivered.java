@@ -14,6 +14,8 @@ public record Undelivered(Cause cause, String receiver, String message) {
     MUTED,
     /** Outside all of the route's {@code active_time_intervals}. */
     INACTIVE,
-    INHIBITED
+    INHIBITED,
+    /** Prometheus does not load or send the alert, so it has no receiver. */
+    NOT_SENT
   }
 }

@@ -13,6 +13,8 @@ import dev.skew.alerts.verdict.Verdict;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.pager.PagingPolicy;
+import dev.skew.observe.pager.Routing;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.tune.ApplicableFault;
@@ -40,7 +42,13 @@ record MapAnalysis(
   /** The rules that could close a gap, labeled so that the team's routing pages for them. */
   static List<SymptomRule> symptomRules(SystemPlanner planner, Adoption adoption, RuleSet team) {
     List<Rule.Alerting> paging = team.alerts().stream().filter(planner.rules()::mayPage).toList();
-    return SymptomRule.of(planner.system(), adoption, team, pagingLabels(paging));
+    Labels usual = Labels.of(pagingLabels(paging));
+    // Without the team's routing, its severities are all that is known.
+    Labels labels =
+        team.routing().equals(Routing.usual())
+            ? usual
+            : PagingPolicy.labelsToPage(team.routing(), usual);
+    return SymptomRule.of(planner.system(), adoption, team, labels.toMap());
   }
 
   /** The severity of the first paging alert, and the other labels that all paging alerts share. */
@@ -66,6 +74,7 @@ record MapAnalysis(
     boolean isPartlyTested = alert.isSimulated() && !alert.gaps().isEmpty();
     return (verdict.kind() == Verdict.Kind.NOT_TESTED || isPartlyTested)
         && planner.rules().mayPage(alert.rule())
+        && planner.rules().mayNotify(alert.rule())
         && !ExpressionTraits.isHeartbeat(alert.rule());
   }
 
@@ -88,6 +97,7 @@ record MapAnalysis(
             planner.components(),
             outcomes,
             rules.runs().get(0).setIndex(),
+            rules.ruleSet().alerts(),
             names,
             assumed,
             symptoms,

@@ -139,6 +139,7 @@ final class MapRuns {
             planner.components(),
             outcomes,
             RuleRuns.TUNED,
+            planner.rules().current().alerts(),
             rules,
             Set.of(),
             List.of(),

@@ -76,7 +76,10 @@ record SystemPlanner(
               .toList());
     }
     List<ApplicableFault> runnable =
-        faults.standard().stream().filter(ApplicableFault::isTimely).toList();
+        faults.standard().stream()
+            .filter(ApplicableFault::isTimely)
+            .filter(each -> !components.isAdded(each.component()))
+            .toList();
     return new Equivalents(components, alertsByVersion, rules.current().routing(), runnable)
         .representatives();
   }

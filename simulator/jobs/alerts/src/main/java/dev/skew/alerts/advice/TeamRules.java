@@ -3,6 +3,7 @@ package dev.skew.alerts.advice;
 import dev.skew.alerts.coverage.PresumedPages;
 import dev.skew.alerts.trial.RuleRuns;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.rehearse.adopt.AdoptedAlert;
@@ -66,6 +67,16 @@ final class TeamRules {
 
   Optional<UntestedRule> untested(Rule.Alerting rule) {
     return Optional.ofNullable(untested.get(rule));
+  }
+
+  /** False if an alert is never sent, or if the routing drops it whatever its series are. */
+  boolean mayNotify(Rule.Alerting rule) {
+    DeliveryCheck delivery =
+        new DeliveryCheck(current().routing(), new SelectorCoverage(List.of(), List.of()));
+    boolean isDropped =
+        delivery.timeLimits(rule).isEmpty()
+            && delivery.whyUndeliveredDuring(rule, 0, 0).isPresent();
+    return !isDropped && !current().unsent().containsKey(rule.name());
   }
 
   PresumedPages presumed() {

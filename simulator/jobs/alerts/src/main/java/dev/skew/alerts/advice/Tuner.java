@@ -214,7 +214,7 @@ public final class Tuner {
             .ruleSet
             .groups()
             .get(0)
-            .with(symptoms.stream().<Rule>map(SymptomRule::rule).toList()));
+            .with(symptoms.stream().<Rule>map(SymptomRule::evaluated).toList()));
   }
 
   private RuleEvaluator evaluator(

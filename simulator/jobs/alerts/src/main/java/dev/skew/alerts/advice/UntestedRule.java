@@ -39,17 +39,22 @@ public record UntestedRule(
   /** Why no planned run can test an alert, whatever its faults; empty if one can. */
   static Optional<UntestedRule> of(String name, AdoptedAlert alert) {
     if (!alert.coverage().isTestable()) {
-      Optional<String> unknown =
-          alert.coverage().gaps().stream()
-              .filter(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC)
-              .flatMap(gap -> ExpressionTraits.metrics(gap.expression()).stream())
-              .findFirst();
-      return Optional.of(new UntestedRule(name, Cause.NO_SERIES, alert.reason(List.of()), unknown));
+
+      return Optional.of(
+          new UntestedRule(name, Cause.NO_SERIES, alert.reason(List.of()), unknownMetricOf(alert)));
     }
     return new RuleInputs.Resolver(alert.groups())
         .of(alert.rule())
         .excess()
         .map(reason -> new UntestedRule(name, Cause.TOO_LONG, reason));
+  }
+
+  /** The first metric that an alert needs and that no simulated target exports. */
+  public static Optional<String> unknownMetricOf(AdoptedAlert alert) {
+    return alert.coverage().gaps().stream()
+        .filter(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC)
+        .flatMap(gap -> ExpressionTraits.metrics(gap.expression()).stream())
+        .findFirst();
   }
 
   /** The untested rules of a file, in file order, followed by those that its reader skipped. */

@@ -4,6 +4,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Reading;
 import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.DraftFacts;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.Targets;
@@ -24,6 +25,7 @@ public final class Components {
   private final CallGraph graph;
   private final Map<String, String> kinds = new LinkedHashMap<>();
   private final Usage usage;
+  private final List<String> added;
 
   /** A call, a route or a delivery from one component to another. */
   public record Edge(String from, String to) {}
@@ -38,7 +40,13 @@ public final class Components {
           each.component(), each.target().values().getOrDefault("type", each.component()));
     }
     kinds.remove(Targets.SYSTEM);
+    this.added = DraftFacts.of(system).added();
     this.usage = new Usage(graph, hasServices ? system.workloads() : List.of());
+  }
+
+  /** Whether a draft has added a component that the real system may lack. */
+  public boolean isAdded(String component) {
+    return added.contains(component);
   }
 
   private static String label(Kind kind) {

@@ -16,6 +16,8 @@ import java.util.OptionalLong;
  * @param burst the most separate pages within five minutes
  * @param alike the faults of equivalent components, which did not run
  * @param catcher a rule that fires for it and on no routine event; empty if it always pages
+ * @param ownAlert an alert of the team that already fires for it, and that a further rule would
+ *     only duplicate
  */
 public record Failure(
     ApplicableFault fault,
@@ -26,7 +28,8 @@ public record Failure(
     List<Alert> alerts,
     int burst,
     List<ApplicableFault> alike,
-    Optional<SymptomRule> catcher) {
+    Optional<SymptomRule> catcher,
+    Optional<String> ownAlert) {
   /** From this many pages at once, on-call must sort them before working on the failure. */
   private static final int MANY_PAGES = 4;
 
@@ -79,11 +82,27 @@ public record Failure(
 
   /** The same result for the fault of an equivalent component. */
   Failure at(ApplicableFault other) {
-    return new Failure(other, harm, millis, runs, pagedRuns, alerts, burst, List.of(), catcher);
+    return new Failure(
+        other, harm, millis, runs, pagedRuns, alerts, burst, List.of(), catcher, ownAlert);
   }
 
   Failure withCatcher(Optional<SymptomRule> rule) {
-    return new Failure(fault, harm, millis, runs, pagedRuns, alerts, burst, alike, rule);
+    return new Failure(
+        fault, harm, millis, runs, pagedRuns, alerts, burst, alike, rule, Optional.empty());
+  }
+
+  Failure withOwnAlert(String name) {
+    return new Failure(
+        fault,
+        harm,
+        millis,
+        runs,
+        pagedRuns,
+        alerts,
+        burst,
+        alike,
+        Optional.empty(),
+        Optional.of(name));
   }
 
   public Response response() {

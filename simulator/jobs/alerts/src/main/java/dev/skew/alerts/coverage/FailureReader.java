@@ -3,8 +3,10 @@ package dev.skew.alerts.coverage;
 import dev.skew.alerts.trial.RaisedAlert;
 import dev.skew.alerts.trial.RuleRuns;
 import dev.skew.alerts.trial.TrialOutcome;
+import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.rule.Severity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ public record FailureReader(
     Components components,
     List<TrialOutcome> outcomes,
     int ruleSet,
+    List<Rule.Alerting> rules,
     List<String> names,
     Set<String> assumed,
     List<SymptomRule> symptoms,
@@ -55,6 +58,9 @@ public record FailureReader(
    * @param alike the faults that it stands for
    */
   public FaultResult read(ApplicableFault fault, List<FaultRun> runs, List<ApplicableFault> alike) {
+    if (components.isAdded(fault.component())) {
+      return FaultResult.unmeasured(fault, FaultResult.Reason.ADDED);
+    }
     if (runs.stream().allMatch(FaultRun::isRefused)) {
       return FaultResult.unmeasured(fault, FaultResult.Reason.REFUSED);
     }
@@ -92,8 +98,52 @@ public record FailureReader(
             responses(fault, caused),
             burst,
             alike,
+            Optional.empty(),
             Optional.empty());
-    return failure.needsRule() ? failure.withCatcher(catcher(runs)) : failure;
+    if (!failure.needsRule()) {
+      return failure;
+    }
+    Optional<SymptomRule> catcher = catcher(runs);
+    return ownAlert(caused, catcher)
+        .map(failure::withOwnAlert)
+        .orElseGet(() -> failure.withCatcher(catcher));
+  }
+
+  /**
+   * An alert of the team that fires throughout without paging. If it is urgent, its delivery is at
+   * fault. If it is quiet otherwise and reads what the suggested rule reads, its severity is.
+   */
+  private Optional<String> ownAlert(List<CausedAlerts> caused, Optional<SymptomRule> catcher) {
+    List<Integer> firing =
+        IntStream.range(0, rules.size())
+            .boxed()
+            .filter(
+                rule ->
+                    caused.stream()
+                        .allMatch(
+                            each ->
+                                !each.pages()
+                                    && !each.ofRule(rule).isEmpty()
+                                    && each.run().holds(ruleSet, rule)))
+            .toList();
+    Set<Integer> noisy = firingWithoutFault(ruleSet);
+    Stream<Integer> urgent =
+        firing.stream().filter(rule -> Severity.of(rules.get(rule)) == Severity.CRITICAL);
+    Stream<Integer> alike =
+        firing.stream()
+            .filter(
+                rule ->
+                    !noisy.contains(rule)
+                        && catcher.filter(each -> each.readsLike(rules.get(rule))).isPresent());
+    return Stream.concat(urgent, alike).findFirst().map(names::get);
+  }
+
+  private Set<Integer> firingWithoutFault(int set) {
+    return outcomes.stream()
+        .filter(each -> each.fault().isEmpty())
+        .flatMap(each -> each.results().get(set).alerts().stream())
+        .map(RaisedAlert::rule)
+        .collect(Collectors.toSet());
   }
 
   /** The response of each rule that fired in any run, the fastest first. */
@@ -133,12 +183,7 @@ public record FailureReader(
 
   /** The indexes of the symptom rules that fire in no run without a fault. */
   private List<Integer> quietSymptoms() {
-    Set<Integer> noisy =
-        outcomes.stream()
-            .filter(each -> each.fault().isEmpty())
-            .flatMap(each -> each.results().get(RuleRuns.BUILT_IN).alerts().stream())
-            .map(RaisedAlert::rule)
-            .collect(Collectors.toSet());
+    Set<Integer> noisy = firingWithoutFault(RuleRuns.BUILT_IN);
     return IntStream.range(0, symptoms.size()).filter(i -> !noisy.contains(i)).boxed().toList();
   }
 

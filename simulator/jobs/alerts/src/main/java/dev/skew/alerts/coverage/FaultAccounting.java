@@ -10,6 +10,7 @@ import java.util.Optional;
 public final class FaultAccounting {
 
   private final List<ApplicableFault> planned;
+  private final Components components;
   private final Map<String, ApplicableFault> representatives;
   private final Map<String, List<FaultRun>> runs;
   private final Map<String, FaultResult> ran = new LinkedHashMap<>();
@@ -24,6 +25,7 @@ public final class FaultAccounting {
       Map<String, ApplicableFault> representatives,
       FailureReader reader) {
     this.planned = planned;
+    this.components = reader.components();
     this.representatives = representatives;
     this.runs = FaultRun.byName(reader.outcomes(), reader.presumed());
     for (ApplicableFault fault : planned) {
@@ -46,6 +48,9 @@ public final class FaultAccounting {
     FaultResult own = ran.get(fault.name());
     if (own != null) {
       return own;
+    }
+    if (components.isAdded(fault.component())) {
+      return FaultResult.unmeasured(fault, FaultResult.Reason.ADDED);
     }
     if (!fault.isTimely()) {
       return FaultResult.unmeasured(fault, FaultResult.Reason.RARE_JOB);

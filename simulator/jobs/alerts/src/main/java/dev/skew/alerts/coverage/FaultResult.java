@@ -26,7 +26,7 @@ public record FaultResult(
     HARMLESS,
     /** It could be a gap, so no gate can vouch for it. */
     NOT_TESTED,
-    /** The runs show that it needs no result. */
+    /** It needs no result. */
     SKIPPED
   }
 
@@ -42,6 +42,8 @@ public record FaultResult(
     RARE_JOB,
     /** The system has nothing that it could change. */
     REFUSED,
+    /** It hits a component that a draft has added. */
+    ADDED,
     /** The system violated an invariant, or refused the fault in only some runs. */
     ABORTED,
     /** It showed no lasting harm, but near a limit that a sample of the requests can hide. */
@@ -86,7 +88,7 @@ public record FaultResult(
   public Outcome outcome() {
     return switch (reason) {
       case MEASURED, EQUIVALENT -> outcomeOf(failure.orElseThrow());
-      case SMALLER, REFUSED -> Outcome.SKIPPED;
+      case SMALLER, REFUSED, ADDED -> Outcome.SKIPPED;
       case RARE_JOB, ABORTED, SAMPLED, NO_REQUESTS -> Outcome.NOT_TESTED;
     };
   }

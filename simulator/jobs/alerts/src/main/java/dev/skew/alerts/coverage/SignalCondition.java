@@ -4,6 +4,7 @@ import dev.skew.observe.binding.Binding;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.world.meter.Signal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,14 +80,23 @@ record SignalCondition(Signal signal, Test test, double threshold, Optional<Stri
     };
   }
 
-  /** A percentile never exceeds the largest bucket, so one must lie above the threshold. */
+  /**
+   * Takes the bucket bound nearest to the threshold, because a percentile inside a bucket is
+   * interpolated. It never exceeds the largest bound, so that one is of no use.
+   */
   private Optional<String> percentileAbove(Binding binding, String grouping) {
-    double limit = threshold * unitsPerSecond(binding);
-    if (binding.buckets().stream().noneMatch(bound -> bound > limit)) {
+    double wanted = threshold * unitsPerSecond(binding);
+    double largest = binding.buckets().stream().max(Double::compare).orElse(0.0);
+    Optional<Double> limit =
+        binding.buckets().stream()
+            .filter(bound -> bound > 0 && bound < largest)
+            .min(Comparator.comparingDouble(bound -> Math.max(bound / wanted, wanted / bound)));
+    if (limit.isEmpty() || largest <= wanted) {
       return Optional.empty();
     }
     String buckets = rate(binding.name() + "_bucket", grouping + ", le");
-    return Optional.of("histogram_quantile(0.95, " + buckets + ") > " + FloatText.plain(limit));
+    return Optional.of(
+        "histogram_quantile(0.95, " + buckets + ") > " + FloatText.plain(limit.get()));
   }
 
   private Optional<String> meanAbove(Binding binding, String grouping) {

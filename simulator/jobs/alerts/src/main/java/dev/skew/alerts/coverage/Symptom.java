@@ -9,6 +9,8 @@ import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.plugin.Plugin;
 import dev.skew.world.plugin.Plugins;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A sign of failure that Skew can suggest an alert for. Each system lists its symptoms in {@code
@@ -69,6 +72,17 @@ record Symptom(String alert, String forDuration, String summary, Condition condi
         SignalCondition.Test.valueOf(entry.textAt("test").toUpperCase(Locale.ROOT)),
         threshold == null ? 0 : Double.parseDouble(threshold.text()),
         Optional.ofNullable(entry.at("by")).map(YamlValue::text));
+  }
+
+  Rule.Alerting withExpression(Rule.Alerting rule, Expr expression) {
+    Map<String, String> labels = new TreeMap<>();
+    rule.labels().forEach((name, value) -> labels.put(name, value.text()));
+    return expression.equals(rule.expression())
+        ? rule
+        : toRule(
+            rule.name(),
+            PromqlEngine.format(expression).replaceAll("\\s*\n\\s*", " ").strip(),
+            labels);
   }
 
   /** The rule is read from YAML, so that it has the source that {@code --write} copies. */

@@ -4,6 +4,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.binding.Binding;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,9 +17,11 @@ import java.util.Set;
 /**
  * A rule that could close a gap of a coverage map.
  *
+ * @param evaluated the same rule under the names that the simulated series have
  * @param missingMetric a metric that the rule reads, and that the team is not known to export
  */
-public record SymptomRule(Rule.Alerting rule, Optional<String> missingMetric) {
+public record SymptomRule(
+    Rule.Alerting rule, Rule.Alerting evaluated, Optional<String> missingMetric) {
 
   /**
    * The rules that a system can exercise, first those on the team's own metrics.
@@ -28,6 +31,7 @@ public record SymptomRule(Rule.Alerting rule, Optional<String> missingMetric) {
   public static List<SymptomRule> of(
       Scenario system, Adoption adoption, RuleSet team, Map<String, String> labels) {
     TeamMetrics metrics = new TeamMetrics(adoption, system.model());
+    TeamScope scope = new TeamScope(system, team);
     Set<String> takenNames = new HashSet<>(team.alerts().stream().map(Rule::name).toList());
     List<SymptomRule> rules = new ArrayList<>();
     for (Symptom symptom : Symptom.all()) {
@@ -37,17 +41,30 @@ public record SymptomRule(Rule.Alerting rule, Optional<String> missingMetric) {
           Optional<String> expression = condition.expressionFor(binding);
           if (expression.isPresent()) {
             Rule.Alerting rule = symptom.toRule(name, expression.get(), labels);
-            rules.add(new SymptomRule(rule, metrics.missingFor(binding)));
+            rules.add(scoped(symptom, rule, scope, metrics.missingFor(binding)));
             break;
           }
         }
       } else if (symptom.condition() instanceof Symptom.Expression expression) {
         Rule.Alerting rule = symptom.toRule(name, expression.promql(), labels);
-        rules.add(new SymptomRule(rule, metrics.missingFor(rule)));
+        rules.add(scoped(symptom, rule, scope, metrics.missingFor(rule)));
       }
     }
     rules.sort(Comparator.comparing(rule -> rule.missingMetric().isPresent()));
     return rules;
+  }
+
+  private static SymptomRule scoped(
+      Symptom symptom, Rule.Alerting rule, TeamScope scope, Optional<String> missingMetric) {
+    return new SymptomRule(
+        symptom.withExpression(rule, scope.apply(rule.expression())),
+        symptom.withExpression(rule, scope.applyStated(rule.expression())),
+        missingMetric);
+  }
+
+  boolean readsLike(Rule.Alerting other) {
+    return ExpressionTraits.metrics(rule.expression())
+        .equals(ExpressionTraits.metrics(other.expression()));
   }
 
   /** Returns a name that no other alert has, and marks it as taken. */

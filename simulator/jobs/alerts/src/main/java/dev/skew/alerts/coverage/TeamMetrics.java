@@ -54,7 +54,7 @@ final class TeamMetrics {
         .anyMatch(name -> readByRules.contains(name) || declared.entryOf(name).isPresent());
   }
 
-  private static String prefix(String metric) {
+  static String prefix(String metric) {
     return metric.split("_", 2)[0];
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.alerts.report;
 
+import dev.skew.alerts.advice.UntestedRule;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.Rule;
@@ -159,16 +160,26 @@ public final class CheckedRules {
             ? ""
             : "; " + Sentences.count(all.skipped().size(), "rule") + " skipped");
     Map<Status, List<String>> lines = new EnumMap<>(Status.class);
+    UntestedCauses untested = new UntestedCauses();
     for (AdoptedAlert alert : adoption.alerts()) {
       Status status = Status.of(alert);
       String reason = alert.coverage().gaps().isEmpty() ? "" : ": " + alert.reason(all.skipped());
-      if (status != Status.TESTABLE || verbose || testable < alerts.size()) {
+      if (!verbose && !alert.coverage().isTestable()) {
+        untested.add(
+            title(alert.rule()), alert.reason(all.skipped()), UntestedRule.unknownMetricOf(alert));
+      } else if (status != Status.TESTABLE || verbose || testable < alerts.size()) {
         lines
             .computeIfAbsent(status, key -> new ArrayList<>())
             .add("  %-10s  %s%s".formatted(status.label, title(alert.rule()), reason));
       }
     }
     lines.values().forEach(group -> printLimited(out, group, verbose));
+    printLimited(
+        out,
+        untested.groups().stream()
+            .map(each -> "  not tested  " + each.names() + ": " + each.reason())
+            .toList(),
+        verbose);
     printAdoption(out, verbose);
     runtimeNote().ifPresent(note -> out.printf("%n%s%n", note.replace(". ", ".\n")));
     if (!adopts) {
@@ -260,7 +271,9 @@ public final class CheckedRules {
   }
 
   private DeliveryCheck deliveryCheck(Routing routing, Rule.Alerting alert) {
-    return new DeliveryCheck(routing, adoption.of(alert).analysis());
+    return new DeliveryCheck(
+        routing.withExternalLabels(adoption.declared().externalLabels()),
+        adoption.of(alert).analysis());
   }
 
   /** Writes the fields for one rule file of the set. */

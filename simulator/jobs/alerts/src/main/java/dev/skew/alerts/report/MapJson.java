@@ -95,6 +95,7 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
         .put("level", failure.harm().level().label())
         .put("share", Math.round(failure.harm().share() * 1e4) / 1e4)
         .put("text", MapText.harm(failure.harm()));
+    MapText.advice(failure).ifPresent(advice -> json.put("advice", advice));
     failure.catcher().ifPresent(rule -> catcher(json.putObject("catcher"), rule));
   }
 

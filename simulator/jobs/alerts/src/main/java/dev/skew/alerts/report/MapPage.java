@@ -213,7 +213,8 @@ final class MapPage {
         failure
             .catcher()
             .map(MapPage::catchWith)
-            .orElse(new Step("No suggested rule fires for it.", "")));
+            .orElse(
+                new Step(MapText.advice(failure).orElse("No suggested rule fires for it."), "")));
     if (commands.isPresent()) {
       steps.add(new Step("Watch:", commands.get().watch(failure.name())));
       commands.get().drill(failure).ifPresent(command -> steps.add(new Step("Drill:", command)));

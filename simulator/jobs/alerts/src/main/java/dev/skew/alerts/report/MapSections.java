@@ -63,7 +63,14 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
         && gaps.stream().anyMatch(each -> each.response() == Failure.Response.WARNS)) {
       section.addParagraph(TuneSections.INFERRED_PAGING);
     }
-    if (gaps.stream().anyMatch(each -> each.catcher().isEmpty())) {
+    List<String> unscraped =
+        report.scrapes().unscraped().stream()
+            .filter(name -> gaps.stream().anyMatch(gap -> gap.fault().component().equals(name)))
+            .toList();
+    if (!unscraped.isEmpty()) {
+      section.addParagraph("Prometheus does not scrape %s.".formatted(MapText.listing(unscraped)));
+    }
+    if (gaps.stream().anyMatch(each -> each.catcher().isEmpty() && each.ownAlert().isEmpty())) {
       section.addParagraph(
           "-: no suggested rule fires for it. Consider a probe from outside, or a metric of the caller.");
     }
@@ -85,6 +92,10 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
   /** Prints the rules that would catch some failures, except those that an earlier table has. */
   private static void addCatchers(
       TuneSection section, List<Failure> failures, List<Failure> earlier) {
+    failures.stream()
+        .flatMap(each -> MapText.advice(each).stream())
+        .distinct()
+        .forEach(section::addParagraph);
     List<SymptomRule> printed = catchersOf(earlier);
     for (SymptomRule catcher : catchersOf(failures)) {
       if (!printed.contains(catcher)) {

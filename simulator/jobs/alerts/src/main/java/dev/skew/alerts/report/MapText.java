@@ -116,6 +116,9 @@ public final class MapText {
           "smaller than " + result.standIn().orElseThrow().name() + ", which harmed no requests";
       case RARE_JOB -> "its job runs less than hourly";
       case REFUSED -> "it found nothing to change";
+      case ADDED ->
+          "the draft added %s; remove it from draft.added if your system has it"
+              .formatted(result.fault().component());
       case ABORTED -> "a run ended early, or did not inject it";
       case SAMPLED -> "only a sample ran near a limit, which can hide harm";
       case NO_REQUESTS -> "no requests to harm; " + response(result.failure().orElseThrow());
@@ -190,7 +193,22 @@ public final class MapText {
   }
 
   static String catcher(Failure failure) {
-    return failure.catcher().map(each -> each.rule().name()).orElse("-");
+    return failure
+        .catcher()
+        .map(each -> each.rule().name())
+        .or(() -> failure.ownAlert().map(name -> "your " + name))
+        .orElse("-");
+  }
+
+  /** What to do instead of adding a rule, if one of the team's alerts already fires. */
+  static Optional<String> advice(Failure failure) {
+    return failure
+        .ownAlert()
+        .map(
+            name ->
+                name
+                    + " already fires. Add no rule, but make it reach "
+                    + (failure.isGap() ? "a pager." : "someone."));
   }
 
   /** The name of a suggested rule, with a caveat if the team may lack its metric. */

@@ -3,6 +3,7 @@ package dev.skew.alerts.report;
 import dev.skew.alerts.advice.Tuning;
 import dev.skew.alerts.advice.TuningPlan;
 import dev.skew.alerts.advice.UntestedRule;
+import dev.skew.alerts.coverage.ScrapeFacts;
 import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.RuleFile;
@@ -33,6 +34,7 @@ import java.util.stream.Collectors;
  * @param proposal a profile under which more rules can be tested
  * @param commands empty without a map, and on a server
  * @param examples by fault of the map, the run that shows it best
+ * @param wiring the audit of the monitoring files, if there is one
  */
 public record TuneReport(
     String file,
@@ -44,7 +46,8 @@ public record TuneReport(
     List<UntestedRule> untested,
     Optional<ProfileProposal> proposal,
     Optional<MapCommands> commands,
-    Map<String, TuningTrial> examples) {
+    Map<String, TuningTrial> examples,
+    Optional<WiringReport> wiring) {
   /** A report that is not detailed has the matrices and names of at most this many groups. */
   static final int MAX_GROUPS = 3;
 
@@ -71,7 +74,8 @@ public record TuneReport(
             ? Optional.empty()
             : ProfileProposal.find(file.groups(), profile),
         Optional.empty(),
-        Map.of());
+        Map.of(),
+        Optional.empty());
   }
 
   public TuneReport with(MapCommands other) {
@@ -85,12 +89,23 @@ public record TuneReport(
         untested,
         proposal,
         Optional.of(other),
-        examples);
+        examples,
+        wiring);
   }
 
-  public TuneReport withExamples(Map<String, TuningTrial> runs) {
+  public TuneReport with(Map<String, TuningTrial> runs, Optional<WiringReport> audit) {
     return new TuneReport(
-        file, findings, tuning, gateResults, isRouted, plan, untested, proposal, commands, runs);
+        file,
+        findings,
+        tuning,
+        gateResults,
+        isRouted,
+        plan,
+        untested,
+        proposal,
+        commands,
+        runs,
+        audit);
   }
 
   /** A plan that has adopted names already tests what a proposed profile would. */
@@ -98,6 +113,12 @@ public record TuneReport(
     return plan.stream()
         .flatMap(each -> each.adoption().alerts().stream())
         .anyMatch(each -> !each.names().isEmpty() || !each.assumed().isEmpty());
+  }
+
+  ScrapeFacts scrapes() {
+    return plan.flatMap(each -> each.adoption().system())
+        .map(ScrapeFacts::of)
+        .orElse(new ScrapeFacts(List.of(), List.of()));
   }
 
   /** Whether the gate passes. */

@@ -17,6 +17,7 @@ final class TuneReportJson {
         .put("confirmingProfile", TuneReport.confirmingProfile(report.assumed()))
         .putObjects("assumed", report.assumed(), CheckedRules::assumption);
     CheckedRules.writeFindings(json, report.findings());
+    report.wiring().ifPresent(each -> each.writeTo(json));
     TuningJson.write(json, report.tuning());
     json.putObjects("required", report.gateResults(), TuneReportJson::requirement)
         .putObjects("matrix", report.matrix(), TuneReportJson::row)

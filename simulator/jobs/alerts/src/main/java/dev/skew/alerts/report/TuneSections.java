@@ -70,7 +70,8 @@ public final class TuneSections {
   }
 
   List<TuneSection> answer(boolean isBrief) {
-    List<TuneSection> all = new ArrayList<>(map.map(MapSections::findings).orElse(List.of()));
+    List<TuneSection> all = new ArrayList<>(List.of(wiring()));
+    map.map(MapSections::findings).ifPresent(all::addAll);
     all.addAll(
         List.of(
             verdicts.differences(),
@@ -79,6 +80,12 @@ public final class TuneSections {
             TuneRecommendations.of(report, showsAllChanges),
             verdicts.bindings()));
     return filled(all);
+  }
+
+  private TuneSection wiring() {
+    TuneSection section = TuneSection.of("Wiring");
+    report.wiring().ifPresent(each -> each.lines(isDetailed).forEach(section::addParagraph));
+    return section;
   }
 
   /** The sections that follow the matrix. */

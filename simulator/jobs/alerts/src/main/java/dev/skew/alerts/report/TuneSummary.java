@@ -19,13 +19,14 @@ public final class TuneSummary {
   private TuneSummary() {}
 
   /**
-   * The coverage map, or else the verdict on the rules, comes first, unless a requirement is not
-   * met.
+   * Any findings about the wiring come first, and then the coverage map or the verdict on the
+   * rules, unless a requirement is not met.
    */
   public static List<String> of(TuneReport report) {
     Tuning tuning = report.tuning();
     List<String> lines = new ArrayList<>(tuning.map().map(MapText::summary).orElse(List.of()));
     lines.add(alerts(tuning));
+    report.wiring().flatMap(WiringReport::headline).ifPresent(line -> lines.add(0, line));
     if (!report.gateResults().isEmpty()) {
       lines.add(report.isMet() ? 1 : 0, requirements(report.gateResults()));
     }
@@ -51,6 +52,12 @@ public final class TuneSummary {
           "%s on assumed bindings, which need your review."
               .formatted(
                   Sentences.count(assumed, "verdict") + (assumed == 1 ? " rests" : " rest")));
+    }
+    List<String> unconfirmed = report.scrapes().assumed();
+    if (!unconfirmed.isEmpty()) {
+      lines.add(
+          "The results assume that Prometheus scrapes %s, under the jobs in the profile."
+              .formatted(MapText.listing(unconfirmed)));
     }
     lines.addAll(tuning.runtimes());
     Assumptions.paragraph(tuning.assumptions()).ifPresent(lines::add);

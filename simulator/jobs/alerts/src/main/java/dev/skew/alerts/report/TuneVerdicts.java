@@ -1,6 +1,7 @@
 package dev.skew.alerts.report;
 
 import dev.skew.alerts.advice.Tuning.RuleTuning;
+import dev.skew.alerts.advice.UntestedRule;
 import dev.skew.alerts.report.Requirement.RequirementResult;
 import dev.skew.alerts.verdict.Verdict.Kind;
 import dev.skew.kernel.text.Listing;
@@ -43,8 +44,14 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
             .sorted(Comparator.comparing(each -> each.verdict().kind()))
             .toList();
     Map<List<String>, List<RuleTuning>> alike = new LinkedHashMap<>();
+    UntestedCauses untested = new UntestedCauses();
     for (RuleTuning rule : rules) {
-      if (listsAll() || rule.verdict().kind().isProblem()) {
+      if (listsAll()
+          && !isDetailed
+          && rule.verdict().kind() == Kind.NOT_TESTED
+          && !rule.isAssumed()) {
+        untested.add(name(rule), rule.verdict().reason(), unknownMetricOf(rule));
+      } else if (listsAll() || rule.verdict().kind().isProblem()) {
         List<String> key =
             listsAll() ? List.of(rule.name()) : List.of(basis(rule), rule.verdict().reason());
         alike.computeIfAbsent(key, each -> new ArrayList<>()).add(rule);
@@ -55,6 +62,9 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
       String name = name(rule) + (each.size() == 1 ? "" : " and " + (each.size() - 1) + " more");
       section.row(rule.verdict().kind().text(), name, basis(rule), rule.verdict().reason());
     }
+    untested
+        .groups()
+        .forEach(each -> section.row(Kind.NOT_TESTED.text(), each.names(), "-", each.reason()));
     if (!listsAll()) {
       cut(section);
       section.addParagraph("Use --details for the verdict of every alert.");
@@ -89,6 +99,13 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
     String label =
         group.isEmpty() ? "" : Listing.of(report.tuning().groupsOf(rule), TuneReport.MAX_GROUPS);
     return inGroup(isUnique ? rule.rule().name() : rule.name(), label);
+  }
+
+  private Optional<String> unknownMetricOf(RuleTuning rule) {
+    return report.untested().stream()
+        .filter(each -> each.rule().equals(rule.name()))
+        .findFirst()
+        .flatMap(UntestedRule::unknownMetric);
   }
 
   static String inGroup(String name, String group) {

@@ -73,12 +73,25 @@ final class Notifications {
       }
     }
     List<AlertTransition> all =
-        transitions.stream()
-            .flatMap(List::stream)
+        sent(ruleSet, transitions).stream()
             .sorted(Comparator.comparingLong(AlertTransition::atMillis))
             .toList();
     Set<Key> notified = deliver(Pager.pages(routing, List.of(), all, endMillis));
     explain(all, notified, endMillis);
+  }
+
+  /** The transitions that Alertmanager learns of. The others can neither notify nor inhibit. */
+  private List<AlertTransition> sent(RuleSet ruleSet, List<List<AlertTransition>> transitions) {
+    List<AlertTransition> sent = new ArrayList<>();
+    for (int rule = 0; rule < transitions.size(); rule++) {
+      String reason = ruleSet.unsent().get(ruleSet.alerts().get(rule).name());
+      if (reason == null) {
+        sent.addAll(transitions.get(rule));
+      } else if (!transitions.get(rule).isEmpty()) {
+        add(problems, rule, List.of(new Undelivered(Undelivered.Cause.NOT_SENT, "", reason)));
+      }
+    }
+    return sent;
   }
 
   /** The first notification of each alert to each receiver; repetitions are left out. */

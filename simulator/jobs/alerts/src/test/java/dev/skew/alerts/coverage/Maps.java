@@ -45,6 +45,7 @@ public final class Maps {
         alerts,
         0,
         Stream.of(alike).map(Maps::fault).toList(),
+        Optional.empty(),
         Optional.empty());
   }
 

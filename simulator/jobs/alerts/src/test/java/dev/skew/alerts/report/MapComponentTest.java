@@ -76,6 +76,7 @@ class MapComponentTest {
         List.of(),
         1,
         Stream.of(alike).map(this::fault).toList(),
+        Optional.empty(),
         Optional.empty());
   }
 

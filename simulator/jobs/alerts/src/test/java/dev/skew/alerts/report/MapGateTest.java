@@ -123,7 +123,16 @@ class MapGateTest {
     CoverageMap map =
         map(
             new Failure(
-                fault("a"), OUTAGE, 600_000, 1, 1, List.of(page), 0, List.of(), Optional.empty()));
+                fault("a"),
+                OUTAGE,
+                600_000,
+                1,
+                1,
+                List.of(page),
+                0,
+                List.of(),
+                Optional.empty(),
+                Optional.empty()));
 
     RequirementResult strict = result("coverage>=100%", map, map, true, false);
 

@@ -45,6 +45,7 @@ public enum FileKind {
           "scrape_timeout",
           "evaluation_interval",
           "labels",
+          "external_labels",
           "relabel_configs",
           "metric_relabel_configs",
           "jobs",

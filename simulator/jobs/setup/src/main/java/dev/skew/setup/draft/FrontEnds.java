@@ -50,6 +50,9 @@ final class FrontEnds {
         .forEach(route -> front.add(route, stated));
     if (front.ingresses.isEmpty()) {
       front.infer(stated);
+      if (inventory.components().stream().anyMatch(ScrapeMatcher::isController)) {
+        front.ingresses.values().forEach(each -> each.isAdded = false);
+      }
     } else {
       front.assumeCalleesOfOnlyBackend();
     }
@@ -158,6 +161,7 @@ final class FrontEnds {
       notes.assume("A proxy that becomes the ingress", first.name);
     } else {
       ingress = ingress("");
+      ingress.isAdded = true;
     }
     backends.forEach(each -> route(ingress, "/", each, ""));
     if (backends.size() > 1) {
@@ -204,6 +208,7 @@ final class FrontEnds {
     List<Node> roots = outermost(servers.isEmpty() ? applications : servers);
     if (roots.isEmpty()) {
       Node web = nodes.add(Component.named("web", 2), Optional.empty(), Node.Role.APPLICATION);
+      web.isAdded = true;
       notes.assume("Added, because the inputs have no application", web.name);
       return List.of(web);
     }

@@ -10,6 +10,7 @@ import dev.skew.rehearse.scenario.QueueProduct;
 import dev.skew.setup.metrics.Traffic;
 import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,8 +40,10 @@ final class GraphText {
   private final Load load;
   private final Notes notes;
   private final Pools pools;
+  private final ProbeDraft probes;
 
-  GraphText(List<Node> order, Load load, Notes notes) {
+  GraphText(List<Node> order, Load load, ProbeDraft probes, Notes notes) {
+    this.probes = probes;
     this.order = order;
     this.load = load;
     this.notes = notes;
@@ -79,6 +82,9 @@ final class GraphText {
 
   private void writeServices(YamlWriter yaml) {
     yaml.comment("A service can call only those after it.").begin("graph");
+    if (!probes.isEmpty()) {
+      yaml.source(YamlText.compactItems(List.of(probes.service())));
+    }
     for (Node node : order) {
       if (node.role() != Node.Role.SYSTEM) {
         node.runtime.ifPresent(
@@ -166,6 +172,9 @@ final class GraphText {
             "workerTimeout",
             hasThreads ? "none" : null);
     node.runtime.ifPresent(each -> service.putAll(each.serviceKeys()));
+    probes
+        .healthPathOf(node)
+        .ifPresent(path -> service.put("health", withPath(service.get("health"), path)));
     switch (node.role()) {
       case INGRESS -> service.put("ingress", ingress(node));
       case CACHE -> service.put("cache", Entries.of("hitRatio", "90%"));
@@ -182,6 +191,14 @@ final class GraphText {
     return service;
   }
 
+  private static Object withPath(@Nullable Object health, String path) {
+    Map<Object, Object> keys = new LinkedHashMap<>(Map.of("path", path));
+    if (health instanceof Map<?, ?> ofRuntime) {
+      ofRuntime.forEach(keys::putIfAbsent);
+    }
+    return keys;
+  }
+
   private static Object distribution(Traffic.Latency work) {
     String median = Units.duration(Math.max(MIN_WORK_SECONDS, work.p50Seconds()));
     String tail = Units.duration(Math.max(MIN_WORK_SECONDS, work.p99Seconds()));
@@ -196,6 +213,12 @@ final class GraphText {
     for (var each : load.endpoints(node).entrySet()) {
       String share = endpoints.isEmpty() ? null : Units.percent(each.getValue());
       endpoints.add(ServiceGraph.endpoint(each.getKey(), share, callees));
+    }
+    double rest = 1 - load.endpoints(node).values().stream().mapToDouble(each -> each).sum();
+    if (!endpoints.isEmpty() && rest > Call.OCCASIONAL_SHARE) {
+      notes.assume(
+          "The first endpoint also takes the requests of rare and unnamed routes",
+          "%s (%s)".formatted(node.name, Units.percent(rest)));
     }
     return endpoints;
   }

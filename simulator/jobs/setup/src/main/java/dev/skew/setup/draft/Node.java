@@ -62,6 +62,9 @@ final class Node {
   /** Whether users are known to call this node. */
   boolean isEntry;
 
+  /** Whether no input has this node. */
+  boolean isAdded;
+
   /** Whether no request reaches this node, so that it makes its calls on a schedule. */
   boolean isBackground;
 

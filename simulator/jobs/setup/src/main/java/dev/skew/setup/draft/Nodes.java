@@ -169,11 +169,13 @@ final class Nodes {
 
   private void addUsedSystem(Node user, String system, int servers) {
     if (!byName.containsKey(system)) {
-      register(
-          Component.named(system, servers),
-          Products.bySystem(system),
-          Node.Role.SYSTEM,
-          Words.stem(system));
+      Node added =
+          register(
+              Component.named(system, servers),
+              Products.bySystem(system),
+              Node.Role.SYSTEM,
+              Words.stem(system));
+      added.isAdded = true;
       notes.assume(
           "Added, because the simulated servers need them",
           "%s for %s".formatted(system, user.name));

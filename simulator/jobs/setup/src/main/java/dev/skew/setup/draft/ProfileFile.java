@@ -1,5 +1,6 @@
 package dev.skew.setup.draft;
 
+import dev.skew.alerts.evidence.Origin;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlData;
 import dev.skew.kernel.text.YamlText;
@@ -8,9 +9,12 @@ import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.monitor.ExampleSignals;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.scenario.Scraping;
 import dev.skew.setup.metrics.Measurements;
 import dev.skew.setup.metrics.ObservedBindings;
 import dev.skew.setup.metrics.Program;
+import dev.skew.setup.question.Weights;
 import dev.skew.world.meter.Signal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /** Drafts the profile for a scenario of the team's own services. */
 final class ProfileFile {
 
+  private static final String MEASURED = Origin.Kind.MEASURED.label();
+
   private final Notes notes;
   private final Map<String, Object> base = new LinkedHashMap<>();
   private final Map<String, Object> settings = new LinkedHashMap<>();
@@ -36,13 +42,52 @@ final class ProfileFile {
   private final List<Object> metrics = new ArrayList<>();
   private final Set<String> metricNames = new HashSet<>();
 
+  /** The values of the label job that the inputs give to known targets. Never iterated. */
+  private final Set<String> reservedJobs = new HashSet<>();
+
   ProfileFile(Notes notes) {
     this.notes = notes;
-    section(jobs, "service").put("job_name", "${service}");
+    section(jobs, "service")
+        .putAll(Entries.of("job_name", "${service}", "source", Scraping.ASSUMED));
   }
 
   private static Map<String, Object> section(Map<String, Map<String, Object>> all, String name) {
     return all.computeIfAbsent(name, key -> new LinkedHashMap<>());
+  }
+
+  /** Adds top-level settings. This and the next two methods keep what real metrics have shown. */
+  void set(Map<String, Object> stated) {
+    stated.forEach(settings::putIfAbsent);
+  }
+
+  void setJob(ScrapeJob job, Map<String, Object> stated) {
+    complete(section(jobs, job.label()), stated);
+  }
+
+  void setService(String name, Map<String, Object> stated) {
+    if (services.containsKey(name) || services.size() < MonitoringProfile.MAX_SERVICES / 2) {
+      complete(section(services, name), stated);
+    } else {
+      notes.omit("The scrape settings of services beyond the limit of a profile", name);
+    }
+  }
+
+  private void complete(Map<String, Object> section, Map<String, Object> stated) {
+    boolean isMeasured = MEASURED.equals(section.get("source"));
+    stated.forEach(section::putIfAbsent);
+    if (isMeasured) {
+      section.remove("scraped");
+    }
+    section.remove("scrape_interval", settings.get("scrape_interval"));
+  }
+
+  /** Keeps rules from giving these jobs to other targets. */
+  void reserveJobs(Set<String> names) {
+    reservedJobs.addAll(names);
+  }
+
+  private static boolean isSettled(Map<String, Object> section) {
+    return !Scraping.ASSUMED.equals(section.getOrDefault("source", Scraping.ASSUMED));
   }
 
   /** Starts from a built-in profile. */
@@ -75,7 +120,11 @@ final class ProfileFile {
       if (!program.job().isEmpty()) {
         program
             .exporters()
-            .forEach(job -> section(jobs, job).putIfAbsent("job_name", program.job()));
+            .forEach(
+                job ->
+                    complete(
+                        section(jobs, job),
+                        Entries.of("job_name", program.job(), "source", MEASURED)));
       }
       String service = names.get(program);
       if (!program.exporters().isEmpty() || (service == null && program.traffic().isPresent())) {
@@ -106,8 +155,12 @@ final class ProfileFile {
     boolean hasNamespace = !node.isHosted() && program.namespaces().size() == 1;
     Map<String, Object> target =
         Entries.of(
-            "job_name", program.job().equals(node.name) ? null : program.job(),
-            "labels", hasNamespace ? Entries.of("namespace", program.namespaces().get(0)) : null);
+            "job_name",
+            program.job().equals(node.name) ? null : program.job(),
+            "source",
+            program.job().isEmpty() ? null : MEASURED,
+            "labels",
+            hasNamespace ? Entries.of("namespace", program.namespaces().get(0)) : null);
     if (!target.isEmpty() && services.size() < MonitoringProfile.MAX_SERVICES / 2) {
       section(services, node.name).putAll(target);
     }
@@ -143,7 +196,9 @@ final class ProfileFile {
             (job, fields) -> {
               Map<String, Object> kept = map(fields);
               kept.keySet().removeIf(key -> hasHosted && key.equals("metric_relabel_configs"));
-              adopt(kept, section(jobs, job), hasHosted);
+              if (!isSettled(section(jobs, job))) {
+                adopt(kept, section(jobs, job), hasHosted);
+              }
             });
     Map<String, Object> planned = map(given.get("services"));
     adopt(planned.get(ExampleSignals.SERVER), main, order);
@@ -163,8 +218,18 @@ final class ProfileFile {
   private void adopt(@Nullable Object planned, Node node, List<Node> order) {
     Map<String, Object> fields = map(planned);
     order.forEach(each -> fields.remove("job_name", each.name));
+    if (isSettled(section(services, node.name))
+        || reservedJobs.contains(String.valueOf(fields.get("job_name")))) {
+      fields.keySet().removeAll(List.of("job_name", "labels"));
+    }
     if (fields.containsKey("job_name") && !section(services, node.name).containsKey("job_name")) {
-      notes.assume("Jobs that rules select", node.name + " is " + fields.get("job_name"));
+      notes.ask(
+          Weights.ASSUMED_JOB,
+          "Jobs that only your rules name",
+          "edit services in "
+              + Starter.PROFILE_FILE
+              + ", or add your Prometheus or its configuration to --from",
+          node.name + " is " + fields.get("job_name"));
     }
     // In a cluster, every target has a namespace, which moves that of an ingress's series aside.
     boolean isExported =
@@ -180,6 +245,9 @@ final class ProfileFile {
     labels.putAll(map(into.get("labels")));
     Optional.ofNullable(from.get("job_name")).ifPresent(name -> into.putIfAbsent("job_name", name));
     List<Object> steps = new ArrayList<>();
+    if (into.get("metric_relabel_configs") instanceof List<?> stated && isSettled(into)) {
+      steps.addAll(stated);
+    }
     if (from.get("metric_relabel_configs") instanceof List<?> all) {
       all.stream()
           .filter(step -> String.valueOf(map(step).get("target_label")).contains("namespace"))
@@ -255,7 +323,8 @@ final class ProfileFile {
     Stream.of(base, settings)
         .filter(each -> !each.isEmpty())
         .forEach(each -> yaml.source(YamlText.compact(each)));
-    yaml.comment("The job label of each kind of target. A service's job is named after it.");
+    yaml.comment(
+        "The job label of each kind of target. Remove source: assumed once you have confirmed one.");
     yaml.begin("jobs").source(YamlText.compact(jobs)).end();
     if (!services.isEmpty()) {
       yaml.begin("services").source(YamlText.compact(services)).end();

@@ -34,17 +34,25 @@ final class ScenarioText {
   private final List<Node> order;
   private final Load load;
   private final GraphText graph;
+  private final ProbeDraft probes;
   private final YamlWriter yaml = new YamlWriter();
 
-  private ScenarioText(List<Node> order, Load load, Notes notes) {
+  private ScenarioText(List<Node> order, Load load, ProbeDraft probes, Notes notes) {
+    this.probes = probes;
     this.order = order;
     this.load = load;
-    this.graph = new GraphText(order, load, notes);
+    this.graph = new GraphText(order, load, probes, notes);
   }
 
-  static String of(List<Node> order, Load load, Optional<Platform.Layout> layout, Notes notes) {
-    ScenarioText text = new ScenarioText(order, load, notes);
+  static String of(
+      List<Node> order,
+      Load load,
+      Optional<Platform.Layout> layout,
+      ProbeDraft probes,
+      Notes notes) {
+    ScenarioText text = new ScenarioText(order, load, probes, notes);
     text.yaml.put("name", "my-system").put("duration", "5m").blankLine();
+    text.draft();
     text.topology(layout);
     order.stream()
         .filter(each -> !each.sections.isEmpty())
@@ -54,6 +62,16 @@ final class ScenarioText {
     text.workloads();
     text.failure();
     return text.yaml.toString();
+  }
+
+  private void draft() {
+    List<String> added =
+        order.stream().filter(each -> each.isAdded).map(each -> each.name).toList();
+    yaml.comment(
+        "Remove partial once this describes your whole system"
+            + (added.isEmpty() ? "." : ", and from added what it really has."));
+    yaml.source(YamlText.compact(Entries.of("draft", Entries.of("partial", true, "added", added))))
+        .blankLine();
   }
 
   private void topology(Optional<Platform.Layout> layout) {
@@ -66,6 +84,9 @@ final class ScenarioText {
       } else if (!node.isHosted() && (node.role() != Node.Role.EXTERNAL || count != null)) {
         groups.add(ServiceGraph.nodes(node.name, count));
       }
+    }
+    if (!probes.isEmpty()) {
+      groups.add(ServiceGraph.nodes(probes.prober(), null));
     }
     yaml.begin("topology").begin("nodes").source(YamlText.compactItems(groups)).end().end();
   }
@@ -87,7 +108,7 @@ final class ScenarioText {
                 "target",
                 "services",
                 "entry",
-                workloads.isEmpty() ? null : node.name,
+                workloads.isEmpty() && probes.isEmpty() ? null : node.name,
                 "start",
                 "5s",
                 "open",

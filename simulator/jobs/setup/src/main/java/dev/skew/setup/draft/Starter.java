@@ -24,6 +24,7 @@ import dev.skew.setup.metrics.Traffic;
 import dev.skew.setup.question.Weights;
 import dev.skew.setup.read.Inputs;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -162,19 +163,14 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
 
     ProfileFile profile = new ProfileFile(notes);
     profile.add(measurements, programs);
+    MonitoringDraft monitoring = new MonitoringDraft(inputs.monitoring(), inventory, nodes, notes);
+    monitoring.addTo(profile);
     Optional<Adoption> adoption =
         Optional.of(inputs.rules())
             .filter(rules -> !rules.isEmpty())
             .map(rules -> Adoption.of(rules, profile.metricsOnly()));
     List<AlertGroup> groups = adoption.map(each -> groupsOf(each, order, notes)).orElse(List.of());
-    List<Platform.Hosted> hosted =
-        order.stream()
-            .filter(Node::isHosted)
-            .map(
-                each ->
-                    new Platform.Hosted(
-                        each.component, each.name, each.addresses, load.busyCores(each)))
-            .toList();
+    List<Platform.Hosted> hosted = hosted(order, load);
     String namespace =
         Stream.concat(
                 programs.values().stream().flatMap(each -> each.namespaces().stream()),
@@ -189,13 +185,40 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     inputs.throwIfInvalid();
     layout.ifPresent(each -> profile.extend(each.profile()));
     for (AlertGroup group : groups) {
-      Node named =
-          order.stream().filter(each -> each.name.equals(group.name())).findFirst().orElse(main);
+      Node named = namedBy(group, order).orElse(main);
       profile.adopt(adoption.orElseThrow().profileText(group), order, named);
     }
     nodes.with(Node.Role.INGRESS).forEach(profile::nameRoutes);
     return new Starter(
-        ScenarioText.of(order, load, layout, notes), profile.text(), DraftGraph.of(order), true);
+        ScenarioText.of(order, load, layout, monitoring.probes(), notes),
+        profile.text(),
+        DraftGraph.of(order),
+        true);
+  }
+
+  private static List<Platform.Hosted> hosted(List<Node> order, Load load) {
+    return order.stream()
+        .filter(Node::isHosted)
+        .map(
+            each ->
+                new Platform.Hosted(
+                    each.component, each.name, each.addresses, load.busyCores(each)))
+        .toList();
+  }
+
+  /**
+   * The service with the longest name that the name of a group has, as {@code shop-api} has {@code
+   * api}.
+   */
+  private static Optional<Node> namedBy(AlertGroup group, List<Node> order) {
+    return order.stream()
+        .filter(
+            each ->
+                each.name.equals(group.name())
+                    || (each.role() == Node.Role.APPLICATION
+                        && !isNamespace(group)
+                        && ("-" + Nodes.plain(group.name()) + "-").contains("-" + each.name + "-")))
+        .max(Comparator.comparingInt(each -> each.name.length()));
   }
 
   /** All nodes, each before those that it calls, starting with an ingress. */
@@ -232,7 +255,10 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
             .filter(name -> !name.isEmpty())
             .toList();
     List<AlertGroup> all = adoption.groups();
-    List<AlertGroup> own = all.stream().filter(each -> names.contains(each.name())).toList();
+    List<AlertGroup> own =
+        all.stream()
+            .filter(each -> names.contains(each.name()) || namedBy(each, order).isPresent())
+            .toList();
     List<AlertGroup> chosen = own.isEmpty() ? all.stream().limit(1).toList() : own;
     explain(adoption, chosen.stream().map(AlertGroup::name).toList(), notes);
     return chosen;

@@ -18,6 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The requests of a service, without health checks and scrapes.
@@ -38,8 +40,10 @@ public record Traffic(
       Pattern.compile("(?i)5(\\d\\d|xx)|(server_)?error|fail(ed|ure)|Internal|Unavailable");
 
   /** Words, versions and placeholders. Any other segment may be an identifier or a token. */
-  private static final Pattern ROUTE =
-      Pattern.compile("/|(/([a-z][a-z_.-]{0,19}|v\\d|\\{\\w{1,30}}|:\\w{1,30})){1,6}/?");
+  private static final Pattern PLAIN_SEGMENT =
+      Pattern.compile("|[a-z][a-z_.-]{0,19}|v\\d|\\{\\w{1,30}}|:\\w{1,30}");
+
+  private static final Pattern ROUTE = Pattern.compile("/|(/[^/]+){1,6}/?");
 
   /** The median and the 99th percentile of a duration. */
   public record Latency(double p50Seconds, double p99Seconds) {
@@ -190,7 +194,7 @@ public record Traffic(
           if (verb.matches("GET|HEAD|POST|PUT|PATCH|DELETE")
               && ROUTE.matcher(path).matches()
               && !CheckRequests.areCountedBy(series)) {
-            shares.merge(verb + " " + path, value / total, Double::sum);
+            shares.merge(verb + " " + masked(path), value / total, Double::sum);
           }
         });
     Map<String, Double> top = new LinkedHashMap<>();
@@ -200,5 +204,14 @@ public record Traffic(
         .limit(MAX_ENDPOINTS)
         .forEach(each -> top.put(each.getKey(), each.getValue()));
     return top;
+  }
+
+  /**
+   * This also covers the placeholders of other libraries, such as {@code #val} and {@code [id]}.
+   */
+  private static String masked(String path) {
+    return Stream.of(path.split("/", -1))
+        .map(each -> PLAIN_SEGMENT.matcher(each).matches() ? each : "{id}")
+        .collect(Collectors.joining("/"));
   }
 }

@@ -1,7 +1,6 @@
 package dev.skew.setup.project;
 
 import dev.skew.alerts.coverage.PresumedPages;
-import dev.skew.rehearse.init.Notes;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleDirectory;
@@ -25,19 +24,26 @@ import java.util.stream.Stream;
  *
  * @param rules the files and directories that it refers to
  * @param copiedRules the rules of each input that other commands cannot read
- * @param assumedRouting the text of a routing for a team that has none
+ * @param ownRouting the text of a routing that is assumed, or that other commands cannot read in
+ *     place
+ * @param monitoring the files and directories to audit
  */
 public record AlertingFiles(
     List<Path> rules,
     List<String> copiedRules,
     Optional<Path> routing,
-    Optional<String> assumedRouting) {
+    Optional<String> ownRouting,
+    List<Path> monitoring) {
 
+  private static final String COPIED = "# Copied by skew init from its inputs.\n";
   static final String ROUTING = "alertmanager.yml";
   static final String COPIED_RULES = "copied-rules.yml";
 
   public static AlertingFiles of(
-      Inputs inputs, Optional<SourceFile> routing, List<Source> sources) {
+      Inputs inputs,
+      Optional<SourceFile> routing,
+      Optional<String> routingText,
+      List<Source> sources) {
     List<Path> rules = new ArrayList<>();
     List<String> copied = new ArrayList<>();
     for (String name : inputs.ruleFiles()) {
@@ -52,8 +58,26 @@ public record AlertingFiles(
         replaceByDirectory(rules, local.path());
       }
     }
+    Optional<Path> inPlace =
+        routing.map(file -> Path.of(file.name())).filter(AlertingFiles::canBeReadAgain);
+    String heading = routing.isPresent() ? COPIED : "";
     return new AlertingFiles(
-        rules, copied, routing.map(file -> Path.of(file.name())), assumedRouting(inputs));
+        rules,
+        copied,
+        inPlace,
+        routingText.filter(any -> inPlace.isEmpty()).map(text -> heading + text),
+        inputs.monitoring().isAuditable() ? auditable(sources) : List.of());
+  }
+
+  private static List<Path> auditable(List<Source> sources) {
+    return sources.stream()
+        .filter(Source.Local.class::isInstance)
+        .map(each -> ((Source.Local) each).path())
+        .filter(
+            path ->
+                Files.isDirectory(path)
+                    || (path.toString().matches(".*\\.(ya?ml|rules?)") && canBeReadAgain(path)))
+        .toList();
   }
 
   /** A directory of nothing but rules is recorded whole, so that files added later count too. */
@@ -70,21 +94,6 @@ public record AlertingFiles(
     return inputs.routingFiles().isEmpty()
         ? PresumedPages.routingFile(inputs.rules())
         : Optional.empty();
-  }
-
-  /** The Alertmanager configurations that a project can refer to. The others get a note. */
-  public static List<SourceFile> usableRouting(Inputs inputs, Notes notes) {
-    List<SourceFile> usable = new ArrayList<>();
-    for (SourceFile file : inputs.routingFiles()) {
-      if (canBeReadAgain(Path.of(file.name()))) {
-        usable.add(file);
-      } else {
-        notes.omit(
-            "Routing that the project lacks; save it as alertmanager.yml in plain UTF-8",
-            file.name());
-      }
-    }
-    return usable;
   }
 
   /** A pipe is gone afterward, and other commands read neither gzip, UTF-16 nor Helm's messages. */
@@ -105,19 +114,24 @@ public record AlertingFiles(
         new ArrayList<>(rules.stream().map(each -> relative(directory, each)).toList());
     if (!copiedRules.isEmpty()) {
       paths.add(Path.of(COPIED_RULES));
-      files.put(
-          COPIED_RULES, "# Copied by skew init from its inputs.\n" + String.join("", copiedRules));
+      files.put(COPIED_RULES, COPIED + String.join("", copiedRules));
     }
-    if (assumedRouting.isPresent()
-        && Stream.of(ROUTING, "alertmanager.yaml")
-            .map(directory::resolve)
-            .noneMatch(Files::exists)) {
-      files.put(ROUTING, assumedRouting.get());
+    boolean hasUsersRouting =
+        Stream.of(ROUTING, "alertmanager.yaml")
+            .anyMatch(
+                name ->
+                    Files.exists(directory.resolve(name))
+                        && !Files.exists(directory.resolve(ProjectWriter.draftedCopyOf(name))));
+    if (ownRouting.isPresent() && !hasUsersRouting) {
+      files.put(ROUTING, ownRouting.get());
     }
-    if (!paths.isEmpty() || routing.isPresent()) {
+    if (!paths.isEmpty() || routing.isPresent() || !monitoring.isEmpty()) {
       files.put(
           Project.MANIFEST,
-          Project.manifest(paths, routing.map(each -> relative(directory, each))));
+          Project.manifest(
+              paths,
+              routing.map(each -> relative(directory, each)),
+              monitoring.stream().map(each -> relative(directory, each)).toList()));
     }
     return files;
   }

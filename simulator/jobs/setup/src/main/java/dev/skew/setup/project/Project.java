@@ -1,5 +1,6 @@
 package dev.skew.setup.project;
 
+import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlTree;
@@ -26,10 +27,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param system the scenario
  * @param rules files and directories
+ * @param monitoring the files and directories that deploy and configure the monitoring
  */
 public record Project(
-    Path system, Optional<Path> profile, List<Path> rules, Optional<Path> routing) {
-
+    Path system,
+    Optional<Path> profile,
+    List<Path> rules,
+    Optional<Path> routing,
+    List<Path> monitoring) {
   public static final String MANIFEST = "skew-project.yaml";
 
   private static final YamlTree.Kind KIND = new YamlTree.Kind("a project", "system or rules");
@@ -49,7 +54,7 @@ public record Project(
     Path system = directory.resolve(Starter.SCENARIO_FILE);
     Set<String> keys = FileKind.keysOf(system);
     return FileKind.isSystem(keys)
-        ? Optional.of(complete(directory, system, keys, List.of(), List.of(), List.of()))
+        ? Optional.of(complete(directory, system, keys, List.of(), List.of(), List.of(), List.of()))
         : Optional.empty();
   }
 
@@ -71,11 +76,14 @@ public record Project(
     Problems problems = new Problems(manifest.toString());
     YamlValue root = YamlValue.read(InputFiles.text(manifest, "a project"), KIND, problems);
     Map<String, YamlValue> fields =
-        root == null ? Map.of() : root.fields("system", "profile", "rules", "routing");
+        root == null
+            ? Map.of()
+            : root.fields("system", "profile", "rules", "routing", "monitoring");
     List<Path> system = paths(manifest, fields.get("system"), false);
     List<Path> profile = paths(manifest, fields.get("profile"), false);
     List<Path> rules = paths(manifest, fields.get("rules"), true);
     List<Path> routing = paths(manifest, fields.get("routing"), false);
+    List<Path> monitoring = paths(manifest, fields.get("monitoring"), true);
     if (problems.count() > 0) {
       throw new BadInputException(problems.inOrder());
     }
@@ -87,7 +95,13 @@ public record Project(
               .formatted(manifest, Starter.SCENARIO_FILE));
     }
     return complete(
-        manifest.resolveSibling(""), scenario, FileKind.keysOf(scenario), profile, rules, routing);
+        manifest.resolveSibling(""),
+        scenario,
+        FileKind.keysOf(scenario),
+        profile,
+        rules,
+        routing,
+        monitoring);
   }
 
   private static List<Path> paths(Path manifest, @Nullable YamlValue value, boolean allowsMany) {
@@ -114,14 +128,16 @@ public record Project(
       Set<String> systemKeys,
       List<Path> profile,
       List<Path> rules,
-      List<Path> routing) {
+      List<Path> routing,
+      List<Path> monitoring) {
     return new Project(
         system,
         profile.isEmpty() && systemKeys.contains("monitoring")
             ? Optional.empty()
             : orUsual(profile, directory, Part.PROFILE).stream().findFirst(),
         orUsual(rules, directory, Part.RULES),
-        orUsual(routing, directory, Part.ROUTING).stream().findFirst());
+        orUsual(routing, directory, Part.ROUTING).stream().findFirst(),
+        monitoring);
   }
 
   private static List<Path> orUsual(List<Path> named, Path directory, Part part) {
@@ -135,18 +151,31 @@ public record Project(
   }
 
   /** The text of a manifest. The paths are relative to its directory. */
-  public static String manifest(List<Path> rules, Optional<Path> routing) {
+  public static String manifest(List<Path> rules, Optional<Path> routing, List<Path> monitoring) {
     StringBuilder text =
         new StringBuilder("# The files that skew uses in this directory, relative to it.\n")
             .append("system: " + Starter.SCENARIO_FILE + "\n")
             .append(rules.isEmpty() ? "" : "rules:\n");
     rules.forEach(each -> text.append("  - " + value(each) + "\n"));
     routing.ifPresent(each -> text.append("routing: " + value(each) + "\n"));
+    text.append(monitoring.isEmpty() ? "" : "monitoring:\n");
+    monitoring.forEach(each -> text.append("  - " + value(each) + "\n"));
     return text.toString();
   }
 
   private static String value(Path path) {
     return YamlText.blockValue(path.toString().replace('\\', '/'));
+  }
+
+  /** The files to audit: those of {@link #monitoring}, without the ones that a draft wrote. */
+  public List<RepositoryFile> monitoringFiles() {
+    List<Path> generated =
+        new ProjectWriter(system.resolveSibling(""))
+            .generatedFiles().stream().map(each -> each.toAbsolutePath().normalize()).toList();
+    return monitoring.stream()
+        .flatMap(each -> RepositoryFile.at(each).stream())
+        .filter(each -> !generated.contains(Path.of(each.name()).toAbsolutePath().normalize()))
+        .toList();
   }
 
   /** The system, followed by the other files. */

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Collects the new texts of a project's files, and writes all or none of them. A project keeps a
@@ -46,7 +47,12 @@ public final class ProjectWriter {
 
   /** Skew's own output, which is no input even if the project is inside a searched directory. */
   public List<Path> generatedFiles() {
-    return GENERATED_FILES.stream().map(this::path).toList();
+    Stream<String> unedited =
+        Stream.of(AlertingFiles.ROUTING)
+            .filter(
+                name ->
+                    exists(draftedCopyOf(name)) && read(name).equals(read(draftedCopyOf(name))));
+    return Stream.concat(GENERATED_FILES.stream(), unedited).map(this::path).toList();
   }
 
   /** Refuses files that exist, unless an earlier draft wrote them. */

@@ -18,6 +18,8 @@ public final class Weights {
   public static final int UNCALLED_DATA_STORE = 78;
   public static final int ASSUMED_ENTRY = 75;
   public static final int REQUIRED_OUTSIDE_SERVICE = 70;
+  public static final int ASSUMED_JOB = 70;
+  public static final int UNMATCHED_PROBE = 69;
   public static final int SKIPPED_FILE = 68;
   public static final int CONSUMER_IN_CYCLE = 66;
   public static final int CALL_FROM_START_ORDER = 65;
@@ -27,6 +29,7 @@ public final class Weights {
   public static final int NAME_ADDED_BY_CORRECTION = 59;
   public static final int EXAMPLE_VARIABLES = 58;
   public static final int ASSUMED_ROUTES = 55;
+  public static final int ASSUMED_HEALTH_CHECK = 54;
   public static final int ASSUMED_TASK = 52;
   public static final int ASSUMED_CACHE = 50;
   public static final int SECOND_DATABASE = 50;

@@ -49,7 +49,7 @@ final class Environments {
   /** Ordinary words count only at the end of a name, unlike in {@code dev-portal}. */
   private static final String WORDS =
       "(?:pre-?|non-?)?prod(?:uction)?|prd|staging|stg|uat|qa|development|(?:live|stage|test"
-          + "|testing|demo|sandbox|develop|dev|local|minikube)(?=$|[/.]|[-_]values|[-_]?\\d)";
+          + "|testing|demo|sandbox|develop|dev|local|minikube)(?=$|[/.]|[-_]values|-(?:eu|us|uk|ap|east|west)\\b|[-_]?\\d)";
 
   private static final Pattern NAME =
       Pattern.compile(

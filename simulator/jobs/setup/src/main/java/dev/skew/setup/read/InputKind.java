@@ -9,6 +9,7 @@ public enum InputKind {
   COMPOSE_FILE("Compose file"),
   METRICS_FILE("metrics file"),
   METRICS_PAGE("metrics page"),
+  PROMETHEUS_CONFIGURATION("Prometheus configuration"),
   PROMETHEUS_SERVER("Prometheus server");
 
   private final String noun;

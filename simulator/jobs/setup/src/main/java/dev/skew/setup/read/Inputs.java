@@ -1,5 +1,7 @@
 package dev.skew.setup.read;
 
+import dev.skew.alerts.evidence.Origin;
+import dev.skew.alerts.wiring.PrometheusServer;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlData;
 import dev.skew.kernel.text.YamlText;
@@ -59,6 +61,7 @@ public final class Inputs {
   private final Unread unread = new Unread();
   private final Environments environments;
   private final Optional<Renderer> renderer;
+  private final MonitoringInputs monitoring;
   private String environment = Environments.DEFAULT;
 
   /** Whether the user has named a file with workloads, which then stands for what is unread. */
@@ -81,6 +84,7 @@ public final class Inputs {
     this.notes = notes;
     this.environments = new Environments(environment);
     this.renderer = renderer;
+    this.monitoring = new MonitoringInputs(environments);
   }
 
   /** A quick test that saves parsing the unrelated files of a repository. */
@@ -94,21 +98,22 @@ public final class Inputs {
     if (isTemplate(file)) {
       throw new InitException(file.name() + ": " + TEMPLATE);
     }
+    monitoring.add(file);
     if (Charts.isChart(file) || Kustomization.is(file)) {
       addAll(List.of(file));
     } else if (documents.isCompose(file)) {
       composeFiles.add(file);
       count(InputKind.COMPOSE_FILE);
       hasNamedWorkloads = true;
-    } else if (!addDocuments(file)) {
+    } else if (!addDocuments(file) && !MonitoringInputs.isConfiguration(file)) {
       documents.throwIfInvalid();
       if (Routing.isConfiguration(file.text())) {
         Routing.read(file.name(), file.text()); // reports why it is invalid
       }
       throw new InitException(
           file.name()
-              + ": unknown kind of input; expected manifests, a Compose file, rules, an"
-              + " Alertmanager configuration, a Grafana dashboard or metrics");
+              + ": unknown kind of input; expected manifests, a Compose file, rules, a"
+              + " Prometheus or Alertmanager configuration, a Grafana dashboard or metrics");
     }
   }
 
@@ -136,6 +141,9 @@ public final class Inputs {
     addFoundCompose(compose);
     boolean isAnyKnown = !compose.isEmpty() || !unread.isEmpty();
     for (SourceFile file : chosen) {
+      if (file instanceof SourceFile.Rendered) {
+        monitoring.add(file);
+      }
       isAnyKnown |= addIfValid(file);
     }
     return isAnyKnown;
@@ -160,7 +168,7 @@ public final class Inputs {
       notes.ask(
           Weights.SKIPPED_ALERTING,
           "Invalid rule files were skipped",
-          "skew check shows why",
+          "skew check " + file.name() + " shows why",
           file.name());
     }
     if (file instanceof SourceFile.Rendered && documents.of(file).isEmpty()) {
@@ -202,7 +210,16 @@ public final class Inputs {
     }
     if (!rules.isEmpty()) {
       String text = Documents.yaml(file);
-      groups.addAll(RuleFile.read(file.name(), text, MonitoringProfile.DEFAULT.dialect()).groups());
+      RuleFile read = RuleFile.read(file.name(), text, MonitoringProfile.DEFAULT.dialect());
+      groups.addAll(read.groups());
+      read.skipped()
+          .forEach(
+              each ->
+                  notes.ask(
+                      Weights.SKIPPED_ALERTING,
+                      "Rules that cannot be evaluated",
+                      "skew check lists them all",
+                      each.name() + " (" + each.reason() + ")"));
       ruleDocuments.put(file.name(), rules);
     }
     if (hasValidRouting(file)) {
@@ -236,11 +253,61 @@ public final class Inputs {
         notes.ask(
             Weights.SKIPPED_ALERTING,
             "Invalid Alertmanager configurations were skipped",
-            "skew check shows why",
+            "skew check " + file.name() + " shows why",
             file.name());
       }
       return false;
     }
+  }
+
+  public MonitoringInputs monitoring() {
+    return monitoring;
+  }
+
+  /**
+   * Adds the rules and the routing that have no file of their own. Call it once, after all other
+   * inputs.
+   */
+  public void addEmbeddedAlerting() {
+    boolean isCompose = Manifests.applications(objects.keySet()).isEmpty();
+    monitoring
+        .embeddedRules(isCompose ? composeFiles : List.of(), environment)
+        .forEach(this::addIfValid);
+    if (groups.isEmpty()) {
+      monitoring.loadedRules().forEach(this::addIfValid);
+    }
+    monitoring
+        .otherRuleFiles(groups)
+        .forEach(
+            name ->
+                notes.ask(
+                    Weights.SKIPPED_ALERTING,
+                    "Rules that the project lacks",
+                    "name their files after --from, if they apply",
+                    name));
+    monitoring.wiring().servers().stream()
+        .map(PrometheusServer::origin)
+        .filter(Origin::isInFile)
+        .distinct()
+        .forEach(each -> count(InputKind.PROMETHEUS_CONFIGURATION));
+    settleRouting();
+  }
+
+  /** One part of a routing tree would call the alerts of the other parts undelivered. */
+  private void settleRouting() {
+    if (routingFiles.stream().anyMatch(monitoring::isPartOfRouting)) {
+      routingFiles.forEach(
+          each ->
+              notes.ask(
+                  Weights.SKIPPED_ALERTING,
+                  "The routing is spread over several files, so runs route by severity",
+                  "pass the Secret that the operator generates to --routing",
+                  each.name()));
+      routingFiles.clear();
+    } else if (routingFiles.isEmpty()) {
+      monitoring.embeddedRouting(environment).ifPresent(this::addIfValid);
+    }
+    routingFiles.sort(monitoring.routingOrder());
   }
 
   /** Counts an input for the summary. */

@@ -4,6 +4,7 @@ import dev.skew.kernel.text.Listing;
 import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
 import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
@@ -45,7 +46,9 @@ final class Unread {
   }
 
   static boolean canBeApplication(String chart) {
-    return Products.byName(chart).isEmpty() && !chart.matches(ADD_ON);
+    return Products.byName(chart).isEmpty()
+        && Products.byImage(chart).filter(each -> each.kind() == Product.Kind.TELEMETRY).isEmpty()
+        && !chart.matches(ADD_ON);
   }
 
   /**

@@ -2,6 +2,8 @@ package dev.skew.setup.source;
 
 import dev.skew.alerts.backtest.HistoryException;
 import dev.skew.alerts.history.PrometheusClient;
+import dev.skew.alerts.repository.RepositoryFile;
+import dev.skew.alerts.wiring.RunningPrometheus;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.exposition.OpenMetricsException;
 import dev.skew.rehearse.init.Notes;
@@ -66,10 +68,19 @@ public final class SourceReader {
         survey(remote.client());
       } else {
         uploaded.addAll(((Uploads) source).visibleFiles());
+        inputs.monitoring().addFiles(((Uploads) source).asRepository());
       }
     }
     ignored.forEach(file -> visited.add(LocalFiles.key(file)));
-    local.directories().forEach(this::search);
+    for (Path directory : local.directories()) {
+      inputs
+          .monitoring()
+          .addFiles(
+              RepositoryFile.at(directory).stream()
+                  .filter(each -> !visited.contains(LocalFiles.key(Path.of(each.name()))))
+                  .toList());
+      search(directory);
+    }
     for (SourceFile file : uploaded) {
       addUploaded(file);
     }
@@ -79,6 +90,7 @@ public final class SourceReader {
     if (hasSearched && !isAnyKnown && inputs.summary().isEmpty()) {
       throw nothingFound();
     }
+    inputs.addEmbeddedAlerting();
   }
 
   private void addLocal(Path path) throws BadFileException {
@@ -108,6 +120,7 @@ public final class SourceReader {
         inputs.count(InputKind.METRICS_PAGE);
       } else {
         survey.readServer();
+        readConfiguration(client);
         inputs.count(InputKind.PROMETHEUS_SERVER);
       }
     } catch (OpenMetricsException | IOException e) {
@@ -115,9 +128,19 @@ public final class SourceReader {
     }
   }
 
+  /** A compatible server can offer queries without the rest of the API. */
+  private void readConfiguration(PrometheusClient client) {
+    try {
+      inputs.monitoring().add(RunningPrometheus.read(client));
+    } catch (HistoryException e) {
+      notes.omit("The targets and rules of a server that does not list them");
+    }
+  }
+
   private void search(Path directory) {
-    for (Path file : RuleDirectory.files(directory, CANDIDATE)) {
-      if (!visited.add(LocalFiles.key(file))) {
+    for (Path file : RuleDirectory.repositoryFiles(directory, CANDIDATE)) {
+      if (!visited.add(LocalFiles.key(file))
+          || Uploads.isHiddenSetting(directory.relativize(file).toString())) {
         continue;
       }
       try {

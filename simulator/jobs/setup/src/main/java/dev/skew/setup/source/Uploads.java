@@ -1,7 +1,9 @@
 package dev.skew.setup.source;
 
+import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.RuleDirectory;
 import dev.skew.setup.read.SourceFile;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -12,12 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The files of a request as one directory. A path leads to another upload, or to nothing. */
 public final class Uploads implements Source {
 
   /** The output of helm or kustomize. It counts as named by the user, so it replaces a chart. */
   static final String RENDERED = "manifests.yaml";
+
+  private static final Pattern HIDDEN_SETTING =
+      Pattern.compile("(^|/)\\.([^/]*$|\\w+/workflows/|(circleci|woodpecker|buildkite|ci)/)");
 
   /**
    * In the order of a walk through a directory, in which {@code web/} precedes {@code web-api/}.
@@ -57,11 +64,25 @@ public final class Uploads implements Source {
     root = rootOf(files.keySet());
   }
 
-  /** The files to search. Hidden ones are read only if another file refers to them. */
+  /** The files to search. The others are read only if a file refers to them. */
   List<SourceFile> visibleFiles() {
     return files.values().stream()
-        .filter(file -> !file.name().startsWith(".") && !file.name().contains("/."))
+        .filter(
+            file ->
+                !isHiddenSetting(file.name())
+                    && Stream.of(file.name().split("/", -1))
+                        .noneMatch(RuleDirectory::belongsToTool))
         .toList();
+  }
+
+  /** Whether a path is that of a hidden file or a CI pipeline, whose services are no deployment. */
+  static boolean isHiddenSetting(String path) {
+    return HIDDEN_SETTING.matcher(path.replace('\\', '/')).find();
+  }
+
+  List<RepositoryFile> asRepository() {
+    return RepositoryFile.uploaded(
+        files.values().stream().map(each -> new SourceText(each.name(), each.text())).toList());
   }
 
   private static String rootOf(Collection<String> names) {

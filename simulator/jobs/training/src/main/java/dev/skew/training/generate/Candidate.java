@@ -1,6 +1,7 @@
 package dev.skew.training.generate;
 
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.scenario.DraftFacts;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.ApplicableFaults;
@@ -35,6 +36,9 @@ record Candidate(
   static Map<String, List<Candidate>> of(Scenario scenario) {
     Map<String, List<Candidate>> byKind = new LinkedHashMap<>();
     for (ApplicableFault each : ApplicableFaults.of(scenario).incidents()) {
+      if (DraftFacts.of(scenario).added().contains(each.component())) {
+        continue;
+      }
       byKind
           .computeIfAbsent(each.kind(), kind -> new ArrayList<>())
           .add(of(each, each.fault().incident().orElseThrow().command()));

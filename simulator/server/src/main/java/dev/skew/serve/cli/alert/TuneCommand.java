@@ -11,6 +11,8 @@ import dev.skew.alerts.report.MapCommands;
 import dev.skew.alerts.report.Requirement;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.TuneSections;
+import dev.skew.alerts.report.WiringReport;
+import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.alerts.reproduce.MistakeExport;
 import dev.skew.alerts.text.Printer;
 import dev.skew.alerts.text.TuneFormat;
@@ -18,8 +20,10 @@ import dev.skew.alerts.text.TuneText;
 import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.alerts.trial.RunCache;
 import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cache.CacheSpace;
@@ -176,6 +180,9 @@ public final class TuneCommand extends CliCommand {
 
   @Mixin private HistoryOptions history = new HistoryOptions();
 
+  /** The files of the project to audit, unless options replace its rules or routing. */
+  private List<RepositoryFile> projectMonitoring = List.of();
+
   /** Reads the list of {@code --require}. */
   static final class Requirements implements ITypeConverter<List<Requirement>> {
 
@@ -227,7 +234,10 @@ public final class TuneCommand extends CliCommand {
   }
 
   private TuneRequest request(RuleFiles files, List<Path> earlierRules, TuneTarget target) {
-    Optional<Routing> routes = Optional.ofNullable(routing).map(RuleFiles::routing);
+    Optional<SourceText> routingText =
+        Optional.ofNullable(routing)
+            .map(file -> new SourceText(file.toString(), InputFiles.routingText(file)));
+    Optional<Routing> routes = routingText.map(RuleFiles::routing);
     routes.ifPresent(each -> each.notes().forEach(console::note));
     return new TuneRequest(
         files.merged(),
@@ -235,6 +245,9 @@ public final class TuneCommand extends CliCommand {
             ? Optional.empty()
             : Optional.of(read(earlierRules, target).merged()),
         routes,
+        projectMonitoring.isEmpty()
+            ? routingText.map(text -> WiringReport.filesOf(files.sources(), text)).orElse(List.of())
+            : projectMonitoring,
         target,
         seeds == null
             ? Seeds.of(1, target.defaultSeedCount())
@@ -274,6 +287,13 @@ public final class TuneCommand extends CliCommand {
                     services.directory(), "missing RULES; name rule files or a built-in"));
     project.ifPresent(
         each -> {
+          if (each.rules().isEmpty() && !scenarios.hasSystem()) {
+            throw new BadInputException(
+                "this project has no alert rules, so no failure pages; put yours in rules.yml, or try the built-in ones with --system "
+                    + each.system());
+          }
+          projectMonitoring =
+              routing == null && !each.rules().isEmpty() ? each.monitoringFiles() : List.of();
           rules = each.rules();
           routing = routing == null ? each.routing().orElse(null) : routing;
           scenarios.defaultTo(each);

@@ -8,6 +8,8 @@ import dev.skew.alerts.CheckRequest;
 import dev.skew.alerts.context.OptionStyle;
 import dev.skew.alerts.report.CheckedRules;
 import dev.skew.alerts.report.Explanations;
+import dev.skew.alerts.report.WiringReport;
+import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Paint;
@@ -49,7 +51,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Rule files form one set. The command reports which alerts Skew can exercise, a profile that"
           + " matches more of them, and, with an Alertmanager configuration, the alerts that reach"
-          + " no one. These reports do not affect the exit code.",
+          + " no one. These reports do not affect the exit code. In a project, an error in the audit of its monitoring gives 1.",
       "",
       "Only course drills are run: each cause must page, last without a response, and earn its"
           + " reference responder gold, or the exit code is 1. See docs/courses.md."
@@ -100,7 +102,9 @@ public final class CheckCommand extends CliCommand {
 
   @Override
   public Integer call() {
-    List<Path> paths = inputPaths();
+    Optional<Project> project = project();
+    List<Path> paths = project.map(Project::files).orElseGet(this::inputPaths);
+    List<RepositoryFile> ofProject = project.map(Project::monitoringFiles).orElse(List.of());
     CheckInputs inputs = new CheckInputs(paths, routing);
     MonitoringProfile profile = profile(inputs);
     Optional<Long> scrapeMillis = CheckRequest.parseScrape(scrape, OptionStyle.FLAGS);
@@ -115,33 +119,73 @@ public final class CheckCommand extends CliCommand {
     drills.play(
         skipsPlays ? "--no-play is set" : problems > 0 ? "of the errors" : "",
         services.wallNanos());
+    List<RepositoryFile> audited =
+        ofProject.isEmpty() && problems == 0 ? inputs.audited() : ofProject;
     CheckReport report =
         CheckJob.run(
             system.request(
-                parsed, inputs, profile, adoption.adopts(), model.value(), scrapeMillis));
-    CheckedRules set = report.coverage();
+                parsed, inputs, profile, adoption.adopts(), model.value(), scrapeMillis, audited));
+
     List<CheckedFile> checked = parsed.stream().map(each -> each.withFindingsOf(report)).toList();
     inputs.notes(drills::hasRead).forEach(console::note);
-    if (format.isJson()) {
-      checked.forEach(
-          each -> console.printJson(json -> write(json, each, report, drills.of(each.file()))));
-    } else {
-      checked.forEach(each -> write(each, drills.of(each.file())));
-      Explanations.line(
-              checked.stream().flatMap(each -> each.findings().stream()).map(Finding::page))
-          .ifPresent(console::println);
-      set.printCoverage(console.out(), verbose);
-      for (CheckedFile each : checked) {
-        long now = System.currentTimeMillis();
-        each.routing()
-            .ifPresent(read -> set.printDelivery(console.out(), each.file(), read, now, verbose));
-      }
+    if (project.filter(each -> each.rules().isEmpty()).isPresent()) {
+      console.note("this project has no alert rules; put yours in rules.yml");
     }
-    boolean hasFindings = checked.stream().anyMatch(CheckedFile::hasFindings) || drills.fails();
+    if (format.isJson()) {
+      printJson(checked, report, drills);
+    } else {
+      printText(checked, report, drills);
+    }
+    // Named files can be a part of the whole, so only the audit of a project can fail.
+    boolean isMiswired =
+        !ofProject.isEmpty() && report.wiring().filter(WiringReport::hasErrors).isPresent();
+    boolean hasFindings =
+        checked.stream().anyMatch(CheckedFile::hasFindings) || drills.fails() || isMiswired;
     if (problems > 0 && !format.isJson()) {
       console.err().println(Sentences.count(problems, "problem"));
     }
     return problems > 0 ? ExitCode.BAD_INPUT : hasFindings ? ExitCode.FAILED : ExitCode.MET;
+  }
+
+  private Optional<Project> project() {
+    return files.isEmpty() && rules.isEmpty() && routing == null
+        ? Optional.of(
+            Project.require(
+                services.directory(), "missing FILE; name a file, directory or built-in to check"))
+        : Optional.empty();
+  }
+
+  /** One object for each file. The first also has the audit. */
+  private void printJson(List<CheckedFile> checked, CheckReport report, DrillChecks drills) {
+    for (CheckedFile each : checked) {
+      console.printJson(
+          json -> {
+            write(json, each, report, drills.of(each.file()));
+            if (each.file().equals(checked.get(0).file())) {
+              report.wiring().ifPresent(wiring -> wiring.writeTo(json));
+            }
+          });
+    }
+  }
+
+  private void printText(List<CheckedFile> checked, CheckReport report, DrillChecks drills) {
+    checked.forEach(each -> write(each, drills.of(each.file())));
+    Explanations.line(checked.stream().flatMap(each -> each.findings().stream()).map(Finding::page))
+        .ifPresent(console::println);
+    report
+        .wiring()
+        .ifPresent(
+            wiring -> {
+              wiring.headline().ifPresent(console::paragraph);
+              wiring.lines(verbose).forEach(console::println);
+            });
+    CheckedRules set = report.coverage();
+    set.printCoverage(console.out(), verbose);
+    long now = System.currentTimeMillis();
+    for (CheckedFile each : checked) {
+      each.routing()
+          .ifPresent(read -> set.printDelivery(console.out(), each.file(), read, now, verbose));
+    }
   }
 
   private boolean namesMonitoring(List<Path> paths, CheckInputs inputs) {
@@ -183,11 +227,7 @@ public final class CheckCommand extends CliCommand {
   /** The files to check, without the optional leading word {@code rules} or {@code scenario}. */
   private List<Path> inputPaths() {
     List<Path> all = Stream.concat(files.stream(), rules.stream()).toList();
-    if (all.isEmpty() && routing == null) {
-      return Project.require(
-              services.directory(), "missing FILE; name a file, directory or built-in to check")
-          .files();
-    }
+
     boolean isKind =
         all.size() > 1 && KINDS.contains(all.get(0).toString()) && !Files.exists(all.get(0));
     return isKind ? all.subList(1, all.size()) : all;

@@ -1,6 +1,10 @@
 package dev.skew.serve.cli.scenario;
 
+import dev.skew.alerts.report.WiringReport;
+import dev.skew.alerts.repository.RepositoryFile;
+import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.catalog.ScenarioBase;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.FileKind;
 import dev.skew.runs.input.InputFiles;
@@ -50,6 +54,20 @@ final class CheckInputs {
 
   List<Input> all() {
     return inputs;
+  }
+
+  /** The rules with the routing, as files to audit; none unless there is exactly one routing. */
+  List<RepositoryFile> audited() {
+    List<Input> routings = inputs.stream().filter(each -> each.kind == FileKind.ROUTING).toList();
+    List<RuleSource> rules =
+        inputs.stream()
+            .filter(each -> each.kind == FileKind.RULES)
+            .map(each -> new RuleSource(each.file.toString(), each.text))
+            .toList();
+    return routings.size() == 1
+        ? WiringReport.filesOf(
+            rules, new SourceText(routings.get(0).file.toString(), routings.get(0).text))
+        : List.of();
   }
 
   /** Notes on the files in directories that are of no known kind. */

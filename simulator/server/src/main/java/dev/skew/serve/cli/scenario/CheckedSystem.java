@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.scenario;
 
 import dev.skew.alerts.CheckRequest;
+import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
@@ -43,7 +44,8 @@ final class CheckedSystem {
       MonitoringProfile profile,
       boolean adopts,
       @Nullable Model model,
-      Optional<Long> scrapeMillis) {
+      Optional<Long> scrapeMillis,
+      List<RepositoryFile> monitoring) {
     List<RuleFile> files = checked.stream().flatMap(each -> each.rules().stream()).toList();
     List<CheckInputs.Input> scenarios =
         inputs.all().stream()
@@ -61,7 +63,8 @@ final class CheckedSystem {
         Objects.requireNonNullElse(model, Model.DEFAULT),
         system.map(each -> new CheckRequest.OwnSystem(each, isExclusive)),
         adopts && !isForScenarios,
-        scrapeMillis);
+        scrapeMillis,
+        monitoring);
   }
 
   /** The system among the files, if they have exactly one scenario and it is valid. */

@@ -100,10 +100,13 @@ public final class InitCommand extends CliCommand {
       boolean isRelativePath = program.matches("[^/'].*/.*");
       program = isRelativePath ? quoted(absolute(Path.of(program))) : program;
     }
+    if (hasRules) {
+      steps.add(program + " check   # which alerts cannot notify, or cannot be tested");
+    }
     steps.add(
         program
             + " tune    # which failures page nobody"
-            + (hasRules ? "" : "; put your alerts in rules.yml"));
+            + (hasRules ? "" : "; no rules were found, so first put your alerts in rules.yml"));
     steps.add(program + " run     # run the scenario");
     steps.add(program + " train   # handle an incident on this system");
     console.paragraph("Next steps");

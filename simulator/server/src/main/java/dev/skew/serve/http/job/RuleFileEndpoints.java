@@ -90,7 +90,8 @@ public record RuleFileEndpoints(
                     ScenarioDirectory.selectedModel(body.model()), Model.DEFAULT),
                 system.map(own -> new CheckRequest.OwnSystem(own, true)),
                 adopts,
-                CheckRequest.parseScrape(body.scrape(), OptionStyle.FIELDS)));
+                CheckRequest.parseScrape(body.scrape(), OptionStyle.FIELDS),
+                files.audited(setup)));
     return Bodies.json(
         json -> {
           // An invalid file is refused, so there are never problems here.
@@ -98,6 +99,7 @@ public record RuleFileEndpoints(
               .put("problems", List.of())
               .put("notes", setup.notes().notes());
           report.writeTo(json, Optional.of(setup.rules()), setup.routing(), Instant.now());
+          report.wiring().ifPresent(each -> each.writeTo(json));
         });
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.serve.http.job;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.advice.Tuning.Seeds;
@@ -9,6 +10,7 @@ import dev.skew.alerts.report.Requirement;
 import dev.skew.alerts.text.TuneFormat;
 import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The body of {@code POST /api/tunings}; openapi.yaml describes the fields.
  *
  * @param alertmanager another name for {@code routing}
+ * @param audited can have credentials, and is never stored
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record TuningBody(
@@ -51,7 +54,8 @@ record TuningBody(
     @Nullable Integer jobs,
     @Nullable String format,
     @Nullable Boolean details,
-    @Nullable Boolean export) {
+    @Nullable Boolean export,
+    @JsonProperty("monitoring") @Nullable List<@Nullable SourceText> audited) {
 
   private static final long MAX_SEEDS = 1000;
 
@@ -127,7 +131,8 @@ record TuningBody(
         jobs,
         format,
         details,
-        export);
+        export,
+        null);
   }
 
   Gate gate(boolean isRouted) {

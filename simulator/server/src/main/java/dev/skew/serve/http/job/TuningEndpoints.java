@@ -48,11 +48,16 @@ public record TuningEndpoints(
   }
 
   private CompletionStage<HttpResponse> start(Call call) {
-    return call.json(TuningBody.class).thenComposeAsync(body -> submit(call, body), blocking);
+    return body(call).thenComposeAsync(body -> submit(call, body), blocking);
   }
 
   private CompletionStage<HttpResponse> plan(Call call) {
-    return call.json(TuningBody.class).thenComposeAsync(body -> listPlan(call, body), blocking);
+    return body(call).thenComposeAsync(body -> listPlan(call, body), blocking);
+  }
+
+  /** The files to audit can be as large as those of a draft. */
+  private CompletionStage<TuningBody> body(Call call) {
+    return call.jsonWithFiles(TuningBody.class, TuningBody::audited, blocking);
   }
 
   /** A request, and the job that has planned its runs. */

@@ -5,6 +5,7 @@ import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.context.OptionStyle;
 import dev.skew.alerts.history.HistoryRequest;
+import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.alerts.text.TuneFormat;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleFile;
@@ -19,6 +20,7 @@ import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.http.scenario.ScenarioDirectory.ScenarioSource;
+import dev.skew.serve.http.scenario.UploadedFiles;
 import dev.skew.serve.job.JobOrder;
 import dev.skew.serve.job.TuningTask;
 import dev.skew.serve.sandbox.MonitoringSetup;
@@ -62,6 +64,7 @@ record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, History
             rules(selection, monitoring),
             against,
             monitoring.routing(),
+            audited(body, monitoring, selection.files()),
             target,
             body.seeds(target),
             new TuneRequest.NoiseSources(body.rates(), body.quietSeeds(), history),
@@ -82,6 +85,13 @@ record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, History
             format,
             Boolean.TRUE.equals(body.details()),
             Boolean.TRUE.equals(body.export())));
+  }
+
+  private static List<RepositoryFile> audited(
+      TuningBody body, MonitoringSetup monitoring, MonitoringRequest files) {
+    return body.audited() == null
+        ? files.audited(monitoring)
+        : RepositoryFile.uploaded(UploadedFiles.validate(body.audited()));
   }
 
   /** Only a system has default rules: the built-in ones that apply to it. */

@@ -1,6 +1,7 @@
 package dev.skew.serve.http.routing;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.exposition.TextFormat;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.SandboxRun;
@@ -13,7 +14,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.scaladsl.model.EntityStreamException;
@@ -239,6 +242,26 @@ public record Call(
   public <T> CompletionStage<T> json(Class<T> type) {
     return body()
         .thenApply(bytes -> Bodies.read(bytes.length == 0 ? new byte[] {'{', '}'} : bytes, type));
+  }
+
+  /**
+   * The same for a body with one field of files, to which only the higher limit of recordings
+   * applies.
+   */
+  public <T> CompletionStage<T> jsonWithFiles(
+      Class<T> type, Function<T, @Nullable Object> files, Executor blocking) {
+    long limit = context.settings().limits().bodyBytes();
+    return body(limit * 10)
+        .thenApplyAsync(
+            bytes -> {
+              T parsed = Bodies.read(bytes.length == 0 ? new byte[] {'{', '}'} : bytes, type);
+              String ofFiles = JsonText.of(Objects.requireNonNullElse(files.apply(parsed), ""));
+              if (bytes.length - ofFiles.getBytes(StandardCharsets.UTF_8).length > limit) {
+                throw tooLarge(limit);
+              }
+              return parsed;
+            },
+            blocking);
   }
 
   /** The exposition format that the Accept header selects. */

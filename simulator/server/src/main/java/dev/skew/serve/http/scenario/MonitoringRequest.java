@@ -3,6 +3,8 @@ package dev.skew.serve.http.scenario;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.skew.alerts.report.WiringReport;
+import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.monitor.ReferenceSeries;
@@ -153,5 +155,12 @@ public record MonitoringRequest(
         Stream.concat(Stream.of(e), Stream.of(e.getSuppressed()).map(BadFileException.class::cast))
             .flatMap(each -> each.problems().stream())
             .toList());
+  }
+
+  /** The rules and the routing as files to audit; none without a routing. */
+  public List<RepositoryFile> audited(MonitoringSetup read) {
+    return routing == null
+        ? List.of()
+        : WiringReport.filesOf(read.files().sources(), new SourceText("routing", routing));
   }
 }

@@ -58,7 +58,11 @@ class ProjectIT {
                 moved.resolve("out/scenario.yaml"),
                 Optional.of(moved.resolve("out/profile.yml")),
                 List.of(moved.resolve("my alerts")),
-                Optional.of(moved.resolve("am.yml"))));
+                Optional.of(moved.resolve("am.yml")),
+                List.of(
+                    moved.resolve("compose.yaml"),
+                    moved.resolve("my alerts"),
+                    moved.resolve("am.yml"))));
   }
 
   @Test

@@ -270,7 +270,15 @@ final class BlueprintCheck {
         service == null
             ? List.of()
             : service.parts().endpoints().stream().map(EndpointParts::name).toList();
-    if (!known.contains(endpoint)) {
+    boolean isHealth =
+        service != null
+            && service
+                .server()
+                .health()
+                .path()
+                .filter(path -> endpoint.equals("GET " + path))
+                .isPresent();
+    if (!known.contains(endpoint) && !isHealth) {
       report.accept(
           "%s has no endpoint \"%s\"%s"
               .formatted(

@@ -13,7 +13,7 @@
   test: p95_above
   threshold: 1
   for: 2m
-  summary: "More than 5% of the requests of users take over 1s"
+  summary: "More than 5% of the requests of users are slow"
 
 - alert: IngressIdle
   signal: ingress_duration
@@ -33,7 +33,7 @@
   test: p95_above
   threshold: 1
   for: 2m
-  summary: "More than 5% of the requests to {{ $labels.job }} take over 1s"
+  summary: "More than 5% of the requests to {{ $labels.job }} are slow"
 
 - alert: RequestsSlowOnAverage
   signal: request_duration

@@ -1,0 +1,41 @@
+package dev.skew.rehearse.scenario;
+
+import java.util.List;
+
+/**
+ * How far a scenario rests on a team's own files. It does not affect a run.
+ *
+ * @param partial whether the real system can have further parts, so that a rule which selects
+ *     another name is not wrong
+ * @param added the components that no input has, whose failures say nothing about the real system
+ */
+public record DraftFacts(boolean partial, List<String> added) {
+  private static final DraftFacts NONE = new DraftFacts(false, List.of());
+  private static final String DOC = "What `skew init` could not take from your files.";
+
+  static final Section<DraftFacts> SECTION =
+      new Section<>(
+          "draft",
+          ObjectShape.of("draft", NONE, DOC)
+              .field(
+                  "partial",
+                  Scalars.BOOLEAN,
+                  DraftFacts::partial,
+                  "The real system can have further parts. A rule that selects one is not tested, instead of unable to fire.")
+              .field(
+                  "added",
+                  Shapes.list(Scalars.name("a component name"), 0, 100),
+                  DraftFacts::added,
+                  "Components that the real system may lack. Their failures are no gaps, and no drill draws them.")
+              .makeRecord(),
+          NONE,
+          DOC);
+
+  public DraftFacts {
+    added = List.copyOf(added);
+  }
+
+  public static DraftFacts of(Scenario scenario) {
+    return scenario.machinery().section(DraftFacts.class);
+  }
+}

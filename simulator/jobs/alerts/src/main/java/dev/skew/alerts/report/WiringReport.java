@@ -1,0 +1,125 @@
+package dev.skew.alerts.report;
+
+import dev.skew.alerts.audit.Audit;
+import dev.skew.alerts.audit.AuditFinding;
+import dev.skew.alerts.audit.Auditor;
+import dev.skew.alerts.audit.Check;
+import dev.skew.alerts.audit.Level;
+import dev.skew.alerts.audit.format.AuditJson;
+import dev.skew.alerts.audit.format.AuditText;
+import dev.skew.alerts.evidence.Answer;
+import dev.skew.alerts.evidence.Origin;
+import dev.skew.alerts.repository.Repository;
+import dev.skew.alerts.repository.RepositoryFile;
+import dev.skew.alerts.wiring.Wiring;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.observe.alert.RuleSource;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.scenario.SourceText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The part of an audit that another report adds to its own findings about expressions. */
+public record WiringReport(Audit audit) {
+  private static final int MAX_FINDINGS = 10;
+
+  /** Audits files; empty if they have nothing but rules, about which an audit adds nothing. */
+  public static Optional<WiringReport> of(List<RepositoryFile> files) {
+    if (files.isEmpty()) {
+      return Optional.empty();
+    }
+    WiringReport report = new WiringReport(Auditor.ofFiles(Wiring.read(Repository.read(files))));
+    return report.audit.servers().isEmpty() && report.findings().isEmpty()
+        ? Optional.empty()
+        : Optional.of(report);
+  }
+
+  /** Rules and a routing that a user has named, as files to audit. */
+  public static List<RepositoryFile> filesOf(List<RuleSource> rules, SourceText routing) {
+    return Stream.concat(
+            rules.stream().map(each -> new RepositoryFile(each.name(), "", each::text)),
+            Stream.of(new RepositoryFile(routing.name(), "", routing::text)))
+        .toList();
+  }
+
+  /** The errors and warnings about wiring, and the note that nobody can be paged. */
+  public List<AuditFinding> findings() {
+    return audit.findings().stream()
+        .filter(each -> Stream.of(Check.values()).anyMatch(check -> isOf(check, each)))
+        .filter(each -> each.level() != Level.NOTE || isOf(Check.NO_PAGER, each))
+        .toList();
+  }
+
+  private static boolean isOf(Check check, AuditFinding finding) {
+    return finding.check().equals(check.label());
+  }
+
+  public boolean hasErrors() {
+    return findings().stream().anyMatch(each -> each.level() == Level.ERROR);
+  }
+
+  /**
+   * Why an alert never arrives at Alertmanager, by its name. Rules can share a name, which is then
+   * listed only if none of them arrives. What becomes of the others is left to the routing of a
+   * run.
+   */
+  public Map<String, String> unsentAlerts() {
+    Map<String, String> reasons = new TreeMap<>();
+    Set<String> routingFiles =
+        audit.routings().stream().map(Origin::source).collect(Collectors.toSet());
+    for (AuditFinding finding : findings()) {
+      boolean isOfRouting =
+          (isOf(Check.NOT_DELIVERED, finding) && routingFiles.contains(finding.place().source()))
+              || isOf(Check.INHIBITED_PAGE, finding);
+      if (finding.level() == Level.ERROR && !isOfRouting) {
+        finding
+            .alerts()
+            .forEach(
+                each ->
+                    reasons.putIfAbsent(each.name(), finding.place() + ": " + finding.message()));
+      }
+    }
+    audit.alerts().stream()
+        .filter(each -> each.isWired().isPossible())
+        .forEach(each -> reasons.remove(each.alert().name()));
+    return reasons;
+  }
+
+  /** One sentence; empty if there is no finding. */
+  public Optional<String> headline() {
+    long unable = audit.countWired(Answer.NO);
+    if (hasErrors() && unable > 0) {
+      return Optional.of(
+          "%,d of %s cannot notify anyone, whatever fails."
+              .formatted(unable, Sentences.count(audit.alerts().size(), "alert")));
+    }
+    return findings().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The audit of the wiring has %s."
+                .formatted(Sentences.count(findings().size(), "finding")));
+  }
+
+  /** Each finding with its evidence and fix, which are indented. */
+  public List<String> lines(boolean isDetailed) {
+    List<AuditFinding> all = findings();
+    int shown = isDetailed ? all.size() : Math.min(all.size(), MAX_FINDINGS);
+    List<String> lines = new ArrayList<>();
+    all.subList(0, shown).forEach(each -> lines.addAll(AuditText.lines(each)));
+    if (shown < all.size()) {
+      lines.add("And %,d more; see skew audit.".formatted(all.size() - shown));
+    }
+    return lines;
+  }
+
+  /** Writes the field {@code audit}. */
+  public void writeTo(JsonObject json) {
+    AuditJson.write(json.putObject("audit"), audit);
+  }
+}

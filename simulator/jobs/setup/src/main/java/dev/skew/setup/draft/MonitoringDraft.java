@@ -1,0 +1,120 @@
+package dev.skew.setup.draft;
+
+import dev.skew.rehearse.compose.Entries;
+import dev.skew.rehearse.init.Inventory;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.setup.read.MonitoringInputs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Gives a draft the jobs, exporters and probes of the team's Prometheus. */
+final class MonitoringDraft {
+  private final ScrapeMatcher matcher;
+  private final Optional<StatedScrapes> stated;
+  private final ProbeDraft probes;
+  private final Notes notes;
+
+  MonitoringDraft(MonitoringInputs inputs, Inventory inventory, Nodes nodes, Notes notes) {
+    this.notes = notes;
+    this.matcher = new ScrapeMatcher(inventory, nodes, inputs.wiring());
+    this.stated = StatedScrapes.choose(inputs, matcher);
+    this.probes =
+        new ProbeDraft(stated.map(StatedScrapes::probes).orElse(List.of()), matcher, notes);
+  }
+
+  ProbeDraft probes() {
+    return probes;
+  }
+
+  void addTo(ProfileFile profile) {
+    stated.ifPresent(each -> addJobs(each, profile));
+    stated
+        .map(StatedScrapes::exporters)
+        .orElseGet(matcher::deployedExporters)
+        .forEach(
+            (node, exporter) ->
+                profile.setService(
+                    node.name,
+                    Entries.of("exporter", Entries.of("up_metric", exporter.upMetric()))));
+    if (!probes.isEmpty()) {
+      profile.setJob(ScrapeJob.BLACKBOX, probes.settings());
+      profile.setService(probes.prober(), Entries.of("scraped", false));
+    }
+  }
+
+  private void addJobs(StatedScrapes scrapes, ProfileFile profile) {
+    profile.set(ScrapeSettingsText.ofServer(scrapes.server()));
+    scrapes
+        .ofServices()
+        .forEach(
+            (node, targets) -> {
+              Map<String, Object> settings =
+                  ScrapeSettingsText.ofTargets(
+                      ofFirstJob(targets), node.instances() == 1, node.isHosted());
+              profile.setService(node.name, settings);
+            });
+    scrapes
+        .ofJobs()
+        .forEach(
+            (job, targets) ->
+                profile.setJob(
+                    job,
+                    ScrapeSettingsText.ofTargets(
+                        ofFirstJob(targets), false, job.describesOthers())));
+    Set<String> otherJobs = new TreeSet<>();
+    scrapes
+        .server()
+        .targets()
+        .forEach(each -> each.labels().value("job").ifPresent(otherJobs::add));
+    for (Scrape each : scrapes.unexplained()) {
+      each.jobLabel().ifPresent(otherJobs::remove);
+      notes.omit("Jobs with targets that match nothing in the draft", each.job().name());
+    }
+    profile.reserveJobs(otherJobs);
+    if (scrapes.isComplete()) {
+      dropTheRest(scrapes, profile);
+    }
+  }
+
+  private List<Scrape> ofFirstJob(List<Scrape> targets) {
+    Map<Boolean, List<Scrape>> isOfFirst =
+        targets.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    each -> each.jobLabel().equals(targets.get(0).jobLabel())));
+    isOfFirst
+        .getOrDefault(false, List.of())
+        .forEach(each -> notes.omit("Further jobs for the same targets", each.job().name()));
+    return isOfFirst.getOrDefault(true, List.of());
+  }
+
+  /** Otherwise a rule such as {@code up == 0} would page for targets that do not exist. */
+  private void dropTheRest(StatedScrapes scrapes, ProfileFile profile) {
+    Map<String, Object> unscraped =
+        Entries.of(
+            "scraped", false, "source", ScrapeSettingsText.source(scrapes.server().origin()));
+    List<ScrapeJob> jobs = new ArrayList<>(List.of(ScrapeJob.NODE));
+    for (Node node : matcher.nodes().all()) {
+      if (node.role() == Node.Role.SYSTEM) {
+        jobs.addAll(ScrapeJob.ofRole(node.name));
+      } else if (node.role() != Node.Role.EXTERNAL
+          && !scrapes.ofServices().containsKey(node.shownAs())) {
+        profile.setService(node.name, unscraped);
+      }
+    }
+    boolean isInCluster = matcher.nodes().all().stream().anyMatch(Node::isHosted);
+    jobs.addAll(
+        isInCluster
+            ? StatedScrapes.exporterJobs().filter(ScrapeJob::describesOthers).toList()
+            : List.of(ScrapeJob.KUBE_STATE));
+    jobs.stream()
+        .filter(job -> !scrapes.ofJobs().containsKey(job))
+        .forEach(job -> profile.setJob(job, unscraped));
+  }
+}

@@ -1,0 +1,14 @@
+package dev.skew.setup.draft;
+
+import dev.skew.alerts.wiring.ScrapeConfig;
+import dev.skew.alerts.wiring.Target;
+import java.util.Optional;
+
+/** One target of one job of the team's Prometheus. */
+record Scrape(ScrapeConfig job, Target target) {
+
+  /** Empty if discovery or a placeholder decides it. */
+  Optional<String> jobLabel() {
+    return target.labels().value("job").filter(name -> !name.isEmpty());
+  }
+}

@@ -1,0 +1,206 @@
+package dev.skew.setup.draft;
+
+import dev.skew.alerts.repository.Container;
+import dev.skew.alerts.wiring.KnownExporter;
+import dev.skew.alerts.wiring.PrometheusServer;
+import dev.skew.alerts.wiring.RulePatterns;
+import dev.skew.alerts.wiring.TargetPrograms;
+import dev.skew.rehearse.init.Component;
+import dev.skew.rehearse.init.Products;
+import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.setup.read.MonitoringInputs;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The targets of one Prometheus server, sorted by the parts of a draft that they watch. */
+final class StatedScrapes {
+  private final PrometheusServer server;
+  private final ScrapeMatcher matcher;
+  private final TargetPrograms programs;
+  private final Map<Node, List<Scrape>> ofServices = new LinkedHashMap<>();
+  private final Map<ScrapeJob, List<Scrape>> ofJobs = new TreeMap<>();
+  private final Map<Node, KnownExporter> exporters;
+  private final List<Scrape> probes = new ArrayList<>();
+
+  /** The targets that could be any part of the system, or pass on its metrics. */
+  private final List<Scrape> unexplained = new ArrayList<>();
+
+  private StatedScrapes(PrometheusServer server, ScrapeMatcher matcher, MonitoringInputs inputs) {
+    this.server = server;
+    this.matcher = matcher;
+    this.programs = new TargetPrograms(matcher.wiring().hosts());
+    this.exporters = matcher.deployedExporters();
+    server.jobs().stream()
+        .sorted(Comparator.comparingInt(job -> inputs.rank(job.origin())))
+        .forEach(job -> job.targets().forEach(target -> add(new Scrape(job, target))));
+  }
+
+  /** The server that watches the drafted deployment; empty if the inputs show none. */
+  static Optional<StatedScrapes> choose(MonitoringInputs inputs, ScrapeMatcher matcher) {
+    boolean isInCluster = matcher.nodes().all().stream().anyMatch(Node::isHosted);
+    return inputs.servers().stream()
+        .filter(each -> !each.jobs().isEmpty() && mayRun(each, isInCluster))
+        .map(each -> new StatedScrapes(each, matcher, inputs))
+        .filter(each -> each.matches() > 0 || each.server.container().isPresent())
+        .min(
+            Comparator.comparing((StatedScrapes each) -> each.ofServices.isEmpty())
+                .thenComparing(each -> !each.server.isRunning())
+                .thenComparing(each -> inputs.rank(each.server.origin()))
+                .thenComparing(
+                    each ->
+                        each.server
+                            .container()
+                            .map(own -> inputs.rank(own.origin()))
+                            .orElse(Integer.MAX_VALUE))
+                .thenComparing(each -> -each.matches()));
+  }
+
+  /** A Prometheus of a Compose project says nothing about a cluster, and the reverse. */
+  private static boolean mayRun(PrometheusServer server, boolean isInCluster) {
+    boolean isOperated = !server.isRunning() && !(server.rules() instanceof RulePatterns);
+    return server
+        .container()
+        .map(each -> each.network().isEmpty() == isInCluster)
+        .orElse(isInCluster || !isOperated);
+  }
+
+  private int matches() {
+    return ofServices.size() + ofJobs.size() + probes.size();
+  }
+
+  private void add(Scrape scrape) {
+    List<Component> components = matcher.componentsAt(scrape.target());
+    Optional<Node> node = matcher.nodeOf(components).or(() -> measuredNode(scrape));
+    Optional<KnownExporter> exporter = programs.identify(scrape.job(), scrape.target());
+    if (scrape.job().path().equals(ScrapeJob.BLACKBOX.path())
+        || scrape.target().probedUrl().filter(url -> url.startsWith("http")).isPresent()) {
+      probes.add(scrape);
+    } else if (node.isPresent()) {
+      addDirect(scrape, node.get());
+    } else if (exporter.isPresent()) {
+      addExporter(scrape, exporter.get(), components);
+    } else if (programs.isRelay(scrape.job(), scrape.target())
+        || !isKnownProgram(scrape, components)) {
+      unexplained.add(scrape);
+    }
+  }
+
+  /** A server lists its targets by IP address, so only their labels tell the service. */
+  private Optional<Node> measuredNode(Scrape scrape) {
+    return Stream.of("service", "job")
+        .filter(any -> server.isRunning())
+        .flatMap(label -> scrape.target().labels().value(label).stream())
+        .filter(name -> !name.isEmpty())
+        .flatMap(name -> matcher.nodes().find(name).stream())
+        .filter(
+            node ->
+                node.component.namespace().isEmpty()
+                    || scrape
+                        .target()
+                        .labels()
+                        .value("namespace")
+                        .equals(Optional.of(node.component.namespace())))
+        .findFirst();
+  }
+
+  /** The monitoring tools often have a Compose file of their own, which the draft does not read. */
+  private boolean isKnownProgram(Scrape scrape, List<Component> components) {
+    Stream<String> images =
+        Stream.concat(
+            components.stream().map(Component::image),
+            matcher.wiring().hosts().of(scrape.target()).stream().map(Container::image));
+    return images.anyMatch(
+        image -> !image.contains("exporter") && Products.byImage(image).isPresent());
+  }
+
+  private void addDirect(Scrape scrape, Node node) {
+    if (node.role() != Node.Role.SYSTEM) {
+      ofServices.computeIfAbsent(node, key -> new ArrayList<>()).add(scrape);
+      return;
+    }
+    // A target on the port of a database's own protocol has no metrics.
+    List<ScrapeJob> jobs = ScrapeJob.ofRole(node.name);
+    Optional<ScrapeJob> job =
+        scrape.target().workload().isPresent()
+            ? Optional.of(jobs.get(0))
+            : jobs.stream()
+                .filter(
+                    each ->
+                        scrape
+                            .target()
+                            .address()
+                            .filter(address -> address.port().equals(Integer.toString(each.port())))
+                            .isPresent())
+                .findFirst();
+    job.map(each -> ofJobs.computeIfAbsent(each, key -> new ArrayList<>()))
+        .orElse(unexplained)
+        .add(scrape);
+  }
+
+  private void addExporter(Scrape scrape, KnownExporter exporter, List<Component> running) {
+    Optional<Node> watched = matcher.serverOf(exporter, running);
+    if (watched.isPresent()) {
+      exporters.put(watched.get(), exporter);
+      ofServices.computeIfAbsent(watched.get(), key -> new ArrayList<>()).add(0, scrape);
+    } else if (!exporter.servers().isEmpty()) {
+      unexplained.add(scrape);
+    } else {
+      exporterJobs()
+          .filter(
+              job ->
+                  Pattern.compile(job.pattern(), Pattern.CASE_INSENSITIVE)
+                      .matcher(exporter.title())
+                      .find())
+          .findFirst()
+          .ifPresent(job -> ofJobs.computeIfAbsent(job, key -> new ArrayList<>()).add(scrape));
+    }
+  }
+
+  /** The simulated jobs of machines, data stores and the platform. */
+  static Stream<ScrapeJob> exporterJobs() {
+    return ScrapeJob.all().stream()
+        .filter(
+            job ->
+                !ScrapeJob.ofServices().contains(job)
+                    && !job.equals(ScrapeJob.CLIENT)
+                    && !job.equals(ScrapeJob.BLACKBOX));
+  }
+
+  /**
+   * Whether every source of the server's series is accounted for, so that the rest is not scraped.
+   */
+  boolean isComplete() {
+    return !server.hasUnknownJobs() && server.otherSources().isEmpty() && unexplained.isEmpty();
+  }
+
+  PrometheusServer server() {
+    return server;
+  }
+
+  Map<Node, List<Scrape>> ofServices() {
+    return ofServices;
+  }
+
+  Map<ScrapeJob, List<Scrape>> ofJobs() {
+    return ofJobs;
+  }
+
+  Map<Node, KnownExporter> exporters() {
+    return exporters;
+  }
+
+  List<Scrape> probes() {
+    return probes;
+  }
+
+  List<Scrape> unexplained() {
+    return unexplained;
+  }
+}

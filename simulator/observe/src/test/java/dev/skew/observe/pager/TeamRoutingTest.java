@@ -1,0 +1,79 @@
+package dev.skew.observe.pager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.telemetry.Labels;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TeamRoutingTest {
+  private static final Labels CRITICAL = Labels.of("severity", "critical");
+  private static final String FILE =
+      """
+      route:
+        receiver: chat
+        routes:
+          - { receiver: pager, matchers: ['site="eu"'] }
+          - { receiver: pager, matchers: ['severity="page"', 'team="shop"'] }
+      receivers:
+        - { name: chat, slack_configs: [{ api_url: "https://chat.example" }] }
+        - { name: pager, pagerduty_configs: [{ routing_key: key }] }
+      """;
+
+  @Test
+  void aChatThatIsCalledAPagerPagesForUrgentAlertsAlsoWhenStored() throws BadFileException {
+    Routing stored =
+        Routing.read(
+            "stored", Routing.withoutCredentials("am.yml", FILE + "# skew pager: chat\r\n"));
+
+    assertThat(PagingPolicy.isPaging(stored, "chat", CRITICAL)).isTrue();
+    assertThat(PagingPolicy.isPaging(stored, "chat", Labels.of("severity", "warning"))).isFalse();
+    assertThat(PagingPolicy.isPaging(Routing.read("am.yml", FILE), "chat", CRITICAL)).isFalse();
+  }
+
+  @Test
+  void aMisspelledPagerIsReportedWithItsLine() throws BadFileException {
+    assertThat(Routing.read("am.yml", FILE + "# skew pager: chta").notes())
+        .singleElement()
+        .asString()
+        .contains("am.yml:9", "chat");
+  }
+
+  @Test
+  void externalLabelsRouteOnlyTheAlertsThatLackThem() throws BadFileException {
+    Routing routing = Routing.read("am.yml", FILE).withExternalLabels(Labels.of("site", "eu"));
+
+    assertThat(routing.receiversOf(CRITICAL)).containsExactly("pager");
+    assertThat(routing.receiversOf(CRITICAL.with("site", "us"))).containsExactly("chat");
+  }
+
+  @Test
+  void aNewAlertTakesTheLabelsOfARouteToThePagerButNotThoseOfASeries() throws BadFileException {
+    assertThat(PagingPolicy.labelsToPage(Routing.read("am.yml", FILE), CRITICAL))
+        .isEqualTo(Labels.of("severity", "page", "team", "shop"));
+  }
+
+  @Test
+  void eachResourceOfTheOperatorGetsTheAlertsThatItMatches() throws BadFileException {
+    String resource =
+        """
+        ---
+        kind: AlertmanagerConfig
+        metadata: { name: %s }
+        spec:
+          route: { receiver: pager, groupWait: 5s, matchers: [{ name: severity, value: critical }] }
+          receivers: [{ name: pager, pagerdutyConfigs: [{}] }]
+        """;
+
+    Routing routing =
+        Routing.read(
+            "stored",
+            Routing.withoutCredentials(
+                "am.yml", resource.formatted("a") + resource.formatted("b")));
+
+    assertThat(routing.receiversOf(CRITICAL)).containsExactly("a/pager", "b/pager");
+    assertThat(routing.routesOf(CRITICAL).get(0).grouping().waitMillis()).isEqualTo(5_000);
+    assertThat(routing.undelivered(Labels.EMPTY, 0, List.of())).hasSize(1);
+  }
+}
