@@ -2,19 +2,17 @@ import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
-import { type NamedFile, withFiles } from "../../state/monitoring";
 import { type Draft, fieldsOf, savedIn, withCorrections } from "./corrections";
-import { type Picked, readPicked } from "./uploads";
+import { type Picked, readPicked, type Upload, withUpload } from "./uploads";
 
-interface Work {
-  readonly files: readonly NamedFile[];
+interface Work extends Upload {
   /** Changes with the files, and stands for them in the key of a query. */
   readonly revision: number;
   readonly corrections: readonly string[];
 }
 
 /** Outlasts a visit to another page. Files can hold secrets, so the browser does not save them. */
-let kept: Work = { files: [], revision: 0, corrections: [] };
+let kept: Work = { files: [], leftOut: [], revision: 0, corrections: [] };
 
 /** The user's files and corrections, and the server's draft of them. */
 export function useDraft() {
@@ -22,7 +20,7 @@ export function useDraft() {
   useEffect(() => {
     kept = work;
   }, [work]);
-  const { files, revision, corrections } = work;
+  const { files, leftOut, revision, corrections } = work;
   const query = useQuery<Draft, Problem>({
     queryKey: ["system draft", revision, corrections],
     queryFn: () => callApi("/api/drafts", { body: { files, ...fieldsOf(corrections) } }, "post"),
@@ -35,7 +33,7 @@ export function useDraft() {
     mutationFn: async (picked: Picked[] | Promise<Picked[]>) => readPicked(await picked),
     onSuccess: (added) => {
       setWork((before) => ({
-        files: withFiles(before.files, added.files),
+        ...withUpload(before, added),
         revision: before.revision + 1,
         corrections: withCorrections(before.corrections, savedIn(added.files)),
       }));
@@ -43,6 +41,7 @@ export function useDraft() {
   });
   return {
     files,
+    leftOut,
     corrections,
     query,
     upload,
@@ -58,6 +57,7 @@ export function useDraft() {
       upload.reset();
       setWork({
         files: rest,
+        leftOut: rest.length > 0 ? leftOut.filter((path) => topOf(path) !== top) : [],
         revision: revision + 1,
         corrections: rest.length > 0 ? corrections : [],
       });

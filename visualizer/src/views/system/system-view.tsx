@@ -11,7 +11,8 @@ import { topOf, useDraft } from "./draft";
 import { DraftGraph } from "./draft-graph";
 import { NextSteps } from "./next-steps";
 import styles from "./system.module.css";
-import { chosen, dropped, LIMITS } from "./uploads";
+import { LIMITS } from "./upload-limits";
+import { chosen, dropped } from "./uploads";
 
 const MAX_QUESTIONS = 5;
 
@@ -54,7 +55,7 @@ export default function SystemView() {
   );
 }
 
-function Files({ state: { files, query, upload, remove } }: { state: State }) {
+function Files({ state: { files, leftOut, query, upload, remove } }: { state: State }) {
   const add = (...picked: File[]) => {
     upload.mutate(chosen(picked));
   };
@@ -92,10 +93,20 @@ function Files({ state: { files, query, upload, remove } }: { state: State }) {
       </div>
       {upload.error && <p role="alert">{upload.error.message}</p>}
       {skipped.length > 0 && <p role="alert">Too large, or not text: {skipped.join(", ")}</p>}
+      {leftOut.length > 0 && (
+        <details>
+          <summary>
+            {plural(leftOut.length, "file")} left out to stay within the limits, so the results may
+            be incomplete
+          </summary>
+          <p className="dim">{leftOut.join(", ")}</p>
+        </details>
+      )}
       <p className="dim">
-        The files, including <code>.env</code>, go to this server, which does not store, render or
-        run them. For a chart, add the output of <code>helm template</code> as{" "}
-        <code>manifests.yaml</code>. Up to {LIMITS}.
+        The files, including <code>.env</code>, scripts and hidden folders, go to this server, which
+        does not store, render or run them. Source code and the folders of tools, such as{" "}
+        <code>.git</code>, are left out. For a chart, add the output of <code>helm template</code>{" "}
+        as <code>manifests.yaml</code>. Up to {LIMITS}.
       </p>
     </section>
   );

@@ -1,14 +1,22 @@
 // @vitest-environment jsdom
 import { expect, it } from "vitest";
-import { isWanted, readPicked } from "./uploads";
+import { readPicked, withUpload } from "./uploads";
 
 const picked = (path: string, text: string) => ({ path, file: new File([text], path) });
 
-it("keeps a folder's other files in the browser", () => {
-  const wanted = ["shop/.env", "shop/a/db.env", "shop/k8s/web.yaml", "shop/metrics", "settings"];
-  const others = ["shop/main.go", "shop/.git/a.json", "shop/node_modules/a/b.json", "shop/id_rsa"];
+it("gives the room of earlier scripts to later configuration, and names them", () => {
+  const script = { name: "tools/deploy.sh", text: "" };
+  const files = Array.from({ length: 5000 }, (_, i) => ({ name: `shop/${i}.yml`, text: "" }));
 
-  expect([...wanted, ...others].filter(isWanted)).toEqual(wanted);
+  const joined = withUpload({ files: [script], leftOut: ["tools/a.sh"] }, { files, leftOut: [] });
+
+  expect(joined).toEqual({ files, leftOut: ["tools/a.sh", "tools/deploy.sh"] });
+});
+
+it("refuses more configuration than the server takes", async () => {
+  const files = Array.from({ length: 5001 }, (_, i) => picked(`shop/${i}.yml`, ""));
+
+  await expect(readPicked(files)).rejects.toThrow("The limit is 5,000 files");
 });
 
 it("names the files that are too large or no text", async () => {
@@ -20,6 +28,7 @@ it("names the files that are too large or no text", async () => {
 
   expect(await readPicked(files)).toEqual({
     files: [{ name: "a.yml", text: "a: 1" }],
+    leftOut: [],
     skipped: ["b.gz", "c.yml"],
   });
 });

@@ -1,16 +1,7 @@
 import { readText } from "../../base/read-text";
-import type { NamedFile } from "../../state/monitoring";
-
-const MAX_FILES = 5000;
-const MAX_FILE_BYTES = 8 << 20;
-const MAX_BYTES = 32 << 20;
-
-export const LIMITS = "5,000 files of 8 MiB each, and 32 MiB in all";
-
-/** What `skew init` searches a directory for, and the usual names of env files and mounted files. */
-const WANTED =
-  /(\.(ya?ml|json|rules?|alerts?|prom|om|txt|gotmpl|env|conf|cfg|cnf|ini|toml|properties|template|example)|metrics|Kustomization|Caddyfile)$|\/\.env[^/]*$/i;
-const SKIPPED_FOLDER = /\/(\.[^/]*|node_modules)\//;
+import { type NamedFile, withFiles } from "../../state/monitoring";
+import { isInToolFolder, isWanted } from "./upload-filter";
+import { fitLimits, LIMITS, MAX_FILE_BYTES } from "./upload-limits";
 
 export interface Picked {
   /** With the folder that was chosen, if any. */
@@ -18,9 +9,10 @@ export interface Picked {
   readonly file: File;
 }
 
-/** Of a folder, the rest stays in the browser. */
-export function isWanted(path: string): boolean {
-  return !path.includes("/") || (WANTED.test(path) && !SKIPPED_FOLDER.test(path));
+export interface Upload {
+  readonly files: readonly NamedFile[];
+  /** The paths of the files for which the limits left no room. */
+  readonly leftOut: readonly string[];
 }
 
 export function chosen(files: readonly File[]): Picked[] {
@@ -41,7 +33,7 @@ async function walk(entry: FileSystemEntry): Promise<Picked[]> {
   }
   const found: Picked[] = [];
   const reader = (entry as FileSystemDirectoryEntry).createReader();
-  while (!SKIPPED_FOLDER.test(`${path}/`)) {
+  while (!isInToolFolder(`${path}/`)) {
     const batch = await new Promise<FileSystemEntry[]>(reader.readEntries.bind(reader));
     if (batch.length === 0) {
       break;
@@ -54,17 +46,34 @@ async function walk(entry: FileSystemEntry): Promise<Picked[]> {
 /** The texts of the wanted files, and the paths of those that are too large or no text. */
 export async function readPicked(
   picked: readonly Picked[],
-): Promise<{ files: NamedFile[]; skipped: string[] }> {
+): Promise<Upload & { skipped: string[] }> {
   const wanted = picked.filter(({ path }) => isWanted(path));
   const small = wanted.filter(({ file }) => file.size <= MAX_FILE_BYTES);
   if (wanted.length === 0) {
     throw new Error("There are no YAML, JSON or metrics files to read.");
   }
-  if (small.length > MAX_FILES || small.reduce((sum, { file }) => sum + file.size, 0) > MAX_BYTES) {
+  const { kept, leftOut, fits } = fitLimits(small, ({ path, file }) => ({
+    path,
+    bytes: file.size,
+  }));
+  if (!fits) {
     throw new Error(`The limit is ${LIMITS}. Choose the folders that deploy your system.`);
   }
-  const texts = await Promise.all(small.map(({ file, path }) => readText(file, path)));
+  const texts = await Promise.all(kept.map(({ file, path }) => readText(file, path)));
   const files = texts.filter(({ text }) => !text.includes("\0"));
-  const read = new Set(files.map(({ name }) => name));
-  return { files, skipped: wanted.map(({ path }) => path).filter((path) => !read.has(path)) };
+  const usable = new Set([...files.map(({ name }) => name), ...leftOut]);
+  const skipped = wanted.map(({ path }) => path).filter((path) => !usable.has(path));
+  return { files, leftOut, skipped };
+}
+
+/** Joins two uploads. The limits apply to their sum, so earlier scripts can lose their room. */
+export function withUpload(before: Upload, added: Upload): Upload {
+  const encoder = new TextEncoder();
+  const { kept, leftOut } = fitLimits(withFiles(before.files, added.files), (file) => ({
+    path: file.name,
+    bytes: encoder.encode(JSON.stringify(file)).length,
+  }));
+  const names = new Set(kept.map(({ name }) => name));
+  const everLeftOut = new Set([...before.leftOut, ...added.leftOut, ...leftOut]);
+  return { files: kept, leftOut: [...everLeftOut].filter((path) => !names.has(path)) };
 }
