@@ -2,10 +2,10 @@ import { NativeSelect } from "@mantine/core";
 import { useState } from "react";
 import type { Schema } from "../../api/client";
 import { Panel } from "../../widgets/panel";
+import { ScrollRegion } from "../../widgets/scroll-region";
 import { Severity } from "../../widgets/severity";
 import { InfoPopover } from "../../widgets/info-popover";
 import styles from "./rules.module.css";
-import { ScrollRegion } from "./scroll-region";
 import { delay } from "./format";
 
 type Row = Schema<"MatrixRow">;

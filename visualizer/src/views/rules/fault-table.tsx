@@ -1,10 +1,10 @@
 import type { Schema } from "../../api/client";
 import { Panel } from "../../widgets/panel";
+import { ScrollRegion } from "../../widgets/scroll-region";
 import { Severity } from "../../widgets/severity";
 import { InfoPopover } from "../../widgets/info-popover";
 import { Estimated } from "./estimated";
 import styles from "./rules.module.css";
-import { ScrollRegion } from "./scroll-region";
 import { delay, perWeek, percentage } from "./format";
 
 /** The recall and time to detect of all rules together, by fault. */

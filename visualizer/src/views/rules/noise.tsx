@@ -1,8 +1,8 @@
 import type { Schema } from "../../api/client";
 import { Panel } from "../../widgets/panel";
+import { ScrollRegion } from "../../widgets/scroll-region";
 import { InfoPopover } from "../../widgets/info-popover";
 import styles from "./rules.module.css";
-import { ScrollRegion } from "./scroll-region";
 import { perWeek } from "./format";
 
 /** The false positives that each routine event causes. */

@@ -2,10 +2,10 @@ import { UnstyledButton } from "@mantine/core";
 import { useState } from "react";
 import type { Schema } from "../../api/client";
 import { Panel } from "../../widgets/panel";
+import { ScrollRegion } from "../../widgets/scroll-region";
 import { Severity } from "../../widgets/severity";
 import { Estimated } from "./estimated";
 import styles from "./rules.module.css";
-import { ScrollRegion } from "./scroll-region";
 import { Settings } from "./settings";
 import { delay, detectsAnyFault, perWeek, percentage } from "./format";
 

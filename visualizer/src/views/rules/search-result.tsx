@@ -5,12 +5,12 @@ import { monitoringOf } from "../../state/monitoring";
 import type { useJob } from "../../state/job";
 import { MonitoringNotes } from "../../widgets/monitoring-notes";
 import { Panel } from "../../widgets/panel";
+import { ScrollRegion } from "../../widgets/scroll-region";
 import { InfoPopover } from "../../widgets/info-popover";
 import { JobProgress } from "../../widgets/job-progress";
 import { BlindSpot } from "./blind-spot";
 import { Unavailable } from "./unavailable";
 import styles from "./rules.module.css";
-import { ScrollRegion } from "./scroll-region";
 import { list } from "./format";
 
 type Report = Schema<"SearchReport">;

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import styles from "./rules.module.css";
+import styles from "./scroll-region.module.css";
 
 /** A keyboard-scrollable container for a wide table. */
 export function ScrollRegion(props: { label: string; children: ReactNode }) {
