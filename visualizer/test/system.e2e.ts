@@ -74,6 +74,36 @@ test("a dropped folder is drafted, corrected, downloaded and mapped", async ({ o
   await page.getByRole("button", { name: "search (application)" }).waitFor();
 });
 
+test("monitoring is audited, even if no system can be drafted", async ({ open }) => {
+  const page = await open("/system");
+  await page.getByLabel("Folder of your system").setInputFiles("../docs/example-monitoring");
+  await page.getByText("2 errors, 1 warning, 0 notes.").waitFor();
+  const finding = page.getByRole("listitem").filter({ hasText: "not-scraped" });
+  expect(await finding.innerText()).toMatch(
+    /orders-rules\.yml:4.*OrdersDown.*select job="orders"/s,
+  );
+
+  const cells = page.getByRole("row", { name: "OrdersWaiting" }).getByRole("cell");
+  expect(await cells.count()).toBe(0);
+  await page.getByText("Alerts (4)").click();
+  expect(await cells.allInnerTexts()).toEqual(["no", "unknown", "yes", "chat"]);
+  expect(await a11yViolations(page)).toEqual([]);
+  await screenshot(page, "system-audited");
+
+  await page.getByRole("button", { name: "Remove example-monitoring/" }).click();
+  await finding.waitFor({ state: "detached" });
+  await drop(
+    page,
+    folder({
+      ".monitoring/<b>rules.yml":
+        "groups: [{ name: shop, rules: [{ alert: Broken, expr: up == }] }]",
+    }),
+  );
+  await page.getByRole("heading", { name: "Cannot draft a system" }).waitFor();
+  await page.getByRole("listitem").getByText("shop/.monitoring/<b>rules.yml:1").first().waitFor();
+  await screenshot(page, "system-audited-only");
+});
+
 test("a chart is refused with its command, and other files give a drill", async ({ open }) => {
   const page = await open("/system", { theme: "dark" });
   await page.getByLabel("Folder of your system").setInputFiles(
@@ -91,6 +121,8 @@ test("a chart is refused with its command, and other files give a drill", async 
     mimeType: "text/yaml",
     buffer: Buffer.from('services: { web: { image: shop/web, ports: ["80:80"] } }'),
   });
+  await page.getByRole("status").getByText("Nothing to audit").waitFor();
+  expect(await page.getByRole("alert").count()).toBe(0);
   await page.getByRole("button", { name: "Start a drill" }).click();
   await page.waitForURL(/\/sandboxes\/\w+\/drill/);
   await page.getByRole("button", { name: "Skip ahead" }).waitFor();

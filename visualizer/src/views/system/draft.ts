@@ -2,6 +2,7 @@ import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
+import { useAudit } from "./audit";
 import { type Draft, fieldsOf, savedIn, withCorrections } from "./corrections";
 import { type Picked, readPicked, type Upload, withUpload } from "./uploads";
 
@@ -14,13 +15,14 @@ interface Work extends Upload {
 /** Outlasts a visit to another page. Files can hold secrets, so the browser does not save them. */
 let kept: Work = { files: [], leftOut: [], revision: 0, corrections: [] };
 
-/** The user's files and corrections, and the server's draft of them. */
+/** The user's files and corrections, and the server's audit and draft of them. */
 export function useDraft() {
   const [work, setWork] = useState(kept);
   useEffect(() => {
     kept = work;
   }, [work]);
   const { files, leftOut, revision, corrections } = work;
+  const audit = useAudit(files, revision);
   const query = useQuery<Draft, Problem>({
     queryKey: ["system draft", revision, corrections],
     queryFn: () => callApi("/api/drafts", { body: { files, ...fieldsOf(corrections) } }, "post"),
@@ -43,6 +45,7 @@ export function useDraft() {
     files,
     leftOut,
     corrections,
+    audit,
     query,
     upload,
     correct: (...lines: string[]) => {

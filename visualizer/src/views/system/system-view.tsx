@@ -6,6 +6,7 @@ import { ErrorMessage } from "../../widgets/error-message";
 import { FileChip } from "../../widgets/monitoring-files";
 import { OpenFile } from "../../widgets/open-file";
 import { Panel } from "../../widgets/panel";
+import { AuditResult } from "./audit-result";
 import { correctionsIn, type Draft, forBrowser, splitRemedy } from "./corrections";
 import { topOf, useDraft } from "./draft";
 import { DraftGraph } from "./draft-graph";
@@ -18,15 +19,15 @@ const MAX_QUESTIONS = 5;
 
 type State = ReturnType<typeof useDraft>;
 
-/** Drafts a scenario from the files that deploy a system, as `skew init --from` does. */
+/** Audits a system's files and drafts a scenario, as `skew audit` and `skew init --from` do. */
 export default function SystemView() {
   const state = useDraft();
-  const { files, corrections, query, upload, correct } = state;
+  const { files, corrections, audit, query, upload, correct } = state;
   const draft = files.length > 0 ? query.data : undefined;
   return (
     <div
       className={styles.page}
-      aria-busy={query.isFetching || upload.isPending}
+      aria-busy={audit.isFetching || query.isFetching || upload.isPending}
       onDragOver={(event) => {
         event.preventDefault();
       }}
@@ -40,6 +41,7 @@ export default function SystemView() {
       <title>System · Skew</title>
       <h1>Draft your system</h1>
       <Files state={state} />
+      {files.length > 0 && <AuditResult query={audit} />}
       <div className={styles.columns}>
         <div className={styles.stack}>
           {query.error && <Refusal problem={query.error} retry={query.refetch} />}
@@ -68,8 +70,8 @@ function Files({ state: { files, leftOut, query, upload, remove } }: { state: St
       data-empty={files.length === 0 || undefined}
     >
       <p>
-        <b>Drop files or a folder here:</b> manifests, Compose files, alert rules, an Alertmanager
-        configuration, dashboards and saved metrics pages.
+        <b>Drop files or a folder here:</b> manifests, Compose files, alert rules, Prometheus and
+        Alertmanager configurations, dashboards and saved metrics pages.
       </p>
       <div className={styles.row}>
         <OpenFile multiple size="xs" label="Files of your system" onFile={add}>

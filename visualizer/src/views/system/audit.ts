@@ -1,0 +1,29 @@
+import { useQuery } from "@tanstack/react-query";
+import { callApi, type Schema } from "../../api/client";
+import { Problem } from "../../api/problem";
+import type { NamedFile } from "../../state/monitoring";
+
+/** Only its text tells this refusal from that of invalid files. */
+const NOTHING_TO_AUDIT = "found no rules, and no Prometheus or Alertmanager configuration";
+
+/** The audit of a revision of the files, or null if they configure no monitoring. */
+export function useAudit(files: readonly NamedFile[], revision: number) {
+  return useQuery<Schema<"Audit"> | null, Problem>({
+    queryKey: ["system audit", revision],
+    queryFn: () => requestAudit(files),
+    enabled: files.length > 0,
+    staleTime: Infinity,
+    refetchOnWindowFocus: false,
+  });
+}
+
+async function requestAudit(files: readonly NamedFile[]): Promise<Schema<"Audit"> | null> {
+  try {
+    return await callApi("/api/audits", { body: { files } }, "post");
+  } catch (error) {
+    if (error instanceof Problem && error.problems[0]?.startsWith(NOTHING_TO_AUDIT)) {
+      return null;
+    }
+    throw error;
+  }
+}

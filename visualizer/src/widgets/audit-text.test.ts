@@ -1,0 +1,15 @@
+import { expect, it } from "vitest";
+import { placeOf, reachOf } from "./audit-text";
+
+it("says where a fact comes from", () => {
+  expect(placeOf({ kind: "stated", source: "rules.yml", line: 4 })).toBe("rules.yml:4");
+  expect(placeOf({ kind: "measured", source: "production" })).toBe("production");
+  expect(placeOf({ kind: "assumed" })).toBe("assumed");
+});
+
+it("tells certain receivers from possible ones", () => {
+  expect(reachOf({ delivered: "yes", receivers: ["chat", "pager"] })).toBe("chat, pager");
+  expect(reachOf({ delivered: "unknown", receivers: ["chat"] })).toBe("possibly chat");
+  expect(reachOf({ delivered: "unknown", receivers: [] })).toBe("unknown");
+  expect(reachOf({ delivered: "no", receivers: [] })).toBe("no one");
+});
