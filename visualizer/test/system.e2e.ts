@@ -123,6 +123,11 @@ test("a chart is refused with its command, and other files give a drill", async 
   });
   await page.getByRole("status").getByText("Nothing to audit").waitFor();
   expect(await page.getByRole("alert").count()).toBe(0);
+  await page.getByText("This draft has no alert rules").waitFor();
+  expect(await page.getByRole("button", { name: "Coverage map" }).isDisabled()).toBe(true);
+  await screenshot(page, "system-without-rules");
+
+  await page.getByLabel("Use the built-in rules instead").check();
   await page.getByRole("button", { name: "Start a drill" }).click();
   await page.waitForURL(/\/sandboxes\/\w+\/drill/);
   await page.getByRole("button", { name: "Skip ahead" }).waitFor();

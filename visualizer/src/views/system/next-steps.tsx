@@ -1,5 +1,6 @@
-import { Button } from "@mantine/core";
+import { Button, Checkbox } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
+import { useState } from "react";
 import { useLocation } from "wouter";
 import { callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
@@ -16,7 +17,14 @@ export function NextSteps({ draft, isStale }: { draft: Draft; isStale: boolean }
   const [, navigate] = useLocation();
   const { scenario, rules, routing, profile } = draft;
   const monitoring = { rules, routing, profile };
-  const files = { rules: draft.builtInRules, ...requestFields(monitoring) };
+  const [borrowsRules, setBorrowsRules] = useState(false);
+  const hasRules = rules.length > 0;
+  // A request without rules would get the built-in ones from the server.
+  const canRun = !isStale && (hasRules || borrowsRules);
+  const files = {
+    ...(borrowsRules && { rules: draft.builtInRules }),
+    ...requestFields(monitoring),
+  };
   const map = useMutation<{ id: string }, Problem>({
     mutationFn: () => callApi("/api/tunings", { body: { system: scenario, ...files } }, "post"),
   });
@@ -50,14 +58,15 @@ export function NextSteps({ draft, isStale }: { draft: Draft; isStale: boolean }
   return (
     <Panel title="Use the draft">
       <div className={styles.stack}>
+        {!hasRules && <NoRules borrows={borrowsRules} onChange={setBorrowsRules} />}
         <div className={styles.row}>
-          <Button size="xs" disabled={isStale} loading={map.isPending} onClick={openMap}>
+          <Button size="xs" disabled={!canRun} loading={map.isPending} onClick={openMap}>
             Coverage map
           </Button>
           <Button
             size="xs"
             variant="default"
-            disabled={isStale}
+            disabled={!canRun}
             loading={isPreparing}
             onClick={openDrill}
           >
@@ -70,10 +79,29 @@ export function NextSteps({ draft, isStale }: { draft: Draft; isStale: boolean }
         <p className="dim" role="status">
           {isPreparing
             ? "Looking for a fault that hurts users. This can take minutes."
-            : `The map shows which failures page nobody, with ${rules.length > 0 ? "your rules" : "the built-in rules until you add yours"}.`}
+            : `The map shows which failures page nobody, with ${!hasRules && borrowsRules ? "the built-in rules" : "your rules"}.`}
         </p>
         {problem && <ErrorMessage problem={problem} />}
       </div>
     </Panel>
+  );
+}
+
+function NoRules(props: { borrows: boolean; onChange: (borrows: boolean) => void }) {
+  return (
+    <>
+      <p>
+        <b>This draft has no alert rules,</b> so no failure would page anyone. Add your rule files
+        for a map or a drill.
+      </p>
+      <Checkbox
+        size="xs"
+        label="Use the built-in rules instead"
+        checked={props.borrows}
+        onChange={(event) => {
+          props.onChange(event.currentTarget.checked);
+        }}
+      />
+    </>
   );
 }
