@@ -7,8 +7,9 @@ import { useStart } from "../../state/start";
 import { ErrorMessage } from "../../widgets/error-message";
 import styles from "./coverage-map.module.css";
 import { SETTLE_SECONDS } from "./format";
-import { findingOf, ruleText } from "./map-findings";
+import { findingOf } from "./map-findings";
 import { FindingMark } from "./map-graph";
+import { Remedy } from "./map-remedy";
 
 type Job = ApiResponse<"/api/tunings/{tuning}">;
 
@@ -46,7 +47,7 @@ export function Failures(props: {
 }
 
 function Failure({ failure, job }: { failure: Schema<"MapFailure">; job: Job }) {
-  const { name, description, risk, harm, alike, catcher, alerts, findings } = failure;
+  const { name, description, risk, harm, alike, alerts, findings } = failure;
   const finding = findingOf(failure);
   return (
     <li>
@@ -74,17 +75,7 @@ function Failure({ failure, job }: { failure: Schema<"MapFailure">; job: Job }) 
             ` · ${rule} resolves after ${duration(quietAfterSeconds)}`,
         )}
       </p>
-      {catcher ? (
-        <details>
-          <summary>
-            Catch it with {catcher.alert}
-            {catcher.missingMetric && `, if you export ${catcher.missingMetric}`}
-          </summary>
-          <pre>{ruleText(catcher)}</pre>
-        </details>
-      ) : (
-        finding === "gap" && <p className="dim">No suggested rule fires for it.</p>
-      )}
+      <Remedy failure={failure} />
     </li>
   );
 }

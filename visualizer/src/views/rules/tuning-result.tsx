@@ -1,6 +1,8 @@
+import type { Schema } from "../../api/client";
 import { plural } from "../../base/plural";
 import { filesOf } from "../../state/monitoring";
 import type { useJob } from "../../state/job";
+import { AuditDefects } from "../../widgets/audit-panel";
 import { MonitoringNotes } from "../../widgets/monitoring-notes";
 import { Panel } from "../../widgets/panel";
 import { JobProgress } from "../../widgets/job-progress";
@@ -19,6 +21,8 @@ import { Untested } from "./untested";
 import { AssumedBindings, Differences, Verdicts } from "./verdicts";
 import { verdict } from "./format";
 
+type Report = Schema<"TuningReport"> & { audit?: Schema<"Audit"> };
+
 /** The progress and result of a tuning job. */
 export function TuningResult(props: {
   job: ReturnType<typeof useJob<"tuning">>;
@@ -29,7 +33,7 @@ export function TuningResult(props: {
   if (!data) {
     return <Unavailable problem={error} retry={refetch} />;
   }
-  const report = data.result;
+  const report: Report | null | undefined = data.result;
   const recommended = filesOf(data.betterFiles ?? data.better ?? undefined);
   const notes = [...new Set([...(data.notes ?? []), ...(report?.notes ?? [])])];
   return (
@@ -56,6 +60,7 @@ export function TuningResult(props: {
       {data.gaps && <GapsSoFar gaps={data.gaps} />}
       {report && (
         <>
+          {report.audit && <AuditDefects audit={report.audit} />}
           <p className={styles.verdict}>{report.summary?.[0] ?? verdict(report)}</p>
           {report.summary?.slice(1).map((line) => (
             <p key={line} className={styles.summary}>

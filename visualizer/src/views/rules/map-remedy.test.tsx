@@ -1,0 +1,16 @@
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, it } from "vitest";
+import type { Schema } from "../../api/client";
+import { Remedy } from "./map-remedy";
+
+const GAP = { findings: ["gap"] } as Schema<"MapFailure">;
+
+it("shows advice in place of a suggested rule", () => {
+  const advice = "WebDown fires for it: make that alert page";
+
+  expect(renderToStaticMarkup(<Remedy failure={{ ...GAP, advice }} />)).toBe(`<p>${advice}</p>`);
+});
+
+it("says so if a gap has no remedy", () => {
+  expect(renderToStaticMarkup(<Remedy failure={GAP} />)).toContain("No suggested rule fires");
+});
