@@ -1,6 +1,6 @@
 import type { Schema } from "../api/client";
 import { absoluteUrl } from "../base/base-path";
-import { placeOf } from "./audit-text";
+import { manualPathOf, placeOf } from "./audit-text";
 import styles from "./audit.module.css";
 import { Severity } from "./severity";
 
@@ -25,7 +25,7 @@ function Finding({ finding }: { finding: Schema<"AuditFinding"> }) {
         <Severity level={SEVERITIES[level]} word={level} />
         <code>{placeOf(origin)}</code>
         <b>{message}</b>
-        <a href={absoluteUrl(`/${page}`)} target="_blank" rel="noreferrer">
+        <a href={absoluteUrl(manualPathOf(page))} target="_blank" rel="noreferrer">
           {check}
         </a>
       </p>

@@ -1,10 +1,15 @@
 import { expect, it } from "vitest";
-import { placeOf, reachOf } from "./audit-text";
+import { manualPathOf, placeOf, reachOf } from "./audit-text";
 
 it("says where a fact comes from", () => {
   expect(placeOf({ kind: "stated", source: "rules.yml", line: 4 })).toBe("rules.yml:4");
   expect(placeOf({ kind: "measured", source: "production" })).toBe("production");
   expect(placeOf({ kind: "assumed" })).toBe("assumed");
+});
+
+it("finds the page of a check in the manual", () => {
+  expect(manualPathOf("docs/audit.md#checks")).toBe("/manual/audit.html#checks");
+  expect(manualPathOf("docs/checks/zero-divisor.md")).toBe("/manual/checks/zero-divisor.html");
 });
 
 it("tells certain receivers from possible ones", () => {

@@ -8,6 +8,11 @@ export function placeOf({ kind, source, line }: Schema<"FactOrigin">): string {
   return line === undefined ? source : `${source}:${line}`;
 }
 
+/** Where the server has a page of the manual, such as `docs/audit.md#checks`. */
+export function manualPathOf(page: string): string {
+  return page.replace(/^docs\/(.*)\.md/, "/manual/$1.html");
+}
+
 /** Whom an alert reaches, in the words of `skew audit`. */
 export function reachOf(
   alert: Pick<Schema<"Audit">["alerts"][number], "delivered" | "receivers">,
