@@ -6,6 +6,10 @@ import type { NamedFile } from "../../state/monitoring";
 /** Only its text tells this refusal from that of invalid files. */
 const NOTHING_TO_AUDIT = "found no rules, and no Prometheus or Alertmanager configuration";
 
+export interface MonitoringField {
+  readonly monitoring?: readonly NamedFile[];
+}
+
 /** The audit of a revision of the files, or null if they configure no monitoring. */
 export function useAudit(files: readonly NamedFile[], revision: number) {
   return useQuery<Schema<"Audit"> | null, Problem>({
@@ -15,6 +19,14 @@ export function useAudit(files: readonly NamedFile[], revision: number) {
     staleTime: Infinity,
     refetchOnWindowFocus: false,
   });
+}
+
+/** The part of a tuning request that shows which alerts are loaded, if the files can show it. */
+export function monitoringField(
+  files: readonly NamedFile[],
+  audit: Pick<Schema<"Audit">, "servers"> | null | undefined,
+): MonitoringField {
+  return audit && audit.servers.length > 0 ? { monitoring: files } : {};
 }
 
 async function requestAudit(files: readonly NamedFile[]): Promise<Schema<"Audit"> | null> {

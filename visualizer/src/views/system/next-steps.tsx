@@ -9,11 +9,13 @@ import { requestFields } from "../../state/monitoring";
 import { useStart } from "../../state/start";
 import { ErrorMessage } from "../../widgets/error-message";
 import { Panel } from "../../widgets/panel";
+import type { MonitoringField } from "./audit";
 import type { Draft } from "./corrections";
 import styles from "./system.module.css";
 
 /** Starts a coverage map or a drill on the draft, or downloads it. */
-export function NextSteps({ draft, isStale }: { draft: Draft; isStale: boolean }) {
+export function NextSteps(props: { draft: Draft; audited: MonitoringField; isStale: boolean }) {
+  const { draft, audited, isStale } = props;
   const [, navigate] = useLocation();
   const { scenario, rules, routing, profile } = draft;
   const monitoring = { rules, routing, profile };
@@ -26,7 +28,8 @@ export function NextSteps({ draft, isStale }: { draft: Draft; isStale: boolean }
     ...requestFields(monitoring),
   };
   const map = useMutation<{ id: string }, Problem>({
-    mutationFn: () => callApi("/api/tunings", { body: { system: scenario, ...files } }, "post"),
+    mutationFn: () =>
+      callApi("/api/tunings", { body: { system: scenario, ...files, ...audited } }, "post"),
   });
   const generate = useMutation<{ scenario: string; seed: number }, Problem, number>({
     mutationFn: (seed) =>

@@ -6,6 +6,7 @@ import { ErrorMessage } from "../../widgets/error-message";
 import { FileChip } from "../../widgets/monitoring-files";
 import { OpenFile } from "../../widgets/open-file";
 import { Panel } from "../../widgets/panel";
+import { monitoringField } from "./audit";
 import { AuditResult } from "./audit-result";
 import { correctionsIn, type Draft, forBrowser, splitRemedy } from "./corrections";
 import { topOf, useDraft } from "./draft";
@@ -50,7 +51,13 @@ export default function SystemView() {
         <div className={styles.stack}>
           {draft && <Assumptions draft={draft} correct={correct} />}
           {(draft !== undefined || corrections.length > 0) && <Corrections state={state} />}
-          {draft && <NextSteps draft={draft} isStale={query.isFetching} />}
+          {draft && (
+            <NextSteps
+              draft={draft}
+              audited={monitoringField(files, audit.data)}
+              isStale={query.isFetching || audit.isFetching}
+            />
+          )}
         </div>
       </div>
     </div>
