@@ -1,5 +1,6 @@
-import { Button } from "@mantine/core";
+import { Button, Checkbox } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
+import { useState } from "react";
 import { useLocation } from "wouter";
 import { callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
@@ -8,17 +9,27 @@ import { requestFields } from "../../state/monitoring";
 import { useStart } from "../../state/start";
 import { ErrorMessage } from "../../widgets/error-message";
 import { Panel } from "../../widgets/panel";
+import type { MonitoringField } from "./audit";
 import type { Draft } from "./corrections";
 import styles from "./system.module.css";
 
 /** Starts a coverage map or a drill on the draft, or downloads it. */
-export function NextSteps({ draft, isStale }: { draft: Draft; isStale: boolean }) {
+export function NextSteps(props: { draft: Draft; audited: MonitoringField; isStale: boolean }) {
+  const { draft, audited, isStale } = props;
   const [, navigate] = useLocation();
   const { scenario, rules, routing, profile } = draft;
   const monitoring = { rules, routing, profile };
-  const files = { rules: draft.builtInRules, ...requestFields(monitoring) };
+  const [borrowsRules, setBorrowsRules] = useState(false);
+  const hasRules = rules.length > 0;
+  // A request without rules would get the built-in ones from the server.
+  const canRun = !isStale && (hasRules || borrowsRules);
+  const files = {
+    ...(borrowsRules && { rules: draft.builtInRules }),
+    ...requestFields(monitoring),
+  };
   const map = useMutation<{ id: string }, Problem>({
-    mutationFn: () => callApi("/api/tunings", { body: { system: scenario, ...files } }, "post"),
+    mutationFn: () =>
+      callApi("/api/tunings", { body: { system: scenario, ...files, ...audited } }, "post"),
   });
   const generate = useMutation<{ scenario: string; seed: number }, Problem, number>({
     mutationFn: (seed) =>
@@ -50,14 +61,15 @@ export function NextSteps({ draft, isStale }: { draft: Draft; isStale: boolean }
   return (
     <Panel title="Use the draft">
       <div className={styles.stack}>
+        {!hasRules && <NoRules borrows={borrowsRules} onChange={setBorrowsRules} />}
         <div className={styles.row}>
-          <Button size="xs" disabled={isStale} loading={map.isPending} onClick={openMap}>
+          <Button size="xs" disabled={!canRun} loading={map.isPending} onClick={openMap}>
             Coverage map
           </Button>
           <Button
             size="xs"
             variant="default"
-            disabled={isStale}
+            disabled={!canRun}
             loading={isPreparing}
             onClick={openDrill}
           >
@@ -70,10 +82,29 @@ export function NextSteps({ draft, isStale }: { draft: Draft; isStale: boolean }
         <p className="dim" role="status">
           {isPreparing
             ? "Looking for a fault that hurts users. This can take minutes."
-            : `The map shows which failures page nobody, with ${rules.length > 0 ? "your rules" : "the built-in rules until you add yours"}.`}
+            : `The map shows which failures page nobody, with ${!hasRules && borrowsRules ? "the built-in rules" : "your rules"}.`}
         </p>
         {problem && <ErrorMessage problem={problem} />}
       </div>
     </Panel>
+  );
+}
+
+function NoRules(props: { borrows: boolean; onChange: (borrows: boolean) => void }) {
+  return (
+    <>
+      <p>
+        <b>This draft has no alert rules,</b> so no failure would page anyone. Add your rule files
+        for a map or a drill.
+      </p>
+      <Checkbox
+        size="xs"
+        label="Use the built-in rules instead"
+        checked={props.borrows}
+        onChange={(event) => {
+          props.onChange(event.currentTarget.checked);
+        }}
+      />
+    </>
   );
 }

@@ -6,26 +6,29 @@ import { ErrorMessage } from "../../widgets/error-message";
 import { FileChip } from "../../widgets/monitoring-files";
 import { OpenFile } from "../../widgets/open-file";
 import { Panel } from "../../widgets/panel";
+import { monitoringField } from "./audit";
+import { AuditResult } from "./audit-result";
 import { correctionsIn, type Draft, forBrowser, splitRemedy } from "./corrections";
 import { topOf, useDraft } from "./draft";
 import { DraftGraph } from "./draft-graph";
 import { NextSteps } from "./next-steps";
 import styles from "./system.module.css";
-import { chosen, dropped, LIMITS } from "./uploads";
+import { LIMITS } from "./upload-limits";
+import { chosen, dropped } from "./uploads";
 
 const MAX_QUESTIONS = 5;
 
 type State = ReturnType<typeof useDraft>;
 
-/** Drafts a scenario from the files that deploy a system, as `skew init --from` does. */
+/** Audits a system's files and drafts a scenario, as `skew audit` and `skew init --from` do. */
 export default function SystemView() {
   const state = useDraft();
-  const { files, corrections, query, upload, correct } = state;
+  const { files, corrections, audit, query, upload, correct } = state;
   const draft = files.length > 0 ? query.data : undefined;
   return (
     <div
       className={styles.page}
-      aria-busy={query.isFetching || upload.isPending}
+      aria-busy={audit.isFetching || query.isFetching || upload.isPending}
       onDragOver={(event) => {
         event.preventDefault();
       }}
@@ -39,6 +42,7 @@ export default function SystemView() {
       <title>System · Skew</title>
       <h1>Draft your system</h1>
       <Files state={state} />
+      {files.length > 0 && <AuditResult query={audit} />}
       <div className={styles.columns}>
         <div className={styles.stack}>
           {query.error && <Refusal problem={query.error} retry={query.refetch} />}
@@ -47,14 +51,20 @@ export default function SystemView() {
         <div className={styles.stack}>
           {draft && <Assumptions draft={draft} correct={correct} />}
           {(draft !== undefined || corrections.length > 0) && <Corrections state={state} />}
-          {draft && <NextSteps draft={draft} isStale={query.isFetching} />}
+          {draft && (
+            <NextSteps
+              draft={draft}
+              audited={monitoringField(files, audit.data)}
+              isStale={query.isFetching || audit.isFetching}
+            />
+          )}
         </div>
       </div>
     </div>
   );
 }
 
-function Files({ state: { files, query, upload, remove } }: { state: State }) {
+function Files({ state: { files, leftOut, query, upload, remove } }: { state: State }) {
   const add = (...picked: File[]) => {
     upload.mutate(chosen(picked));
   };
@@ -67,8 +77,8 @@ function Files({ state: { files, query, upload, remove } }: { state: State }) {
       data-empty={files.length === 0 || undefined}
     >
       <p>
-        <b>Drop files or a folder here:</b> manifests, Compose files, alert rules, an Alertmanager
-        configuration, dashboards and saved metrics pages.
+        <b>Drop files or a folder here:</b> manifests, Compose files, alert rules, Prometheus and
+        Alertmanager configurations, dashboards and saved metrics pages.
       </p>
       <div className={styles.row}>
         <OpenFile multiple size="xs" label="Files of your system" onFile={add}>
@@ -92,10 +102,20 @@ function Files({ state: { files, query, upload, remove } }: { state: State }) {
       </div>
       {upload.error && <p role="alert">{upload.error.message}</p>}
       {skipped.length > 0 && <p role="alert">Too large, or not text: {skipped.join(", ")}</p>}
+      {leftOut.length > 0 && (
+        <details>
+          <summary>
+            {plural(leftOut.length, "file")} left out to stay within the limits, so the results may
+            be incomplete
+          </summary>
+          <p className="dim">{leftOut.join(", ")}</p>
+        </details>
+      )}
       <p className="dim">
-        The files, including <code>.env</code>, go to this server, which does not store, render or
-        run them. For a chart, add the output of <code>helm template</code> as{" "}
-        <code>manifests.yaml</code>. Up to {LIMITS}.
+        The files, including <code>.env</code>, scripts and hidden folders, go to this server, which
+        does not store, render or run them. Source code and the folders of tools, such as{" "}
+        <code>.git</code>, are left out. For a chart, add the output of <code>helm template</code>{" "}
+        as <code>manifests.yaml</code>. Up to {LIMITS}.
       </p>
     </section>
   );
