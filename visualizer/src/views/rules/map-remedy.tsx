@@ -2,7 +2,7 @@ import type { Schema } from "../../api/client";
 import { findingOf, ruleText } from "./map-findings";
 
 /** How to get a page for a failure: advice on an existing alert, or a suggested rule. */
-export function Remedy({ failure }: { failure: Schema<"MapFailure"> & { advice?: string } }) {
+export function Remedy({ failure }: { failure: Schema<"MapFailure"> }) {
   const { advice, catcher } = failure;
   if (advice) {
     return <p>{advice}</p>;

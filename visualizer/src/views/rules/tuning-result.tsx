@@ -21,7 +21,7 @@ import { Untested } from "./untested";
 import { AssumedBindings, Differences, Verdicts } from "./verdicts";
 import { verdict } from "./format";
 
-type Report = Schema<"TuningReport"> & { audit?: Schema<"Audit"> };
+type Report = Schema<"TuningReport">;
 
 /** The progress and result of a tuning job. */
 export function TuningResult(props: {

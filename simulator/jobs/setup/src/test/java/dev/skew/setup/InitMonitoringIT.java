@@ -125,6 +125,22 @@ class InitMonitoringIT {
   }
 
   @Test
+  void aVariableForTheNamespaceSelectsTheDraftedWorkloads() throws IOException {
+    String rules =
+        "groups: [{ name: a, rules: [{ alert: Down, expr: 'up{namespace=\"${NS}\"} == 0' }] }]";
+
+    project.draft(
+        project.write("app.yaml", InitRepository.workload("web", "'${NS}'", "shop/web", 2)),
+        project.write("rules.yml", rules));
+
+    assertThat(project.directory().resolve("out/copied-rules.yml"))
+        .content()
+        .contains("default")
+        .doesNotContain("${NS}");
+    assertThat(project.query("count(up{namespace='default', job='web'})")).isEqualTo(2);
+  }
+
+  @Test
   void aRouteWithAPlaceholderKeepsItsShare() throws IOException {
     project.draft(caseFile("node-stack/team"), caseFile("node-stack/healthy.om"));
 

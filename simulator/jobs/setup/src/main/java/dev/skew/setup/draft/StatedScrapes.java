@@ -1,12 +1,10 @@
 package dev.skew.setup.draft;
 
-import dev.skew.alerts.repository.Container;
 import dev.skew.alerts.wiring.KnownExporter;
 import dev.skew.alerts.wiring.PrometheusServer;
 import dev.skew.alerts.wiring.RulePatterns;
 import dev.skew.alerts.wiring.TargetPrograms;
 import dev.skew.rehearse.init.Component;
-import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.setup.read.MonitoringInputs;
 import java.util.ArrayList;
@@ -110,14 +108,30 @@ final class StatedScrapes {
         .findFirst();
   }
 
-  /** The monitoring tools often have a Compose file of their own, which the draft does not read. */
+  /**
+   * Whether a target is a program that the draft leaves out, such as a tool or a service of another
+   * environment.
+   */
   private boolean isKnownProgram(Scrape scrape, List<Component> components) {
-    Stream<String> images =
+    List<String> names =
         Stream.concat(
-            components.stream().map(Component::image),
-            matcher.wiring().hosts().of(scrape.target()).stream().map(Container::image));
-    return images.anyMatch(
-        image -> !image.contains("exporter") && Products.byImage(image).isPresent());
+                components.stream().map(each -> each.name() + " " + each.image()),
+                matcher.wiring().hosts().of(scrape.target()).stream()
+                    .map(each -> each.name() + " " + each.image()))
+            .toList();
+    return !names.isEmpty() && names.stream().noneMatch(name -> name.contains("exporter"));
+  }
+
+  /** Whether the server watches any drafted service, or is deployed with them. */
+  private boolean belongsToDraft() {
+    return !ofServices.isEmpty()
+        || server
+            .container()
+            .filter(
+                own ->
+                    matcher.inventory().components().stream()
+                        .anyMatch(each -> each.name().equals(own.name())))
+            .isPresent();
   }
 
   private void addDirect(Scrape scrape, Node node) {
@@ -177,7 +191,10 @@ final class StatedScrapes {
    * Whether every source of the server's series is accounted for, so that the rest is not scraped.
    */
   boolean isComplete() {
-    return !server.hasUnknownJobs() && server.otherSources().isEmpty() && unexplained.isEmpty();
+    return belongsToDraft()
+        && !server.hasUnknownJobs()
+        && server.otherSources().isEmpty()
+        && unexplained.isEmpty();
   }
 
   PrometheusServer server() {

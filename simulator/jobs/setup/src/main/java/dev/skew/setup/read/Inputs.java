@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,6 +45,8 @@ public final class Inputs {
       "(.*/)?(Chart|kustomization|helmfile|.*(compose|values|env|prod|stag|dev).*)\\.ya?ml|.*Kustomization|.*gotmpl";
   private static final Pattern NO_TEMPLATE =
       Pattern.compile("(?m)# Source: |^kind: (HelmRelease|Application)");
+  private static final Pattern NAMESPACE_VARIABLE =
+      Pattern.compile("(namespace *=~? *\\\\?[\"'])(\\$\\{\\w+}|\\$[A-Z_]+)(?=\\\\?[\"'])");
   static final String TEMPLATE =
       "an unrendered Helm template; run helm template CHART > manifests.yaml and pass that file";
 
@@ -209,18 +212,7 @@ public final class Inputs {
       }
     }
     if (!rules.isEmpty()) {
-      String text = Documents.yaml(file);
-      RuleFile read = RuleFile.read(file.name(), text, MonitoringProfile.DEFAULT.dialect());
-      groups.addAll(read.groups());
-      read.skipped()
-          .forEach(
-              each ->
-                  notes.ask(
-                      Weights.SKIPPED_ALERTING,
-                      "Rules that cannot be evaluated",
-                      "skew check lists them all",
-                      each.name() + " (" + each.reason() + ")"));
-      ruleDocuments.put(file.name(), rules);
+      addRules(withNamespace(file));
     }
     if (hasValidRouting(file)) {
       routingFiles.add(file);
@@ -228,6 +220,37 @@ public final class Inputs {
     }
     kinds.forEach(this::count);
     return !kinds.isEmpty();
+  }
+
+  private void addRules(SourceFile file) throws BadFileException {
+    RuleFile read =
+        RuleFile.read(file.name(), Documents.yaml(file), MonitoringProfile.DEFAULT.dialect());
+    groups.addAll(read.groups());
+    read.skipped()
+        .forEach(
+            each ->
+                notes.ask(
+                    Weights.SKIPPED_ALERTING,
+                    "Rules that cannot be evaluated",
+                    "skew check lists them all",
+                    each.name() + " (" + each.reason() + ")"));
+    ruleDocuments.put(
+        file.name(),
+        documents.of(file).stream().flatMap(each -> RuleDocument.in(each).stream()).toList());
+  }
+
+  /**
+   * Workloads whose namespace is set at deployment are drafted in the default one, so their rules
+   * must select that.
+   */
+  private SourceFile withNamespace(SourceFile file) {
+    Matcher variable = NAMESPACE_VARIABLE.matcher(file.text());
+    if (!variable.find()) {
+      return file;
+    }
+    notes.assume(
+        "Variables for the namespace, which is default in the copied rules", variable.group(2));
+    return new SourceFile.Rendered(file.name(), variable.replaceAll("$1default"));
   }
 
   /** Only the rules, since the rest of an object can hold secrets. */

@@ -24,7 +24,8 @@ public final class Uploads implements Source {
   static final String RENDERED = "manifests.yaml";
 
   private static final Pattern HIDDEN_SETTING =
-      Pattern.compile("(^|/)\\.([^/]*$|\\w+/workflows/|(circleci|woodpecker|buildkite|ci)/)");
+      Pattern.compile(
+          "(^|/)\\.([^/]*$|[^/]*/[^/]*\\.json$|\\w+/workflows/|(circleci|woodpecker|buildkite|ci)/)");
 
   /**
    * In the order of a walk through a directory, in which {@code web/} precedes {@code web-api/}.
@@ -75,7 +76,10 @@ public final class Uploads implements Source {
         .toList();
   }
 
-  /** Whether a path is that of a hidden file or a CI pipeline, whose services are no deployment. */
+  /**
+   * Whether a path is that of a hidden file, the settings of a tool, or a CI pipeline, whose
+   * services are no deployment.
+   */
   static boolean isHiddenSetting(String path) {
     return HIDDEN_SETTING.matcher(path.replace('\\', '/')).find();
   }
