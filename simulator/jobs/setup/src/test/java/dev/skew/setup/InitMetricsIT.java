@@ -97,7 +97,9 @@ class InitMetricsIT {
     assertThat(project.scenario())
         .contains("rate: 1000/s, sample: 30/s", "{ from: web, to: api, share: 10% }", "work: 9ms");
     assertThat(project.profile())
-        .contains("{ preset: micrometer, services: [api, web] }", "web: { job_name: prod/web }");
+        .contains(
+            "{ preset: micrometer, services: [api, web] }",
+            "web: { job_name: prod/web, source: measured }");
   }
 
   @Test

@@ -28,6 +28,9 @@ public final class Documents {
   private static final Pattern WORKLOAD =
       Pattern.compile("(?m)^kind: *[\"']?(Deployment|StatefulSet|Rollout|HelmRelease)\\b");
 
+  static final Pattern VARIABLE_NAMESPACE =
+      Pattern.compile("(\\bnamespace: +[\"']?)(\\$\\{\\w+}|\\$[A-Z_]+)");
+
   private final Map<String, List<YamlValue>> parsed = new HashMap<>(); // never iterated
   private final Map<String, Problems> problems = new LinkedHashMap<>();
 
@@ -38,9 +41,13 @@ public final class Documents {
         name -> YamlValue.readAll(yaml(file), KIND, problems.computeIfAbsent(name, Problems::new)));
   }
 
-  /** The text without the messages of the program that printed it. Lines keep their numbers. */
+  /**
+   * The text without the messages of the program that printed it, and with the default namespace in
+   * place of a variable. Lines keep their numbers.
+   */
   static String yaml(SourceFile file) {
-    return MESSAGES.matcher(file.text()).replaceAll(each -> each.group().replaceAll(".+", ""));
+    String text = VARIABLE_NAMESPACE.matcher(file.text()).replaceAll("$1default");
+    return MESSAGES.matcher(text).replaceAll(each -> each.group().replaceAll(".+", ""));
   }
 
   /** Whether a text has no such messages. */

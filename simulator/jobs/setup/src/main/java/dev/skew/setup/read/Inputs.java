@@ -47,6 +47,7 @@ public final class Inputs {
       Pattern.compile("(?m)# Source: |^kind: (HelmRelease|Application)");
   private static final Pattern NAMESPACE_VARIABLE =
       Pattern.compile("(namespace *=~? *\\\\?[\"'])(\\$\\{\\w+}|\\$[A-Z_]+)(?=\\\\?[\"'])");
+  private static final String FILLED_NAMESPACE = "Variables that stand for the namespace default";
   static final String TEMPLATE =
       "an unrendered Helm template; run helm template CHART > manifests.yaml and pass that file";
 
@@ -195,6 +196,10 @@ public final class Inputs {
   }
 
   private boolean addDocuments(SourceFile file) throws BadFileException {
+    Documents.VARIABLE_NAMESPACE
+        .matcher(file.text())
+        .results()
+        .forEach(each -> notes.assume(FILLED_NAMESPACE, each.group(2)));
     Set<InputKind> kinds = EnumSet.noneOf(InputKind.class);
     List<RuleDocument> rules = new ArrayList<>();
     for (YamlValue document : documents.of(file)) {
@@ -248,8 +253,7 @@ public final class Inputs {
     if (!variable.find()) {
       return file;
     }
-    notes.assume(
-        "Variables for the namespace, which is default in the copied rules", variable.group(2));
+    notes.assume(FILLED_NAMESPACE, variable.group(2));
     return new SourceFile.Rendered(file.name(), variable.replaceAll("$1default"));
   }
 

@@ -80,7 +80,7 @@ class ObservedCallsTest {
             "web>postgresql:5432 QUERY postgresql 30.0/s x3.0 0%",
             "web>api:0 REQUEST 5.0/s x0.5 20%");
     Traffic api = measurements.calls().get(3).traffic();
-    assertThat(api.endpoints()).isEqualTo(Map.of("GET /items/{id}", 0.8));
+    assertThat(api.endpoints()).isEqualTo(Map.of("GET /items/{id}", 0.8, "GET /{id}", 0.2));
     assertThat(api.latency().orElseThrow().p50Seconds()).isCloseTo(0.02, within(1e-9));
   }
 

@@ -150,7 +150,9 @@ class ProjectIT {
 
     Terminal.Answer checked = type("check");
     assertThat(checked.out()).contains("scenario.yaml: ok", isDraft ? "am.yml" : "rules.yml: ok");
-    assertThat(checked.exitCode()).as(checked.err()).isZero();
+    // The only receiver of the draft's routing has no integration.
+    assertThat(checked.out().contains("1 of 1 alert cannot notify anyone")).isEqualTo(isDraft);
+    assertThat(checked.exitCode()).as(checked.err()).isEqualTo(isDraft ? 1 : 0);
 
     Path recording = root.resolve("run.jsonl");
     Terminal.Answer run = type("run", "--record", recording.toString());
