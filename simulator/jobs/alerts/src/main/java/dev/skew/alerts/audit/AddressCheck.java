@@ -7,6 +7,7 @@ import dev.skew.alerts.repository.Container;
 import dev.skew.alerts.wiring.Address;
 import dev.skew.alerts.wiring.KnownExporter;
 import dev.skew.alerts.wiring.Wiring;
+import dev.skew.kernel.text.Listing;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,9 @@ record AddressCheck(Wiring wiring, Container client) {
   private record Defect(Level level, String message, String fix, Fact evidence) {}
 
   Optional<AuditFinding> check(Address address, Origin place) {
+    if (client.workload().isPresent()) {
+      return new ServiceAddressCheck(wiring, client.workload()).check(address, place);
+    }
     return defect(address)
         .map(
             each ->
@@ -46,7 +50,12 @@ record AddressCheck(Wiring wiring, Container client) {
         services.stream()
             .filter(each -> each.origin().source().equals(client.origin().source()))
             .toList();
-    return beside.size() == 1 ? checkService(address, beside.get(0)) : Optional.empty();
+    if (beside.size() == 1) {
+      return checkService(address, beside.get(0));
+    }
+    List<Defect> defects =
+        services.stream().flatMap(each -> checkPort(address, each).stream()).toList();
+    return defects.size() == services.size() ? Optional.of(defects.get(0)) : Optional.empty();
   }
 
   private boolean isOwnPort(String port) {
@@ -73,6 +82,16 @@ record AddressCheck(Wiring wiring, Container client) {
             || wiring.hosts().names().stream().anyMatch(name -> Spellings.areRelated(host, name));
     String message = "no Compose service has the name " + host;
     String fix = "correct the name, add the service, or remove the address";
+    Optional<String> meant =
+        wiring.hosts().names().stream()
+            .filter(name -> Spellings.isMisspelling(host, name))
+            .findFirst();
+    if (meant.isPresent()) {
+      return warning(
+          message,
+          "write " + meant.get(),
+          wiring.hosts().resolve(meant.get()).get(0).origin().says("has the name " + meant.get()));
+    }
     return isIsolated && isNameOfService
         ? warning(message, fix, client.origin().says("joins only the networks of its own project"))
         : Optional.of(
@@ -92,6 +111,11 @@ record AddressCheck(Wiring wiring, Container client) {
           "add both services to one network",
           service.origin().says("joins " + String.join(", ", network.networks())));
     }
+    return checkPort(address, service);
+  }
+
+  private Optional<Defect> checkPort(Address address, Container service) {
+    Container.Network network = networkOf(service);
     if (network.ports().containsValue(address.port()) || network.mayChangePort()) {
       return Optional.empty();
     }
@@ -102,18 +126,39 @@ record AddressCheck(Wiring wiring, Container client) {
           "use the port " + inner,
           service.origin().says("publishes " + inner + " as " + address.port()));
     }
+    if (KnownExporter.in(service).filter(each -> !each.port().isEmpty()).isEmpty()) {
+      return checkApplicationPort(address, service);
+    }
     return KnownExporter.in(service)
-        .filter(
-            each ->
-                !each.port().isEmpty()
-                    && !each.port().equals(address.port())
-                    && !service.hasOtherFiles())
+        .filter(each -> !each.port().equals(address.port()) && !service.hasOtherFiles())
         .flatMap(
             each ->
                 warning(
                     "nothing listens at " + address,
                     "use the port " + each.port(),
                     service.origin().says("runs " + each.title() + " on its default port")));
+  }
+
+  /**
+   * An application can serve its metrics on a port that only its code states, by convention from
+   * 9000 to 9999.
+   */
+  private Optional<Defect> checkApplicationPort(Address address, Container service) {
+    StatedPorts ports = new StatedPorts(wiring.repository(), service);
+    // Other images often have a port for metrics that they do not publish.
+    boolean isTransparent = service.hasSetting("build") || KnownExporter.in(service).isPresent();
+    if (!isTransparent
+        || address.port().isEmpty()
+        || ports.declared().isEmpty()
+        || ports.mayInclude(address.port())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Defect(
+            address.port().matches("9\\d{3}|2112") ? Level.NOTE : Level.WARNING,
+            "no file gives %s the port %s".formatted(service.name(), address.port()),
+            "use one of its ports, or list this one under expose if it listens there",
+            service.origin().says("its ports are " + Listing.of(ports.declared(), 6))));
   }
 
   private static Container.Network networkOf(Container service) {

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -54,6 +55,11 @@ public record AuditFinding(
 
   AuditFinding because(Fact fact) {
     return because(List.of(fact));
+  }
+
+  /** Makes it a note if there is a doubt. */
+  AuditFinding unless(Optional<Fact> doubt) {
+    return doubt.map(fact -> asNote().because(fact)).orElse(this);
   }
 
   AuditFinding asNote() {

@@ -47,6 +47,14 @@ public final class Auditor {
         .forEach(server -> auditor.findings.addAll(new TargetAudit(wiring, server).findings()));
     new WorkloadAudit(wiring, auditor.findings).run();
     new MonitorAudit(wiring, auditor.findings).run();
+    new DiscoveryAudit(wiring, auditor.findings).run();
+    new EndpointAudit(wiring, auditor.findings).run();
+    new ProbeAudit(wiring, auditor.findings).run();
+    new SecretAudit(wiring, auditor.findings).run();
+    new MountAudit(wiring, auditor.findings).run();
+    new ReleaseAudit(wiring, auditor.findings).run();
+    new KeyAudit(wiring, auditor.findings).run();
+    auditor.findings.addAll(new KustomizationAudit(wiring).findings());
     return auditor.run(wiring.units(), server -> new ScrapedSeries(server, wiring));
   }
 
@@ -103,6 +111,10 @@ public final class Auditor {
             Collectors.groupingBy(PlacedUnit::servers, LinkedHashMap::new, Collectors.toList()))
         .forEach(
             (indexes, together) -> follow(together, indexes.stream().map(rulers::get).toList()));
+    if (servers.stream().noneMatch(PrometheusServer::isRunning)) {
+      checkSelectors(placed);
+    }
+
     boolean hasAllRules =
         wiring.firstUnread(Subject.RULES).isEmpty()
             && units.stream()
@@ -184,6 +196,28 @@ public final class Auditor {
     }
   }
 
+  /** A rule whose series are already reported needs no second finding. */
+  private void checkSelectors(List<PlacedUnit> units) {
+    Set<Origin> reported =
+        findings.stream()
+            .filter(
+                each ->
+                    each.level() != Level.NOTE && each.check().equals(Check.NOT_SCRAPED.label()))
+            .map(AuditFinding::place)
+            .collect(Collectors.toSet());
+    SelectorAudit selectors = new SelectorAudit(wiring);
+    for (PlacedUnit placed : units) {
+      for (Rule rule : placed.unit().allRules()) {
+        Origin place = placed.unit().originOf(rule);
+        List<AlertName> alerts =
+            rule instanceof Rule.Alerting ? List.of(new AlertName(rule.name(), place)) : List.of();
+        if (!reported.contains(place)) {
+          selectors.check(rule, place).forEach(each -> findings.add(each.affecting(alerts)));
+        }
+      }
+    }
+  }
+
   /** A cluster has further rules, such as those of its chart. */
   private void checkRouter(Router router, boolean hasAllRules) {
     Origin place = router.file().origin();
@@ -193,6 +227,8 @@ public final class Auditor {
             .toList();
     new RouteAudit(router, alerts, hasAllRules && router.kind() != Router.Kind.CLUSTER, findings)
         .run();
+    new MatcherAudit(router, alerts, findings).run();
+    new TimingAudit(router, alerts, findings).run();
     new InhibitionAudit(router, alerts, findings).run();
   }
 

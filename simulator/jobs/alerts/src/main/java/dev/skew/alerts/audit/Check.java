@@ -17,6 +17,13 @@ public enum Check implements Keyword {
   MISSING_SERIES,
   VANISHED_SERIES,
   WRONG_ADDRESS,
+  WRONG_PATH,
+  BROKEN_PROBE,
+  EMPTY_JOB,
+  WRONG_ANNOTATION,
+  BROKEN_REFERENCE,
+  UNKNOWN_KEY,
+  NOT_DEPLOYED,
   TARGET_DOWN,
   UNSCRAPED_WORKLOAD,
   EMPTY_MONITOR,
@@ -36,5 +43,9 @@ public enum Check implements Keyword {
   AuditFinding at(Origin place, Level level, String message, String fix) {
     return new AuditFinding(
         label(), level, place, message, List.of(), List.of(), fix, "docs/audit.md#checks");
+  }
+
+  AuditFinding warning(Origin place, String message, String fix) {
+    return at(place, Level.WARNING, message, fix);
   }
 }

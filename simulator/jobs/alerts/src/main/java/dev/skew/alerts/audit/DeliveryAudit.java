@@ -35,6 +35,8 @@ final class DeliveryAudit {
   private final boolean discoversLabels;
   private final IdentityHashMap<Router, ReceiverAudit> receivers =
       new IdentityHashMap<>(); // never iterated
+  private final IdentityHashMap<PrometheusServer, Boolean> reachable =
+      new IdentityHashMap<>(); // never iterated
   private final List<RoutedAlert> routed = new ArrayList<>();
   private final ExpressionLabels withoutServer =
       new ExpressionLabels(selector -> PartialLabels.ANY, RecordingRules.of(List.of()));
@@ -134,13 +136,15 @@ final class DeliveryAudit {
     Answer isSent =
         hasAlertmanager
             .answer()
-            .and(
-                new TargetAudit(wiring, server).reachesAlertmanager() && !sent.mayBeDropped()
-                    ? Answer.YES
-                    : Answer.UNKNOWN);
+            .and(reachesAlertmanager(server) && !sent.mayBeDropped() ? Answer.YES : Answer.UNKNOWN);
     return outcomes.stream()
         .map(each -> new Outcome(each.answer.and(isSent), each.receivers, each.defects))
         .toList();
+  }
+
+  private boolean reachesAlertmanager(PrometheusServer server) {
+    return reachable.computeIfAbsent(
+        server, key -> new TargetAudit(wiring, key).reachesAlertmanager());
   }
 
   private List<Outcome> route(
@@ -248,12 +252,19 @@ final class DeliveryAudit {
   private static boolean isDiscardedOnPurpose(RoutedAlert alert, Route route) {
     boolean isNamed =
         route.matchers().stream()
-            .anyMatch(each -> !each.name().equals("severity") && !each.listedValues().isEmpty());
+            .anyMatch(
+                each ->
+                    !each.name().matches("severity|team|owner") && !each.listedValues().isEmpty());
+    boolean promisesDelivery =
+        route
+            .receiver()
+            .matches("(?i).*(slack|mail|pager|telegram|discord|opsgenie|webhook|on.?call).*");
     boolean isInformational =
         alert.labels().value("severity").filter(List.of("info", "none")::contains).isPresent();
     boolean hasAnyIntegration =
         alert.router().routing().receivers().values().stream().anyMatch(Receiver::delivers);
     return hasAnyIntegration
+        && !promisesDelivery
         && (isNamed
             || isInformational
             || alert.isHeartbeat()

@@ -153,8 +153,52 @@ final class LoadingAudit {
           && entry.isUnexplained()
           && paths.stream().noneMatch(entry.matchesPath())) {
         findings.add(emptyPattern(entry, patterns));
+      } else if (!entry.isKnown() && entry.isUnexplained()) {
+        checkSpelling(entry, patterns);
       }
     }
+  }
+
+  /** Without a mount, a pattern is suspect only if it narrowly misses a file beside it. */
+  private void checkSpelling(RulePatterns.Entry entry, RulePatterns patterns) {
+    String wanted = FileNames.last(entry.path());
+    boolean isMountedAs =
+        wiring.containers().stream()
+            .flatMap(each -> each.mounts().stream())
+            .anyMatch(each -> FileNames.last(each.target()).equals(wanted));
+    if (isMountedAs) {
+      return;
+    }
+    wiring.units().stream()
+        .filter(each -> each.form() == RuleUnit.Form.FILE)
+        .map(RuleUnit::file)
+        .filter(
+            file ->
+                wiring
+                    .repository()
+                    .isNear(file.origin().source(), patterns.config().origin().source()))
+        .filter(
+            file ->
+                patterns.entries().stream()
+                    .noneMatch(each -> each.matchesName().test(FileNames.last(file.id()))))
+        .filter(file -> narrowlyMisses(entry, FileNames.last(file.id())))
+        .findFirst()
+        .ifPresent(
+            file ->
+                findings.add(
+                    Check.MISSING_RULE_FILE
+                        .warning(
+                            entry.origin(),
+                            wanted + " does not match " + FileNames.last(file.id()),
+                            "correct the pattern, or rename the file")
+                        .unless(wiring.references().to(wanted))));
+  }
+
+  private static boolean narrowlyMisses(RulePatterns.Entry entry, String name) {
+    return Spellings.isMisspelling(FileNames.last(entry.path()), name)
+        || Stream.of(".yml", ".yaml")
+            .map(ending -> name.replaceFirst("\\.ya?ml$", ending))
+            .anyMatch(entry.matchesName());
   }
 
   private AuditFinding emptyPattern(RulePatterns.Entry entry, RulePatterns patterns) {
@@ -207,23 +251,15 @@ final class LoadingAudit {
   /** Kustomize deploys only the files that it lists. */
   private PlacedUnit checkKustomization(PlacedUnit placed) {
     ConfigFile file = placed.unit().file();
-    Optional<ConfigFile> kustomization = wiring.overlays().beside(file);
-    if (placed.servers().isEmpty() || kustomization.isEmpty()) {
+    Optional<Fact> omission = new KustomizationAudit(wiring).omission(file.id());
+    if (placed.servers().isEmpty() || omission.isEmpty()) {
       return placed;
     }
-    String name = FileNames.last(file.id());
-    boolean isListed =
-        kustomization.get().texts("resources").stream().map(FileNames::last).anyMatch(name::equals);
-    if (isListed || wiring.references().to(name).isPresent()) {
-      return placed;
-    }
-    Fact omission = kustomization.get().originAt("resources").says("does not list it");
-    String message = "no kustomization or script deploys this file";
     findings.add(
         Check.NOT_LOADED
-            .at(file.origin(), Level.WARNING, message, "add it to resources, or delete it")
+            .warning(file.origin(), KustomizationAudit.MESSAGE, KustomizationAudit.FIX)
             .affecting(placed.alertNames())
-            .because(omission));
-    return placed.doubting(omission);
+            .because(omission.get()));
+    return placed.doubting(omission.get());
   }
 }

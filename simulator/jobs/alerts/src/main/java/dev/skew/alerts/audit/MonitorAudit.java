@@ -38,6 +38,7 @@ record MonitorAudit(Wiring wiring, List<AuditFinding> findings) {
         checkSelector(monitor);
       } else if (!wiring.overlays().mayPatch("ports")) {
         monitor.endpoints().forEach(endpoint -> checkPort(monitor, endpoint));
+        monitor.endpoints().forEach(endpoint -> checkPods(monitor, endpoint));
       }
     }
   }
@@ -76,7 +77,20 @@ record MonitorAudit(Wiring wiring, List<AuditFinding> findings) {
   /** A frequent mistake is to select the labels of the pods, which the Service itself lacks. */
   private static boolean isMeant(Monitor monitor, Manifest object) {
     String name = monitor.resource().name().replaceFirst("-(service-?|pod-?)?monitor$", "");
-    return name.equals(object.name().replaceFirst("-(service|svc|metrics)$", ""))
+    PartialLabels labels = object.template().labels("metadata", "labels");
+    boolean isSlip =
+        monitor.selector().requirements().stream()
+            .anyMatch(
+                each ->
+                    Spellings.isMisspelling(each.value(), labels.value(each.name()).orElse("")));
+    // The metrics of a product can come from an exporter that a chart installs.
+    boolean isForItsPort =
+        name.equals(object.name() + "-metrics")
+            && monitor.endpoints().stream()
+                .allMatch(each -> Monitor.portNames(object).contains(each.text("port")));
+    return isSlip
+        || isForItsPort
+        || name.equals(object.name().replaceFirst("-(service|svc|metrics)$", ""))
         || (!monitor.isForPods()
             && monitor.selector().selects(object.file().labels("spec", "selector")) == Answer.YES);
   }
@@ -99,7 +113,10 @@ record MonitorAudit(Wiring wiring, List<AuditFinding> findings) {
         Check.EMPTY_MONITOR
             .at(
                 endpoint.originAt("port"),
-                monitor.isForPods() ? Level.NOTE : Level.WARNING,
+                monitor.isForPods()
+                        && endpoint.text("port").matches(".*(envoy|istio|linkerd|dapr|proxy).*")
+                    ? Level.NOTE
+                    : Level.WARNING,
                 "the %s has no port named %s".formatted(certain.get(), endpoint.text("port")),
                 "name the port there, and use that name here")
             .because(
@@ -111,5 +128,16 @@ record MonitorAudit(Wiring wiring, List<AuditFinding> findings) {
                         names.isEmpty()
                             ? "its ports have no names"
                             : "its ports are " + String.join(", ", names))));
+  }
+
+  private void checkPods(Monitor monitor, ConfigFile endpoint) {
+    for (Manifest service : monitor.selected()) {
+      if (monitor.selector().selects(Monitor.labelsOf(service, wiring.overlays())) == Answer.YES) {
+        service.file().items("spec", "ports").stream()
+            .filter(port -> port.text("name").equals(endpoint.text("port")))
+            .flatMap(port -> new PodPorts(wiring).checkBehind(service, port).stream())
+            .forEach(findings::add);
+      }
+    }
   }
 }

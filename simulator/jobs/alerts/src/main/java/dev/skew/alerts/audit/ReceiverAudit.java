@@ -31,7 +31,11 @@ final class ReceiverAudit {
     List<Integration> integrations = Integration.of(router);
     for (Integration each : integrations) {
       List<AuditFinding> defects =
-          alertmanagers.stream().flatMap(container -> check(each, container).stream()).toList();
+          alertmanagers.isEmpty()
+              ? checkService(each).stream().toList()
+              : alertmanagers.stream()
+                  .flatMap(container -> check(each, container).stream())
+                  .toList();
       if (defects.isEmpty() || defects.size() < alertmanagers.size()) {
         sound.add(each.receiver());
       } else {
@@ -84,6 +88,16 @@ final class ReceiverAudit {
                         address ->
                             new AddressCheck(wiring, alertmanager)
                                 .check(address, setting.origin())));
+  }
+
+  private Optional<AuditFinding> checkService(Integration integration) {
+    ServiceAddressCheck services = new ServiceAddressCheck(wiring, Optional.empty());
+    return integration
+        .destination()
+        .flatMap(
+            setting ->
+                Address.parse(setting.text())
+                    .flatMap(address -> services.check(address, setting.origin())));
   }
 
   /** A file inside another is filled in with it, and a script can edit a file in place. */

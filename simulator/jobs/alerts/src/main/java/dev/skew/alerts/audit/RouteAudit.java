@@ -15,7 +15,6 @@ import dev.skew.observe.promql.Quotes;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +60,6 @@ final class RouteAudit {
   void run() {
     visit(router.routing().root(), router.routing().root().matchers());
     router.document().receivers().forEach(this::checkReceiver);
-    checkSeverities();
     checkPager();
   }
 
@@ -248,44 +246,6 @@ final class RouteAudit {
                         .originOf(catchAll)
                         .says(
                             "this child matches every alert, and a route notifies its own receiver only if no child matches")));
-  }
-
-  /** Finds severities that no route matches, although one has almost that value. */
-  private void checkSeverities() {
-    Map<String, Route> routed = new LinkedHashMap<>();
-    List<LabelMatcher> matchers = new ArrayList<>();
-    for (Route route : router.routes()) {
-      route.matchers().stream()
-          .filter(each -> each.name().equals(SEVERITY) && !each.isNegated())
-          .forEach(
-              matcher -> {
-                matchers.add(matcher);
-                matcher.listedValues().forEach(value -> routed.putIfAbsent(value, route));
-              });
-    }
-    for (RoutedAlert alert : alerts) {
-      String severity = alert.labels().value(SEVERITY).orElse("");
-      if (!alert.isLoaded() || matchers.stream().anyMatch(each -> each.matches(severity))) {
-        continue;
-      }
-      routed.forEach(
-          (value, route) -> {
-            if (Spellings.isMisspelling(severity, value)) {
-              findings.add(
-                  Check.MISSPELLED_LABEL
-                      .at(
-                          alert.name().origin(),
-                          Level.WARNING,
-                          "no route matches " + LabelMatcher.equal(SEVERITY, severity),
-                          "spell the severity in the rule and in the route alike")
-                      .affecting(List.of(alert.name()))
-                      .because(
-                          router
-                              .originOf(route)
-                              .says("the route needs " + LabelMatcher.equal(SEVERITY, value))));
-            }
-          });
-    }
   }
 
   private void checkPager() {

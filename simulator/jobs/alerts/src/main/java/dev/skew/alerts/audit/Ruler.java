@@ -5,6 +5,7 @@ import dev.skew.alerts.wiring.PrometheusServer;
 import dev.skew.alerts.wiring.Router;
 import dev.skew.alerts.wiring.RuleUnit;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.lint.RecordingRules;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -13,7 +14,11 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A server with the rules that it may load. It tells whether an expression gets the series that it
@@ -32,6 +37,9 @@ final class Ruler {
   private final IdentityHashMap<Rule, Presence> recorded =
       new IdentityHashMap<>(); // never iterated
   private final NavigableSet<String> recordedNames = new TreeSet<>();
+  private final Map<String, Origin> recordPlaces = new TreeMap<>();
+  private final NavigableSet<String> unusedRecords;
+  private final Vocabulary recordSpellings;
   private int depth;
 
   /**
@@ -52,10 +60,18 @@ final class Ruler {
         RecordingRules.of(units.stream().flatMap(each -> each.rules().groups().stream()).toList());
     this.labels = new ExpressionLabels(series::labelsOf, recordingRules);
     this.unloadedRecords = unloadedRecords;
+    for (RuleUnit unit : units) {
+      unit.allRules().stream()
+          .filter(Rule.Recording.class::isInstance)
+          .forEach(each -> recordPlaces.putIfAbsent(each.name(), unit.originOf(each)));
+    }
+    recordedNames.addAll(recordPlaces.keySet());
+    this.recordSpellings = new Vocabulary(recordedNames);
+    this.unusedRecords = new TreeSet<>(recordedNames);
     units.stream()
         .flatMap(each -> each.allRules().stream())
-        .filter(Rule.Recording.class::isInstance)
-        .forEach(each -> recordedNames.add(each.name()));
+        .flatMap(rule -> ExprTrees.walk(rule.expression(), VectorSelector.class))
+        .forEach(each -> unusedRecords.remove(each.metric()));
   }
 
   PrometheusServer server() {
@@ -122,6 +138,18 @@ final class Ruler {
               "load that file on the same server"),
           List.of(record.says("records " + metric)));
     }
+    Optional<String> meant = recordSpellings.correct(metric).or(() -> renamedRecord(metric));
+    if (meant.isPresent() && !recordedNames.contains(metric)) {
+      return Presence.missing(
+          new Presence.Gap(
+              Check.NOT_RECORDED,
+              Level.WARNING,
+              "no rule of this server records " + metric,
+              "use the same name in both rules"),
+          List.of(
+              Objects.requireNonNull(recordPlaces.get(meant.get()))
+                  .says("records " + meant.get())));
+    }
     // Some exporters use colons too, so the name has to resemble those of the team's own rules.
     String family =
         metric.substring(0, (isClosed ? metric.indexOf(':') : metric.lastIndexOf(':')) + 1);
@@ -163,5 +191,18 @@ final class Ruler {
       depth--;
     }
     return recorded.getOrDefault(rule, Presence.UNKNOWN);
+  }
+
+  /**
+   * A recorded metric that no rule reads, and whose name differs only in its end or in a number.
+   */
+  private Optional<String> renamedRecord(String metric) {
+    return Stream.of(unusedRecords.lower(metric), unusedRecords.higher(metric))
+        .filter(Objects::nonNull)
+        .filter(
+            name ->
+                Spellings.areNear(name, metric)
+                    || name.replaceAll("\\d", "").equals(metric.replaceAll("\\d", "")))
+        .findFirst();
   }
 }

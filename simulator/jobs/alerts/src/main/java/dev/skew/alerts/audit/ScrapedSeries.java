@@ -6,12 +6,17 @@ import dev.skew.alerts.evidence.Conclusion;
 import dev.skew.alerts.evidence.Fact;
 import dev.skew.alerts.evidence.Origin;
 import dev.skew.alerts.evidence.PartialLabels;
+import dev.skew.alerts.repository.ConfigFile;
+import dev.skew.alerts.repository.Container;
+import dev.skew.alerts.repository.Subject;
 import dev.skew.alerts.wiring.KnownExporter;
 import dev.skew.alerts.wiring.PrometheusServer;
+import dev.skew.alerts.wiring.RulePatterns;
 import dev.skew.alerts.wiring.ScrapeConfig;
 import dev.skew.alerts.wiring.TargetPrograms;
 import dev.skew.alerts.wiring.Wiring;
 import dev.skew.kernel.text.Listing;
+import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.ArrayList;
@@ -19,6 +24,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Concludes from the scrape configuration which series a server can have. */
@@ -30,9 +37,15 @@ final class ScrapedSeries implements SeriesLookup {
   private final TargetPrograms programs;
   private final TargetAudit addresses;
   private final Scrapes scrapes;
+  private final List<Container> exportersBeside;
+  private final boolean hasUnreadJobs;
+  private final Set<String> selectedJobs; // never iterated
   private final List<Scrape> all;
-  private final Map<List<LabelMatcher>, Presence> found = new HashMap<>(); // never iterated
+  private final Map<Question, Presence> found = new HashMap<>(); // never iterated
   private final Map<String, List<String>> valuesByLabel = new HashMap<>(); // never iterated
+
+  /** The parts of a selector on which its presence depends. */
+  private record Question(String metric, List<LabelMatcher> matchers) {}
 
   ScrapedSeries(PrometheusServer server, Wiring wiring) {
     this.server = server;
@@ -40,6 +53,30 @@ final class ScrapedSeries implements SeriesLookup {
     this.addresses = new TargetAudit(wiring, server);
     this.scrapes = new Scrapes(server, programs);
     this.all = scrapes.all();
+    List<String> deployment =
+        server.container().stream()
+            .flatMap(each -> each.definitions().stream())
+            .map(ConfigFile::id)
+            .toList();
+    this.exportersBeside =
+        wiring.containers().stream()
+            .filter(
+                each ->
+                    deployment.contains(each.origin().source())
+                        && KnownExporter.in(each).isPresent())
+            .toList();
+    this.hasUnreadJobs =
+        server.hasUnknownJobs()
+            && (server.rules() instanceof RulePatterns
+                || wiring.firstUnread(Subject.MONITORS).isPresent());
+    this.selectedJobs =
+        wiring.units().stream()
+            .flatMap(each -> each.allRules().stream())
+            .flatMap(rule -> ExprTrees.walk(rule.expression(), VectorSelector.class))
+            .flatMap(each -> each.matchers().stream())
+            .filter(each -> each.name().equals(JOB))
+            .flatMap(each -> each.listedValues().stream())
+            .collect(Collectors.toSet());
   }
 
   @Override
@@ -55,7 +92,13 @@ final class ScrapedSeries implements SeriesLookup {
 
   @Override
   public Presence find(VectorSelector selector) {
-    return found.computeIfAbsent(selector.allMatchers(), key -> conclude(selector));
+    String metric = selector.metric();
+    boolean doesNameMatter =
+        scrapes.dependsOnMetric()
+            || ScrapeConfig.isOfScrape(metric)
+            || KnownExporter.ofMetric(metric).isPresent();
+    return found.computeIfAbsent(
+        new Question(doesNameMatter ? metric : "", selector.matchers()), key -> conclude(selector));
   }
 
   private Presence conclude(VectorSelector selector) {
@@ -171,7 +214,35 @@ final class ScrapedSeries implements SeriesLookup {
             ? server.origin().says("gives no target the label " + label)
             : placeOfJobs()
                 .says("the values of " + label + " are " + Listing.of(values, MAX_LISTED));
+    if (!doubts.isEmpty()
+        && label.equals(JOB)
+        && meant.filter(job -> isSlip(matchers.get(0).value(), job)).isPresent()) {
+      return Presence.missing(
+          new Presence.Gap(Check.NOT_SCRAPED, Level.WARNING, reason, fix),
+          List.of(placeOfJobs().says(listing.text())));
+    }
     return missing(Check.NOT_SCRAPED, reason, fix, List.of(listing), doubts);
+  }
+
+  /**
+   * Whether a rule evidently means a job of these files, although the cluster can have others, such
+   * as those of its chart.
+   */
+  private boolean isSlip(String selected, String job) {
+    boolean mayBeOfChart =
+        server.hasUnknownJobs()
+            && (KnownExporter.named(selected).isPresent()
+                || selected.matches("kube.*|apiserver|coredns"));
+    boolean readsTargetFiles =
+        server.jobs().stream()
+            .flatMap(each -> each.settings().stream())
+            .anyMatch(each -> each.has("file_sd_configs") || each.has("http_sd_configs"));
+    if (hasUnreadJobs || mayBeOfChart || readsTargetFiles || !server.otherSources().isEmpty()) {
+      return false;
+    }
+    return Spellings.isMisspelling(selected, job)
+        || Spellings.stem(selected).equals(Spellings.stem(job))
+        || !selectedJobs.contains(job);
   }
 
   /** The URL of a probe can hold credentials. */
@@ -222,6 +293,19 @@ final class ScrapedSeries implements SeriesLookup {
             .map(each -> each.job().name())
             .distinct()
             .toList();
+    Optional<Container> idle =
+        exportersBeside.stream()
+            .filter(each -> KnownExporter.in(each).equals(Optional.of(exporter)))
+            .findFirst();
+    if (!possible.isEmpty() && idle.isPresent() && selected.size() == all.size()) {
+      return Presence.missing(
+          new Presence.Gap(
+              Check.NOT_SCRAPED,
+              Level.WARNING,
+              "no job scrapes " + exporter.title(),
+              "add a job for it"),
+          List.of(idle.get().origin().says("runs it beside this Prometheus")));
+    }
     if (!possible.isEmpty()) {
       doubts.add(
           Origin.ASSUMED.says(
@@ -265,12 +349,17 @@ final class ScrapedSeries implements SeriesLookup {
                         .stream())
             .distinct()
             .toList();
-    return missing(
-        Check.DROPPED_METRIC,
-        "metric relabeling drops " + selector.metric(),
-        "change the step so that it keeps this metric",
-        steps,
-        doubts);
+    String reason = "metric relabeling drops " + selector.metric();
+    String fix = "change the step so that it keeps this metric";
+    // The rule names the job that drops its metric, whatever other jobs the cluster has.
+    if (!doubts.isEmpty()
+        && server.otherSources().isEmpty()
+        && !hasUnreadJobs
+        && keeping.isEmpty()) {
+      return Presence.missing(
+          new Presence.Gap(Check.DROPPED_METRIC, Level.WARNING, reason, fix), steps);
+    }
+    return missing(Check.DROPPED_METRIC, reason, fix, steps, doubts);
   }
 
   /** Why the server may have series that none of the known jobs explains. */

@@ -93,6 +93,10 @@ final class Scrapes {
     }
   }
 
+  boolean dependsOnMetric() {
+    return dependsOnMetric;
+  }
+
   List<Scrape> all() {
     return all;
   }

@@ -10,6 +10,9 @@ final class Spellings {
   private static final Pattern NO_DIGIT = Pattern.compile("\\D");
   private static final Pattern SEPARATOR = Pattern.compile("[-_ ]");
 
+  private static final Pattern KIND =
+      Pattern.compile("[-_](service|svc|deployment|pods?|endpoints)$");
+
   private Spellings() {}
 
   /** Whether two different words differ only in case, in separators, or by one edit of a letter. */
@@ -28,6 +31,19 @@ final class Spellings {
     return isMisspelling(first, second) || addsWord(first, second) || addsWord(second, first);
   }
 
+  /** Also accepts a name whose last word is cut short. */
+  static boolean areNear(String first, String second) {
+    boolean isCutShort =
+        Math.min(first.length(), second.length()) >= MIN_LENGTH
+            && (first.startsWith(second) || second.startsWith(first));
+    return !first.equals(second) && (isCutShort || areRelated(first, second));
+  }
+
+  /** A name without the word for its kind, as in {@code cart-service}. */
+  static String stem(String name) {
+    return plain(KIND.matcher(name).replaceFirst(""));
+  }
+
   private static boolean addsWord(String longer, String shorter) {
     return longer.startsWith(shorter + "-") || longer.endsWith("-" + shorter);
   }
@@ -36,7 +52,7 @@ final class Spellings {
     return NO_DIGIT.matcher(word).replaceAll("");
   }
 
-  private static String plain(String word) {
+  static String plain(String word) {
     return SEPARATOR.matcher(word.toLowerCase(Locale.ROOT)).replaceAll("");
   }
 

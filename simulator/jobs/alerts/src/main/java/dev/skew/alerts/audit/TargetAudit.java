@@ -1,6 +1,11 @@
 package dev.skew.alerts.audit;
 
+import dev.skew.alerts.repository.ConfigFile;
 import dev.skew.alerts.repository.Container;
+import dev.skew.alerts.repository.Manifest;
+import dev.skew.alerts.wiring.Address;
+import dev.skew.alerts.wiring.Monitor;
+import dev.skew.alerts.wiring.OperatorSelection;
 import dev.skew.alerts.wiring.PrometheusServer;
 import dev.skew.alerts.wiring.RulePatterns;
 import dev.skew.alerts.wiring.Target;
@@ -9,13 +14,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks the addresses of the targets and Alertmanagers of a Prometheus that runs in Compose. */
+/** Checks the addresses of the targets and Alertmanagers of a Prometheus . */
 record TargetAudit(Wiring wiring, PrometheusServer server) {
 
   List<AuditFinding> findings() {
-    return Stream.concat(
+    return Stream.of(
             server.targets().stream().map(this::check),
-            server.alerting().alertmanagers().stream().map(this::checkAlertmanager))
+            server.alerting().alertmanagers().stream().map(this::checkAlertmanager),
+            endpoints().map(this::checkEndpoint))
+        .flatMap(each -> each)
         .flatMap(Optional::stream)
         .toList();
   }
@@ -27,14 +34,43 @@ record TargetAudit(Wiring wiring, PrometheusServer server) {
   }
 
   Optional<AuditFinding> check(Target target) {
-    return server
-        .container()
+    if (target.address().isEmpty() || server.isRunning()) {
+      return Optional.empty();
+    }
+    Address address = target.address().get();
+    return server.container().isPresent()
+        ? new AddressCheck(wiring, server.container().get()).check(address, target.origin())
+        : new ServiceAddressCheck(wiring, Optional.empty()).check(address, target.origin());
+  }
+
+  /** The Services to which a server of the operator sends its alerts. */
+  private Stream<ConfigFile> endpoints() {
+    return server.rules() instanceof OperatorSelection selection
+        ? Stream.concat(
+            selection.spec().items("alerting", "alertmanagers").stream(),
+            selection.spec().items("alertingEndpoints").stream())
+        : Stream.empty();
+  }
+
+  private Optional<AuditFinding> checkEndpoint(ConfigFile endpoint) {
+    List<Manifest> services =
+        wiring.cluster().named(endpoint.text("name")).stream().filter(Manifest::isService).toList();
+    String port = endpoint.text("port");
+    if (!services.isEmpty()
+        && !port.matches("\\d*")
+        && !wiring.overlays().mayPatch("ports")
+        && services.stream().noneMatch(each -> Monitor.mayHavePort(each, endpoint))) {
+      return Optional.of(
+          Check.WRONG_ADDRESS.warning(
+              endpoint.origin(),
+              "the %s has no port named %s".formatted(services.get(0), port),
+              "name the port there, and use that name here"));
+    }
+    return Address.parse(endpoint.text("name") + "." + endpoint.text("namespace") + ".svc")
         .flatMap(
-            own ->
-                target
-                    .address()
-                    .flatMap(
-                        address -> new AddressCheck(wiring, own).check(address, target.origin())));
+            address ->
+                new ServiceAddressCheck(wiring, Optional.empty())
+                    .check(address, endpoint.origin()));
   }
 
   private Optional<AuditFinding> checkAlertmanager(Target target) {

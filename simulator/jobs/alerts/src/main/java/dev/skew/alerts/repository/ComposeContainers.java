@@ -89,7 +89,9 @@ final class ComposeContainers {
         arguments,
         mergedMounts(definitions),
         hasOtherFiles,
-        Optional.of(network(definitions)));
+        Optional.of(network(definitions)),
+        definitions.stream().map(Definition::service).toList(),
+        Optional.empty());
   }
 
   /**

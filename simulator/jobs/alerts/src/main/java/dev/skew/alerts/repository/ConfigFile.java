@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * A YAML document: that of a file, or one inside another, such as an entry of a ConfigMap.
@@ -104,5 +105,16 @@ public record ConfigFile(
     T result = reader.apply(root);
     return new Reading<>(
         result, problems.inOrder().stream().filter(each -> !earlier.contains(each)).toList());
+  }
+
+  /** This value and all values inside it. */
+  public Stream<ConfigFile> descendants() {
+    Stream<ConfigFile> children = Stream.concat(entries().values().stream(), items().stream());
+    return Stream.concat(Stream.of(this), children.flatMap(ConfigFile::descendants));
+  }
+
+  /** Whether any value inside it contains a text. */
+  public boolean mentions(String text) {
+    return descendants().anyMatch(each -> each.text().contains(text));
   }
 }

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * @param arguments the words of its entry point and command
  * @param hasOtherFiles whether a build, a script or another definition can add files
  * @param network empty in a pod
+ * @param definitions its own, and then those of the other Compose files in its directory
+ * @param workload empty in Compose
  */
 public record Container(
     String name,
@@ -25,7 +27,9 @@ public record Container(
     List<String> arguments,
     List<Mount> mounts,
     boolean hasOtherFiles,
-    Optional<Network> network) {
+    Optional<Network> network,
+    List<ConfigFile> definitions,
+    Optional<Manifest> workload) {
 
   /**
    * How other services of a Compose project reach a container.
@@ -75,9 +79,9 @@ public record Container(
   public boolean isKnownAt(String pattern) {
     Predicate<String> matches = FileNames.glob(pattern);
     // A private image of the same name can have rules built in.
-    boolean isOfficial = image.matches("(.*/)?(prom|prometheus)/[^/]+");
+
     return !hasOtherFiles
-        && (isOfficial || !mountsAt(pattern).isEmpty())
+        && (isOfficial() || !mountsAt(pattern).isEmpty())
         && mountsAt(pattern).stream().allMatch(mount -> mount.source().isPresent())
         && mounts.stream()
             .noneMatch(
@@ -86,8 +90,17 @@ public record Container(
                         && (matches.test(mount.target()) || Placeholders.areIn(mount.target())));
   }
 
+  /** Whether its image is one of the Prometheus project. */
+  public boolean isOfficial() {
+    return image.matches("(.*/)?(prom|prometheus)/[^/]+");
+  }
+
+  public boolean hasSetting(String key) {
+    return definitions.stream().anyMatch(each -> each.has(key));
+  }
+
   /** The innermost mounts that contain a path. A projected volume has several at one place. */
-  private List<Mount> mountsAt(String path) {
+  public List<Mount> mountsAt(String path) {
     List<Mount> around =
         mounts.stream().filter(each -> FileNames.below(each.target(), path).isPresent()).toList();
     int longest = around.stream().mapToInt(each -> each.target().length()).max().orElse(0);

@@ -1,5 +1,8 @@
 package dev.skew.alerts.repository;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** An object of the Kubernetes API. */
 public record Manifest(ConfigFile file) {
 
@@ -9,6 +12,26 @@ public record Manifest(ConfigFile file) {
 
   public String name() {
     return file.text("metadata", "name");
+  }
+
+  public boolean isService() {
+    return kind().equals("Service");
+  }
+
+  /** The pod template of a workload, or else the object itself. */
+  public ConfigFile template() {
+    return file.part("spec", "template").orElse(file);
+  }
+
+  /** The containers of a workload. Sidecars can be among the init containers. */
+  public List<ConfigFile> containers() {
+    return Stream.of("containers", "initContainers")
+        .flatMap(key -> template().items("spec", key).stream())
+        .toList();
+  }
+
+  public List<ConfigFile> containerPorts() {
+    return containers().stream().flatMap(each -> each.items("ports").stream()).toList();
   }
 
   /** Such as {@code ServiceMonitor web}. */

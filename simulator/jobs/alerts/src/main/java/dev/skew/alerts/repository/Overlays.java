@@ -22,6 +22,8 @@ public final class Overlays {
   private final Map<String, Boolean> patchedKeys = new HashMap<>(); // never iterated
   private final Set<String> patchFiles = new TreeSet<>();
   private final Map<String, ConfigFile> byDirectory = new TreeMap<>();
+  private final Set<String> annotations = new TreeSet<>();
+  private final Set<String> listed = new TreeSet<>();
   private boolean renames;
 
   public Overlays(Repository repository) {
@@ -40,6 +42,10 @@ public final class Overlays {
     if (kustomization.has("resources")) {
       byDirectory.put(FileNames.directory(kustomization.id()), kustomization);
     }
+    kustomization
+        .texts("resources")
+        .forEach(path -> listed.add(FileNames.resolve(kustomization.id(), path)));
+    annotations.addAll(kustomization.entries("commonAnnotations").keySet());
     labels.addAll(kustomization.entries("commonLabels").keySet());
     labels.addAll(kustomization.entries("commonMetadata", "labels").keySet());
     kustomization.items("labels").forEach(each -> labels.addAll(each.entries("pairs").keySet()));
@@ -70,9 +76,32 @@ public final class Overlays {
     return patchFiles.contains(object.file().id());
   }
 
-  /** The kustomization in the directory of a file. */
-  public Optional<ConfigFile> beside(ConfigFile file) {
-    return Optional.ofNullable(byDirectory.get(FileNames.directory(file.id())));
+  /**
+   * For a file that none lists, the kustomization in its directory, or one above that lists the
+   * files of subdirectories.
+   */
+  public Optional<ConfigFile> omitting(String file) {
+    if (listed.contains(file) || patchFiles.contains(file)) {
+      return Optional.empty();
+    }
+    String directory = FileNames.directory(file);
+    String parent = FileNames.directory(FileNames.resolve(file, "."));
+    return Optional.ofNullable(byDirectory.get(directory))
+        .or(() -> Optional.ofNullable(byDirectory.get(parent)).filter(Overlays::listsNestedFiles));
+  }
+
+  private static boolean listsNestedFiles(ConfigFile kustomization) {
+    return kustomization.texts("resources").stream()
+        .anyMatch(path -> path.matches("(\\./)?[\\w-]+/[^/]+\\.ya?ml"));
+  }
+
+  Set<String> namespaces() {
+    return namespaces;
+  }
+
+  public PartialLabels annotationsOf(ConfigFile object) {
+    PartialLabels stated = object.labels("metadata", "annotations").withUnknown(annotations);
+    return mayPatch("annotations") ? stated.opened() : stated;
   }
 
   boolean generates(String configMap) {
@@ -104,5 +133,10 @@ public final class Overlays {
         .filter(each -> file.startsWith(each.getKey()))
         .map(each -> each.getValue().text("namespace"))
         .anyMatch(other -> !other.isEmpty() && !other.equals(namespace));
+  }
+
+  /** Whether any kustomization adds a prefix or a suffix to names. */
+  public boolean renames() {
+    return renames;
   }
 }

@@ -15,9 +15,9 @@ final class PodContainers {
   /** The ConfigMaps and Secrets of the repository. Never iterated. */
   private final Set<String> volumeNames;
 
-  PodContainers(Repository repository) {
+  PodContainers(Repository repository, Overlays overlays) {
     this.repository = repository;
-    this.overlays = new Overlays(repository);
+    this.overlays = overlays;
     this.volumeNames =
         repository.ofKind("ConfigMap", "Secret").stream()
             .map(Manifest::name)
@@ -60,7 +60,9 @@ final class PodContainers {
         arguments,
         mounts,
         hasOtherFiles,
-        Optional.empty());
+        Optional.empty(),
+        List.of(container),
+        Optional.of(workload));
   }
 
   /** The ConfigMaps and Secrets of a volume. */

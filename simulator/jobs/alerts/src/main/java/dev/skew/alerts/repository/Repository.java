@@ -30,9 +30,10 @@ public record Repository(
   }
 
   /** Reads the containers of all Compose files and workloads. */
-  public List<Container> readContainers() {
+  public List<Container> readContainers(Overlays overlays) {
     return Stream.concat(
-            new ComposeContainers(this).all().stream(), new PodContainers(this).all().stream())
+            new ComposeContainers(this).all().stream(),
+            new PodContainers(this, overlays).all().stream())
         .toList();
   }
 

@@ -82,7 +82,7 @@ public record RepositoryFile(String name, String path, Supplier<String> content)
    * Whether it is a test, an example, documentation or a backup. A file that the user names never
    * is.
    */
-  boolean isAuxiliary() {
+  public boolean isAuxiliary() {
     return isAuxiliary(path);
   }
 

@@ -14,6 +14,8 @@ public enum Subject {
   OPERATED_SERVER,
   MONITORS,
   ROUTING,
+  /** The modules of the blackbox exporter. */
+  PROBER,
   DEPLOYMENT;
 
   static Set<Subject> of(String text) {
@@ -39,6 +41,7 @@ public enum Subject {
           scan.hasKind("Alertmanager", "AlertmanagerConfig")
               || (scan.hasKey("route") && scan.hasKey("receivers"))
               || scan.hasKey("alertmanager.yml", "alertmanager.yaml", "alertmanagerSpec");
+      case PROBER -> scan.hasKey("modules") && scan.hasKey("prober");
       case DEPLOYMENT ->
           scan.hasKind(
                   "Deployment",
@@ -46,6 +49,10 @@ public enum Subject {
                   "DaemonSet",
                   "Service",
                   "ConfigMap",
+                  "Secret",
+                  "ExternalSecret",
+                  "SealedSecret",
+                  "Namespace",
                   "Kustomization",
                   "Component")
               || scan.hasKey("configMapGenerator", "commonLabels", "resources", "bases")

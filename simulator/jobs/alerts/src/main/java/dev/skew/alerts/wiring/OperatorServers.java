@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The Prometheus servers that the operator runs. Their cluster can have further monitors. */
-record OperatorServers(Repository repository, List<Monitor> monitors) {
+record OperatorServers(
+    Repository repository, List<Monitor> monitors, KubernetesDiscovery discovery) {
 
   /** If the repository defines none, one stands for the server of its cluster. */
   List<PrometheusServer> of(List<OperatorSelection> selections) {
@@ -47,7 +48,7 @@ record OperatorServers(Repository repository, List<Monitor> monitors) {
             job ->
                 jobs.add(
                     ScrapeConfigReader.read(
-                        job, ScrapeConfig.interval(spec.text("scrapeInterval")))));
+                        job, ScrapeConfig.interval(spec.text("scrapeInterval")), discovery)));
     // The operator adds external labels of its own.
     PartialLabels external =
         spec.labels("externalLabels").withUnknown(List.of("prometheus")).opened();

@@ -25,6 +25,7 @@ record PrometheusFiles(
     List<Container> containers,
     List<RuleUnit> units,
     References references,
+    KubernetesDiscovery discovery,
     List<UnreadFile> unread) {
   private static final String DEFAULT_PLACE = "/etc/prometheus/prometheus.yml";
   private static final long DEFAULT_INTERVAL_MILLIS = 60_000;
@@ -121,10 +122,10 @@ record PrometheusFiles(
         : Optional.of(DEFAULT_INTERVAL_MILLIS);
   }
 
-  private static List<ScrapeConfig> jobs(ConfigFile config) {
+  private List<ScrapeConfig> jobs(ConfigFile config) {
     Optional<Long> intervalMillis = defaultIntervalMillis(config);
     return config.items("scrape_configs").stream()
-        .map(job -> ScrapeConfigReader.read(job, intervalMillis))
+        .map(job -> ScrapeConfigReader.read(job, intervalMillis, discovery))
         .toList();
   }
 

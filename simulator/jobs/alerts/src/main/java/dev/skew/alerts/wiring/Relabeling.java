@@ -10,10 +10,12 @@ import dev.skew.observe.relabel.RelabelConfig;
 import dev.skew.observe.relabel.RelabelConfig.Action;
 import dev.skew.observe.telemetry.AnchoredRegex;
 import dev.skew.observe.telemetry.Labels;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A list of relabeling steps, for labels of which only some are known. */
 public record Relabeling(List<Step> steps) {
@@ -26,20 +28,41 @@ public record Relabeling(List<Step> steps) {
    * One step. Its configuration is empty if it is invalid, or has a placeholder in a name or a
    * pattern.
    */
-  public record Step(Optional<RelabelConfig> config, Origin origin) {}
+  public record Step(Optional<RelabelConfig> config, String pattern, Origin origin) {}
 
   /** The labels after all steps, or before the step that certainly drops them. */
-  public record Result(PartialLabels labels, Optional<Origin> droppedAt, boolean mayBeDropped) {}
+  public record Result(PartialLabels labels, Optional<Origin> droppedAt, boolean mayBeDropped) {
+
+    Answer isKept() {
+      return mayBeDropped && droppedAt.isEmpty() ? Answer.UNKNOWN : Answer.of(!mayBeDropped);
+    }
+  }
+
+  /**
+   * A condition on a target.
+   *
+   * @param wanted the pattern that it keeps; empty if it drops, or cannot be read
+   * @param actual the values of {@code labels}, as far as they are known
+   */
+  public record Filter(
+      List<String> labels, String wanted, String actual, Answer passes, Origin origin) {
+
+    public boolean isOnNamespace() {
+      return labels.equals(List.of(Discoverable.NAMESPACE));
+    }
+  }
 
   /** Accepts the keys of Prometheus and those of its operator. */
   static Relabeling read(List<ConfigFile> steps) {
     return new Relabeling(
-        steps.stream().map(each -> new Step(config(each), each.origin())).toList());
+        steps.stream()
+            .map(each -> new Step(config(each), each.text("regex"), each.origin()))
+            .toList());
   }
 
   /** Steps that can do anything. */
   static Relabeling unknown(Origin origin) {
-    return new Relabeling(List.of(new Step(Optional.empty(), origin)));
+    return new Relabeling(List.of(new Step(Optional.empty(), "", origin)));
   }
 
   private static Optional<RelabelConfig> config(ConfigFile step) {
@@ -102,6 +125,36 @@ public record Relabeling(List<Step> steps) {
       }
     }
     return new Result(labels, Optional.empty(), mayBeDropped);
+  }
+
+  /** The labels that the steps read. */
+  List<String> sourceLabels() {
+    return steps.stream()
+        .flatMap(step -> step.config.stream())
+        .flatMap(each -> each.sourceLabels().stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Judges each step that keeps or may drop, as if the earlier ones had kept the target. */
+  List<Filter> filters(PartialLabels initial) {
+    List<Filter> filters = new ArrayList<>();
+    PartialLabels labels = initial;
+    for (Step step : steps) {
+      Result result = new Relabeling(List.of(step)).apply(labels);
+      Optional<String> wanted =
+          step.config.filter(each -> each.action() == Action.KEEP).map(each -> step.pattern);
+      if (wanted.isPresent() || result.mayBeDropped) {
+        List<String> sources = step.config.map(RelabelConfig::sourceLabels).orElse(List.of());
+        String actual =
+            sources.stream()
+                .map(name -> result.labels.value(name).orElse(""))
+                .collect(Collectors.joining(";"));
+        filters.add(new Filter(sources, wanted.orElse(""), actual, result.isKept(), step.origin));
+      }
+      labels = result.labels;
+    }
+    return filters;
   }
 
   private static Answer drops(RelabelConfig step, PartialLabels labels) {

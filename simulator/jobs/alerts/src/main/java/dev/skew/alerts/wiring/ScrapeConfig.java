@@ -3,6 +3,7 @@ package dev.skew.alerts.wiring;
 import dev.skew.alerts.evidence.Fact;
 import dev.skew.alerts.evidence.Origin;
 import dev.skew.alerts.evidence.PartialLabels;
+import dev.skew.alerts.repository.ConfigFile;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.Labels;
 import java.util.List;
@@ -13,6 +14,9 @@ import java.util.Optional;
  *
  * @param intervalMillis empty if it is not stated
  * @param otherLabels why its series can have other target labels than those of {@code targets}
+ * @param settings its entry of {@code scrape_configs}
+ * @param sightings the objects of the repository that it may discover, or else those that it
+ *     rejects
  */
 public record ScrapeConfig(
     String name,
@@ -22,7 +26,32 @@ public record ScrapeConfig(
     List<Target> targets,
     Relabeling metricRelabeling,
     boolean honorsLabels,
-    Optional<Fact> otherLabels) {
+    Optional<Fact> otherLabels,
+    Optional<ConfigFile> settings,
+    List<Sighting> sightings) {
+
+  /** A job that is no entry of {@code scrape_configs}. */
+  public ScrapeConfig(
+      String name,
+      Origin origin,
+      Optional<Long> intervalMillis,
+      String path,
+      List<Target> targets,
+      Relabeling metricRelabeling,
+      boolean honorsLabels,
+      Optional<Fact> otherLabels) {
+    this(
+        name,
+        origin,
+        intervalMillis,
+        path,
+        targets,
+        metricRelabeling,
+        honorsLabels,
+        otherLabels,
+        Optional.empty(),
+        List.of());
+  }
 
   static Optional<Long> interval(String text) {
     try {

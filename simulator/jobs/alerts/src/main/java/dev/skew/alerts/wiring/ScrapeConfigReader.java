@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads the entries of {@code scrape_configs}. */
 final class ScrapeConfigReader {
@@ -20,7 +21,8 @@ final class ScrapeConfigReader {
 
   private ScrapeConfigReader() {}
 
-  static ScrapeConfig read(ConfigFile job, Optional<Long> defaultIntervalMillis) {
+  static ScrapeConfig read(
+      ConfigFile job, Optional<Long> defaultIntervalMillis, KubernetesDiscovery discovery) {
     String name = job.text("job_name");
     String path = job.has("metrics_path") ? job.text("metrics_path") : "/metrics";
     PartialLabels defaults =
@@ -34,7 +36,10 @@ final class ScrapeConfigReader {
               "__param_" + parameter.getKey(),
               parameter.getValue().texts().stream().findFirst().orElse(""));
     }
-    List<Target> targets = targets(job, defaults);
+    List<Sighting> sightings = discovery.sightings(job, defaults);
+    Stream<Target> discovered =
+        sightings.stream().flatMap(each -> each.target().stream()).distinct();
+    List<Target> targets = Stream.concat(discovered, targets(job, defaults).stream()).toList();
     boolean honorsLabels = job.isTrue("honor_labels");
     Optional<Fact> otherLabels =
         targets.stream()
@@ -54,7 +59,9 @@ final class ScrapeConfigReader {
         targets,
         Relabeling.read(job.items("metric_relabel_configs")),
         honorsLabels,
-        otherLabels);
+        otherLabels,
+        Optional.of(job),
+        sightings);
   }
 
   /** The targets of a job, or of an entry of {@code alertmanagers}. */

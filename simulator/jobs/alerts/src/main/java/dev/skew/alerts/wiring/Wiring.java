@@ -4,6 +4,7 @@ import dev.skew.alerts.evidence.Answer;
 import dev.skew.alerts.evidence.Conclusion;
 import dev.skew.alerts.evidence.Fact;
 import dev.skew.alerts.evidence.Origin;
+import dev.skew.alerts.repository.ClusterObjects;
 import dev.skew.alerts.repository.ConfigFile;
 import dev.skew.alerts.repository.Container;
 import dev.skew.alerts.repository.FileNames;
@@ -12,12 +13,14 @@ import dev.skew.alerts.repository.Mount;
 import dev.skew.alerts.repository.Overlays;
 import dev.skew.alerts.repository.References;
 import dev.skew.alerts.repository.Repository;
+import dev.skew.alerts.repository.ScriptCommand;
 import dev.skew.alerts.repository.Subject;
 import dev.skew.alerts.repository.UnreadFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +30,7 @@ import java.util.stream.Stream;
  *
  * @param unselected the monitors and routing resources that no server of the repository selects
  * @param unread those of the repository, and those whose content is invalid
+ * @param scripts like {@code references}, but without any manifests and kustomizations
  */
 public record Wiring(
     Repository repository,
@@ -39,18 +43,23 @@ public record Wiring(
     List<Monitor> monitors,
     List<Router> routers,
     List<Unselected> unselected,
-    List<UnreadFile> unread) {
+    List<UnreadFile> unread,
+    ClusterObjects cluster,
+    List<ScriptCommand> commands,
+    References scripts) {
 
   /** A resource, with the selectors that exclude it. */
   public record Unselected(Manifest resource, List<Fact> evidence) {}
 
   public static Wiring read(Repository repository) {
     List<UnreadFile> unread = new ArrayList<>(repository.unread());
-    List<Container> containers = repository.readContainers();
     Overlays overlays = new Overlays(repository);
+    List<Container> containers = repository.readContainers(overlays);
+    ClusterObjects cluster = new ClusterObjects(repository, overlays);
+    KubernetesDiscovery discovery = new KubernetesDiscovery(cluster, overlays);
     List<RuleUnit> units = new RuleUnits(unread).in(repository);
-    References references =
-        new References(repository, interpretedFiles(repository, containers, units));
+    Set<String> interpreted = interpretedFiles(repository, containers, units);
+    References references = new References(repository, interpreted);
     List<Monitor> monitors = new MonitorReader(repository, overlays).all();
     List<OperatorSelection> operated =
         OperatorSelection.ofKind("Prometheus", repository, overlays, references);
@@ -59,10 +68,33 @@ public record Wiring(
 
     List<PrometheusServer> servers =
         new ArrayList<>(
-            new PrometheusFiles(repository, containers, units, references, unread).servers());
-    servers.addAll(new OperatorServers(repository, monitors).of(operated));
+            new PrometheusFiles(repository, containers, units, references, discovery, unread)
+                .servers());
+    servers.addAll(new OperatorServers(repository, monitors, discovery).of(operated));
     List<Router> routers = new Routers(repository, alertmanagers, overlays, unread).all();
 
+    return new Wiring(
+        repository,
+        containers,
+        new Hosts(containers),
+        overlays,
+        references,
+        units,
+        servers,
+        monitors,
+        routers,
+        unselected(repository, monitors, operated, alertmanagers),
+        unread,
+        cluster,
+        ScriptCommand.in(repository),
+        scripts(repository, interpreted));
+  }
+
+  private static List<Unselected> unselected(
+      Repository repository,
+      List<Monitor> monitors,
+      List<OperatorSelection> operated,
+      List<OperatorSelection> alertmanagers) {
     List<Unselected> unselected = new ArrayList<>();
     if (!operated.isEmpty()) {
       for (Monitor monitor : monitors) {
@@ -77,18 +109,16 @@ public record Wiring(
         .ofKind("AlertmanagerConfig")
         .forEach(
             each -> addIfUnselected(each, Routers.isSelected(each, alertmanagers), unselected));
-    return new Wiring(
-        repository,
-        containers,
-        new Hosts(containers),
-        overlays,
-        references,
-        units,
-        servers,
-        monitors,
-        routers,
-        unselected,
-        unread);
+    return unselected;
+  }
+
+  private static References scripts(Repository repository, Set<String> interpreted) {
+    Set<String> excluded = new TreeSet<>(interpreted);
+    repository.manifests().forEach(each -> excluded.add(each.file().id()));
+    repository.files().keySet().stream()
+        .filter(name -> FileNames.last(name).startsWith("kustomization."))
+        .forEach(excluded::add);
+    return new References(repository, excluded);
   }
 
   private static void addIfUnselected(
@@ -111,6 +141,11 @@ public record Wiring(
         .flatMap(origins -> origins)
         .map(Origin::source)
         .collect(Collectors.toSet());
+  }
+
+  /** The jobs of all servers. */
+  public List<ScrapeConfig> jobs() {
+    return servers.stream().flatMap(each -> each.jobs().stream()).toList();
   }
 
   public Optional<UnreadFile> firstUnread(Subject subject) {
@@ -163,6 +198,7 @@ public record Wiring(
           .filter(
               each ->
                   each.kind() != Router.Kind.FILE
+                      || isPutInSecret(each)
                       || (Mount.isEmbedded(each.file().id()) && !isMounted(each, containers)))
           .toList();
     }
@@ -198,6 +234,22 @@ public record Wiring(
             .toList();
     List<Origin> nearest = FileNames.nearest(file, places, Origin::source);
     return whole.stream().filter(each -> nearest.contains(each.file().origin())).toList();
+  }
+
+  /** Whether a script stores the file under the key that the operator reads. */
+  private boolean isPutInSecret(Router router) {
+    String key = "alertmanager.yaml=";
+    return commands.stream()
+        .filter(each -> each.words().contains("secret"))
+        .flatMap(
+            each ->
+                each.options("--from-file").stream()
+                    .filter(value -> value.startsWith(key))
+                    .map(
+                        value ->
+                            FileNames.resolve(
+                                each.origin().source(), value.substring(key.length()))))
+        .anyMatch(router.file().id()::equals);
   }
 
   private static boolean isMounted(Router router, List<Container> candidates) {

@@ -70,7 +70,7 @@ class OperatorAuditTest {
       matchLabels: { app: storefront }   | matchLabels: { tier: front }            | warning empty-monitor
       web-monitor, namespace: shop       | web-monitor, namespace: monitoring      | warning empty-monitor
       port: http                         | port: "80"                              | warning empty-monitor
-      job="web"                          | job="web-monitor"                       | note not-scraped
+      job="web"                          | job="web-monitor"                       | warning not-scraped
       job="web"                          | job="of-another-team"                   | ''
       up{job="web", namespace="shop"}    | max(up{job="web", namespace="shop"})    | warning not-delivered
       """)

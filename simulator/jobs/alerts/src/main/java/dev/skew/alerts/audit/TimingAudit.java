@@ -1,0 +1,85 @@
+package dev.skew.alerts.audit;
+
+import dev.skew.alerts.wiring.Router;
+import dev.skew.observe.pager.Route;
+import dev.skew.observe.pager.TimeInterval;
+import dev.skew.observe.pager.TimeInterval.Field;
+import dev.skew.observe.promql.Quotes;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Reports the routes that are muted around the clock, or that hold back urgent alerts for hours.
+ */
+record TimingAudit(Router router, List<RoutedAlert> alerts, List<AuditFinding> findings) {
+
+  private static final int DAY_MINUTES = 24 * 60;
+  private static final long HOUR_MILLIS = 3_600_000;
+
+  void run() {
+    for (RoutedAlert alert : alerts) {
+      alert.matches().stream()
+          .filter(
+              match ->
+                  match.isCertain()
+                      && alert.isLoaded()
+                      && router.receiverOf(match.route()).delivers())
+          .flatMap(match -> check(match.route(), alert).stream())
+          .forEach(each -> findings.add(each.affecting(List.of(alert.name()))));
+    }
+  }
+
+  private Optional<AuditFinding> check(Route route, RoutedAlert alert) {
+    boolean mutesActiveTimes =
+        !route.activeIntervals().isEmpty()
+            && route.muteIntervals().containsAll(route.activeIntervals());
+    if (mutesActiveTimes || coverWeek(route.muteIntervals())) {
+      return Optional.of(
+          Check.NOT_DELIVERED.warning(
+              router.originOf(route),
+              "the route to " + Quotes.quote(route.receiver()) + " is muted at all times",
+              "narrow its mute_time_intervals"));
+    }
+    if (alert.isUrgent()
+        && alert.matches().size() == 1
+        && route.grouping().waitMillis() >= HOUR_MILLIS) {
+      return Optional.of(
+          Check.NOT_DELIVERED.warning(
+              router.originOf(route),
+              "urgent alerts wait an hour or more for their first notification",
+              "shorten group_wait"));
+    }
+    return Optional.empty();
+  }
+
+  /** A day that ends at 23:59 counts as whole. */
+  private static boolean coverWeek(List<TimeInterval> intervals) {
+    List<TimeInterval.Period> weekly =
+        intervals.stream()
+            .flatMap(each -> each.periods().stream())
+            .filter(
+                each -> List.of(Field.TIMES, Field.WEEKDAYS).containsAll(each.fields().keySet()))
+            .toList();
+    return weekly.stream().map(TimeInterval.Period::location).distinct().count() == 1
+        && IntStream.range(0, 7)
+            .allMatch(day -> minutesOf(day, weekly).nextClearBit(0) >= DAY_MINUTES - 1);
+  }
+
+  private static BitSet minutesOf(int day, List<TimeInterval.Period> periods) {
+    BitSet minutes = new BitSet();
+    for (TimeInterval.Period period : periods) {
+      List<TimeInterval.Range> days =
+          period.fields().getOrDefault(Field.WEEKDAYS, List.of(new TimeInterval.Range(0, 6)));
+      List<TimeInterval.Range> times =
+          period
+              .fields()
+              .getOrDefault(Field.TIMES, List.of(new TimeInterval.Range(0, DAY_MINUTES - 1)));
+      if (days.stream().anyMatch(each -> each.first() <= day && day <= each.last())) {
+        times.forEach(each -> minutes.set(each.first(), each.last() + 1));
+      }
+    }
+    return minutes;
+  }
+}
