@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.alerts.AuditJob;
 import dev.skew.alerts.AuditRequest;
+import dev.skew.alerts.repository.Repository;
 import dev.skew.alerts.repository.RepositoryFile;
+import dev.skew.alerts.wiring.Wiring;
 import dev.skew.rehearse.scenario.SourceText;
 import java.util.List;
 import java.util.Map;
@@ -102,11 +104,19 @@ record Team(Map<String, String> files) {
   }
 
   Audit audit() {
+    return AuditJob.run(new AuditRequest(uploads(), Optional.empty()));
+  }
+
+  Wiring wiring() {
+    return Wiring.read(Repository.read(uploads()));
+  }
+
+  private List<RepositoryFile> uploads() {
     List<SourceText> texts =
         files.entrySet().stream()
             .map(each -> new SourceText(each.getKey(), each.getValue()))
             .toList();
-    return AuditJob.run(new AuditRequest(RepositoryFile.uploaded(texts), Optional.empty()));
+    return RepositoryFile.uploaded(texts);
   }
 
   /** The level and the check of each finding, separated by commas. */
