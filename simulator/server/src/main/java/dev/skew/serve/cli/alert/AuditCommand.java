@@ -14,9 +14,12 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.input.HistoryConnection;
+import dev.skew.setup.source.RenderedChart;
+import dev.skew.setup.source.Rendering;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -73,11 +76,28 @@ public final class AuditCommand extends CliCommand {
       description = "List every alert, and the silenced findings.")
   private boolean verbose;
 
+  @Option(
+      names = "--render",
+      description = "Render local charts with your helm, without downloads.")
+  private boolean renders;
+
+  @Option(names = "--values", paramLabel = "FILE", description = "Further values for --render.")
+  private List<Path> values = List.of();
+
+  @Option(
+      names = "--namespace",
+      paramLabel = "NAME",
+      description = "The namespace for --render (default: the name of the first chart).")
+  private @Nullable String namespace;
+
   @Mixin private HistoryConnection connection = new HistoryConnection();
 
   @Override
   public Integer call() {
-    Audit audit = AuditJob.run(new AuditRequest(files(), server()));
+    if (!renders && (!values.isEmpty() || namespace != null)) {
+      throw new BadInputException("--values and --namespace require --render");
+    }
+    Audit audit = AuditJob.run(new AuditRequest(renders ? rendered(files()) : files(), server()));
     if (output != null) {
       OutputFile.replace(output, String.join("\n", lines(audit, format)) + "\n");
     }
@@ -109,6 +129,20 @@ public final class AuditCommand extends CliCommand {
       }
     }
     return paths.stream().flatMap(path -> RepositoryFile.at(path).stream()).toList();
+  }
+
+  private List<RepositoryFile> rendered(List<RepositoryFile> files) {
+    Rendering rendering =
+        new Rendering(
+            System.getenv().getOrDefault("PATH", ""), values, Optional.ofNullable(namespace));
+    List<String> names =
+        files.stream().filter(each -> !each.isAuxiliary()).map(RepositoryFile::name).toList();
+    List<RepositoryFile> result = new ArrayList<>(files);
+    for (RenderedChart chart : RenderedChart.among(names, rendering)) {
+      result.removeIf(each -> chart.replaces(each.name()));
+      result.add(new RepositoryFile(chart.manifests().name(), "", chart.manifests()::text));
+    }
+    return result;
   }
 
   private Optional<AuditRequest.Server> server() {
