@@ -133,13 +133,17 @@ public final class Adoption {
             known,
             known.scrapeMillisByJob(),
             adopts ? spellings : metrics,
-            choice.assumed().stream()
-                .collect(Collectors.toMap(AssumedBinding::metric, each -> each)),
+            assumedByMetric(),
             choice::versionsFor);
 
     addAlerts(rules, traces);
-    alerts.forEach(each -> byRule.put(each.rule(), each));
+
     alerts.subList(AlertingConfig.of(groups).alerts().size(), alerts.size()).clear();
+  }
+
+  private Map<String, AssumedBinding> assumedByMetric() {
+    return choice.assumed().stream()
+        .collect(Collectors.toMap(AssumedBinding::metric, each -> each));
   }
 
   private void addAlerts(List<Rule.Alerting> rules, List<RuleTracer.Trace> traces) {
@@ -153,6 +157,7 @@ public final class Adoption {
     if (system.isEmpty() && hasSeveralGroups()) {
       alerts.forEach(AdoptedAlert::markAsOneOfMany);
     }
+    alerts.forEach(each -> byRule.put(each.rule(), each));
   }
 
   /** A product has several exporters with similar names, so a near miss of one is no mistake. */

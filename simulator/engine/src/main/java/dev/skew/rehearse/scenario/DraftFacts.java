@@ -8,9 +8,10 @@ import java.util.List;
  * @param partial whether the real system can have further parts, so that a rule which selects
  *     another name is not wrong
  * @param added the components that no input has, whose failures say nothing about the real system
+ * @param incomplete the metrics of which the real system has further series about these components
  */
-public record DraftFacts(boolean partial, List<String> added) {
-  private static final DraftFacts NONE = new DraftFacts(false, List.of());
+public record DraftFacts(boolean partial, List<String> added, List<String> incomplete) {
+  private static final DraftFacts NONE = new DraftFacts(false, List.of(), List.of());
   private static final String DOC = "What `skew init` could not take from your files.";
 
   static final Section<DraftFacts> SECTION =
@@ -27,12 +28,18 @@ public record DraftFacts(boolean partial, List<String> added) {
                   Shapes.list(Scalars.name("a component name"), 0, 100),
                   DraftFacts::added,
                   "Components that the real system may lack. Their failures are no gaps, and no drill draws them.")
+              .field(
+                  "incomplete",
+                  Shapes.list(Scalars.text(200), 0, 100),
+                  DraftFacts::incomplete,
+                  "Metrics of probes or jobs that are left out. An alert that reads one may page for a gap.")
               .makeRecord(),
           NONE,
           DOC);
 
   public DraftFacts {
     added = List.copyOf(added);
+    incomplete = List.copyOf(incomplete);
   }
 
   public static DraftFacts of(Scenario scenario) {

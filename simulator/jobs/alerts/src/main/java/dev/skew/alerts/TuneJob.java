@@ -34,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Evaluates alert rules against simulated faults. Planning is a step of its own, so that a caller
@@ -56,8 +57,10 @@ public final class TuneJob {
   public TuneJob(TuneRequest request) {
     this.request = request;
     this.wiring = WiringReport.of(request.monitoring());
-    this.rules = ruleSet(request.rules(), request.effectiveRouting());
-    this.against = request.against().map(old -> ruleSet(old, request.effectiveRouting()));
+    this.rules =
+        ruleSet(request.rules(), request.effectiveRouting())
+            .withUnsent(wiring.map(WiringReport::unsentAlerts).orElse(Map.of()));
+    this.against = request.against().map(this::earlierRules);
     this.setup = withComparisonAndNoise(faultSetup());
     this.earlierSetup =
         request.target() instanceof TuneTarget.OwnSystem own
@@ -149,13 +152,26 @@ public final class TuneJob {
     return seeds.last() - seeds.first() + 1;
   }
 
-  private RuleSet ruleSet(RuleFile file, Routing routing) {
+  private static RuleSet ruleSet(RuleFile file, Routing routing) {
     try {
-      return RuleSet.of(file, routing)
-          .withUnsent(wiring.map(WiringReport::unsentAlerts).orElse(Map.of()));
+      return RuleSet.of(file, routing);
     } catch (BadFileException e) {
       throw new BadInputException(e.problems());
     }
+  }
+
+  /**
+   * The audit holds only for the alerts that have not changed, or it would hide an edit that broke
+   * one.
+   */
+  private RuleSet earlierRules(RuleFile file) {
+    RuleSet earlier = ruleSet(file, request.effectiveRouting());
+    Map<String, String> unsent = new TreeMap<>(rules.unsent());
+    earlier.alerts().stream()
+        .filter(each -> unsent.containsKey(each.name()) && !RuleSet.contains(rules.groups(), each))
+        .toList()
+        .forEach(each -> unsent.remove(each.name()));
+    return earlier.withUnsent(unsent);
   }
 
   private Tuner.Setup faultSetup() {

@@ -63,7 +63,7 @@ public final class DraftJob {
 
   private DraftReport draftOnly() throws BadFileException {
     readSources(List.of());
-    Optional<SourceFile> routing = chooseRouting(inputs.routingFiles());
+    Optional<SourceFile> routing = chooseRouting(inputs.alerting().routingFiles());
     return draft(Corrections.parse(request.corrections()), routing);
   }
 
@@ -72,7 +72,7 @@ public final class DraftJob {
     project.requireAbsentOrDrafted(List.of(Starter.SCENARIO_FILE, Starter.PROFILE_FILE));
     Corrections corrections = StoredCorrections.update(project, request.corrections());
     readSources(project.generatedFiles());
-    Optional<SourceFile> routing = chooseRouting(inputs.routingFiles());
+    Optional<SourceFile> routing = chooseRouting(inputs.alerting().routingFiles());
     DraftReport report = draft(corrections, routing);
     AlertingFiles alerting = AlertingFiles.of(inputs, routing, report.routing(), request.sources());
     project.putDraft(report.draft(), alerting.texts(directory));
@@ -97,13 +97,13 @@ public final class DraftJob {
         routing.isPresent()
             ? Optional.of(Routing.withoutCredentials(routing.get().name(), routing.get().text()))
             : AlertingFiles.assumedRouting(inputs);
-    if (inputs.ruleFiles().isEmpty()) {
+    if (inputs.alerting().ruleFiles().isEmpty()) {
       notes.omit("Alerts, because the inputs have no rules");
     }
     Starter draft = Starter.draft(inputs, measurements, corrections, runner, notes);
     List<SourceText> rules =
-        inputs.ruleFiles().stream()
-            .map(name -> new SourceText(name, inputs.ruleText(name)))
+        inputs.alerting().ruleFiles().stream()
+            .map(name -> new SourceText(name, inputs.alerting().ruleText(name)))
             .toList();
     return new DraftReport(
         inputs.summary(),

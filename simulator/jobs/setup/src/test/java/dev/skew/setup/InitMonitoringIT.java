@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A draft exports what the team's Prometheus scrapes, under its labels. */
 class InitMonitoringIT {
@@ -27,7 +29,7 @@ class InitMonitoringIT {
       global: { scrape_interval: 10s, external_labels: { site: eu } }
       scrape_configs:
         - job_name: acme
-          static_configs: [{ targets: ["api:8080"], labels: { tier: core } }]
+          static_configs: [{ targets: ["api:8080"], labels: { tier: core, owner: ops@shop.example, api_token: s3cret } }]
           metric_relabel_configs: [{ action: drop, source_labels: [__name__], regex: "process_.*" }]
         - { job_name: sessions, static_configs: [{ targets: ["cache-metrics:9121"] }] }
       """;
@@ -50,7 +52,9 @@ class InitMonitoringIT {
   void onlyTheStatedTargetsAreScraped() throws IOException {
     draft("");
 
-    assertThat(project.profile()).contains("source: prometheus.yml:3", "site: eu");
+    assertThat(project.profile())
+        .contains("source: prometheus.yml:3", "site: eu", "ops@shop.example")
+        .doesNotContain("s3cret");
     assertThat(
             project.query(
                 "up{job='acme', instance='api:8080', tier='core'} + on () redis_up{job='sessions'}"))
@@ -84,6 +88,7 @@ class InitMonitoringIT {
             - { target_label: __address__, replacement: "blackbox:9115" }
         """);
 
+    assertThat(project.scenario()).contains("incomplete: [probe_success]");
     assertThat(report).contains("Probes that are not simulated", "other.example");
     assertThat(report + project.scenario() + project.profile()).doesNotContain("s3cret");
     assertThat(
@@ -125,19 +130,28 @@ class InitMonitoringIT {
   }
 
   @Test
-  void aVariableForTheNamespaceSelectsTheDraftedWorkloads() throws IOException {
+  void aJobOnThePortOfADatabaseScrapesNothing() throws IOException {
+    draft("- { job_name: db, static_configs: [{ targets: ['db:5432', 'cache:6379'] }] }");
+
+    assertThat(project.query("count(up{job!='client'})")).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"$NS, default", "shop, shop"})
+  void aVariableForTheNamespaceSelectsTheDraftedWorkloads(String stated, String drafted)
+      throws IOException {
     String rules =
         "groups: [{ name: a, rules: [{ alert: Down, expr: 'up{namespace=\"${NS}\"} == 0' }] }]";
 
     project.draft(
-        project.write("app.yaml", InitRepository.workload("web", "'${NS}'", "shop/web", 2)),
+        project.write("app.yaml", InitRepository.workload("web", stated, "shop/web", 2)),
         project.write("rules.yml", rules));
 
     assertThat(project.directory().resolve("out/copied-rules.yml"))
         .content()
-        .contains("default")
+        .contains(drafted)
         .doesNotContain("${NS}");
-    assertThat(project.query("count(up{namespace='default', job='web'})")).isEqualTo(2);
+    assertThat(project.query("count(up{namespace='" + drafted + "', job='web'})")).isEqualTo(2);
   }
 
   @Test

@@ -148,7 +148,8 @@ public final class Pager {
 
   private boolean isMuted(Labels alert, long atMillis) {
     return silences.stream().anyMatch(silence -> silence.mutes(alert, atMillis))
-        || routing.inhibitions().stream().anyMatch(each -> each.mutes(alert, firing.keySet()));
+        || routing.inhibitions().stream()
+            .anyMatch(each -> routing.mutes(each, alert, firing.keySet()));
   }
 
   /** Whether a group has changed or its repeat interval has elapsed ({@code notify.go}). */

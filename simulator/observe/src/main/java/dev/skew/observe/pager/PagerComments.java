@@ -30,7 +30,16 @@ final class PagerComments {
         continue;
       }
       String name = comment.group(1).strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
-      if (receivers.computeIfPresent(name, (key, receiver) -> receiver.asPager()) == null) {
+      // Among several resources of the operator, a receiver has the name of its own as a prefix.
+      List<String> named =
+          receivers.containsKey(name)
+              ? List.of(name)
+              : receivers.keySet().stream()
+                  .filter(each -> each.endsWith("/" + name) || name.endsWith("/" + each))
+                  .toList();
+      named.forEach(
+          each -> receivers.computeIfPresent(each, (key, receiver) -> receiver.asPager()));
+      if (named.isEmpty()) {
         unknown.add(
             i + 1,
             1,

@@ -78,10 +78,9 @@ public final class PagingPolicy {
   private static Stream<Labels> entering(Route route, Labels alert) {
     Map<String, String> labels = alert.toMap();
     for (LabelMatcher matcher : route.matchers()) {
-      // Other labels say what failed, and must come from the series.
-      boolean isOfRule =
-          alert.has(matcher.name()) || matcher.name().matches("team|priority|pager?|urgency");
-      if (isOfRule && !matcher.matches(alert) && !matcher.listedValues().isEmpty()) {
+      // Any other label could lead to the pager of another team.
+      boolean isUrgency = matcher.name().matches("severity|priority|pager?|urgency");
+      if (isUrgency && !matcher.matches(alert) && !matcher.listedValues().isEmpty()) {
         labels.put(matcher.name(), matcher.listedValues().get(0));
       }
     }

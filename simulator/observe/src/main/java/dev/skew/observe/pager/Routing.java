@@ -76,9 +76,22 @@ public record Routing(
   }
 
   List<Route> routesOf(Labels alert) {
+    return root.routesOf(asSent(alert));
+  }
+
+  boolean mutes(Inhibition rule, Labels target, Collection<Labels> sources) {
+    return rule.mutes(
+        asSent(target),
+        externalLabels.isEmpty() ? sources : sources.stream().map(this::asSent).toList());
+  }
+
+  private Labels asSent(Labels alert) {
+    if (externalLabels.isEmpty()) {
+      return alert;
+    }
     Map<String, String> sent = externalLabels.toMap();
     alert.forEach(sent::put);
-    return root.routesOf(Labels.of(sent));
+    return Labels.of(sent);
   }
 
   /** The default, which pages on the severities {@code page} and {@code critical}. */
@@ -181,7 +194,7 @@ public record Routing(
 
   /** Whether one alert inhibits another while it fires. */
   public boolean inhibits(Labels source, Labels target) {
-    return inhibitions.stream().anyMatch(rule -> rule.mutes(target, List.of(source)));
+    return inhibitions.stream().anyMatch(rule -> mutes(rule, target, List.of(source)));
   }
 
   /** The receiver of each matching route, as {@code amtool config routes test} lists them. */
@@ -248,7 +261,7 @@ public record Routing(
     for (int i = 0; i < inhibitions.size(); i++) {
       Inhibition rule = inhibitions.get(i);
       Optional<Labels> source =
-          firing.stream().filter(each -> rule.mutes(alert, List.of(each))).min(Labels::compareTo);
+          firing.stream().filter(each -> mutes(rule, alert, List.of(each))).min(Labels::compareTo);
       if (source.isPresent()) {
         String message =
             "the notification to %s is inhibited by %s (inhibit_rules[%s])"

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class RoutingResourceReader {
   private static final String OUTSIDE = "(outside these resources)";
   private static final String LIMITS =
-      "read without time intervals, the cluster's other routes, and the operator's matcher on the namespace; the Secret that the operator generates has all of these";
+      "read without time intervals and the operator's matcher on the namespace, and alerts that match no resource are assumed to page if they are urgent; the Secret that the operator generates has the whole routing";
 
   private final Map<String, Receiver> receivers = new LinkedHashMap<>();
   private int routeCount;
@@ -30,11 +30,13 @@ final class RoutingResourceReader {
 
   /**
    * Joins resources into one tree, in which each gets every alert that it matches. The rest of the
-   * cluster's tree is not known, and notifies nobody here.
+   * cluster's tree is not known, so the other alerts page if they are urgent, as without a routing.
    */
   Routing readAll(List<YamlValue> resources) {
     int rootId = routeCount++;
-    receivers.put(OUTSIDE, new Receiver(OUTSIDE, List.of()));
+    receivers.put(
+        OUTSIDE,
+        new Receiver(OUTSIDE, List.of(new Receiver.Integration(IntegrationType.WEBHOOK, true))));
     List<Route> branches = new ArrayList<>();
     List<Inhibition> inhibitions = new ArrayList<>();
     for (YamlValue resource : resources) {

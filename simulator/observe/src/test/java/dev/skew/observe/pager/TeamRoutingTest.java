@@ -49,9 +49,26 @@ class TeamRoutingTest {
   }
 
   @Test
-  void aNewAlertTakesTheLabelsOfARouteToThePagerButNotThoseOfASeries() throws BadFileException {
-    assertThat(PagingPolicy.labelsToPage(Routing.read("am.yml", FILE), CRITICAL))
+  void externalLabelsCountInInhibitions() throws BadFileException {
+    Routing routing =
+        Routing.read(
+            "am.yml",
+            FILE
+                + "inhibit_rules: [{ source_matchers: [site=eu, severity=critical], target_matchers: [severity=warning] }]");
+    Labels warning = Labels.of("severity", "warning");
+
+    assertThat(routing.inhibits(CRITICAL, warning)).isFalse();
+    assertThat(routing.withExternalLabels(Labels.of("site", "eu")).inhibits(CRITICAL, warning))
+        .isTrue();
+  }
+
+  @Test
+  void aNewAlertTakesTheSeverityOfARouteToThePagerButNeverItsTeam() throws BadFileException {
+    assertThat(
+            PagingPolicy.labelsToPage(Routing.read("am.yml", FILE), CRITICAL.with("team", "shop")))
         .isEqualTo(Labels.of("severity", "page", "team", "shop"));
+    assertThat(PagingPolicy.labelsToPage(Routing.read("am.yml", FILE), CRITICAL))
+        .isEqualTo(CRITICAL);
   }
 
   @Test
@@ -74,6 +91,6 @@ class TeamRoutingTest {
 
     assertThat(routing.receiversOf(CRITICAL)).containsExactly("a/pager", "b/pager");
     assertThat(routing.routesOf(CRITICAL).get(0).grouping().waitMillis()).isEqualTo(5_000);
-    assertThat(routing.undelivered(Labels.EMPTY, 0, List.of())).hasSize(1);
+    assertThat(routing.undelivered(Labels.EMPTY, 0, List.of())).isEmpty();
   }
 }

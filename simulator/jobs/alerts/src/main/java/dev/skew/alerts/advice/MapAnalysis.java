@@ -17,11 +17,13 @@ import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.scenario.DraftFacts;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Severity;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +73,12 @@ record MapAnalysis(
 
   /** Whether an alert that was not tested, or only in part, might page for an apparent gap. */
   private boolean isUntestedPage(RuleRuns alert, Verdict verdict) {
-    boolean isPartlyTested = alert.isSimulated() && !alert.gaps().isEmpty();
+    boolean isPartlyTested =
+        alert.isSimulated()
+            && (!alert.gaps().isEmpty()
+                || !Collections.disjoint(
+                    plan.adoption().of(alert.rule()).metrics(),
+                    DraftFacts.of(planner.system()).incomplete()));
     return (verdict.kind() == Verdict.Kind.NOT_TESTED || isPartlyTested)
         && planner.rules().mayPage(alert.rule())
         && planner.rules().mayNotify(alert.rule())

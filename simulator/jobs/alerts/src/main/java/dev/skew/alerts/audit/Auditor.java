@@ -63,6 +63,7 @@ public final class Auditor {
    * routing.
    */
   public static Audit ofServer(PrometheusClient client, long nowMillis, Wiring wiring) {
+    client.checkAccess();
     RunningPrometheus running = RunningPrometheus.read(client);
     Auditor auditor = new Auditor(wiring, List.of(running.server()));
     auditor.reportHealth(running);

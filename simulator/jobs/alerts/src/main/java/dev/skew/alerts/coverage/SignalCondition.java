@@ -23,6 +23,9 @@ record SignalCondition(Signal signal, Test test, double threshold, Optional<Stri
   private static final String RESULT = "result";
   private static final String SERVER_ERROR = "500";
 
+  /** A bucket bound can stand for a threshold that differs by at most this factor. */
+  private static final double BOUND_FACTOR = 3;
+
   enum Test {
     /** The share of the events that fail exceeds the threshold. */
     FAILED_SHARE_ABOVE,
@@ -89,7 +92,11 @@ record SignalCondition(Signal signal, Test test, double threshold, Optional<Stri
     double largest = binding.buckets().stream().max(Double::compare).orElse(0.0);
     Optional<Double> limit =
         binding.buckets().stream()
-            .filter(bound -> bound > 0 && bound < largest)
+            .filter(
+                bound ->
+                    bound < largest
+                        && bound >= wanted / BOUND_FACTOR
+                        && bound <= wanted * BOUND_FACTOR)
             .min(Comparator.comparingDouble(bound -> Math.max(bound / wanted, wanted / bound)));
     if (limit.isEmpty() || largest <= wanted) {
       return Optional.empty();

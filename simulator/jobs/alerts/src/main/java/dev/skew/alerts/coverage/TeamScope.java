@@ -110,6 +110,9 @@ final class TeamScope {
    */
   private Optional<LabelMatcher> namespace(String metric) {
     String label = namespaceLabel(metric);
+    boolean isStated =
+        DiscoveredTarget.of(system).stream()
+            .anyMatch(each -> each.isPod() && !each.pod().namespace().equals("default"));
     List<LabelMatcher> candidates =
         matchersOn(NAMESPACE, EXPORTED_NAMESPACE)
             .map(each -> LabelMatcher.of(each.kind(), label, each.value()))
@@ -119,7 +122,7 @@ final class TeamScope {
         .or(
             () ->
                 mostCommon(candidates.stream())
-                    .filter(any -> 2 * candidates.size() >= selectors.size()));
+                    .filter(any -> !isStated && 2 * candidates.size() >= selectors.size()));
   }
 
   /** A shared exporter has a namespace of its own, which can move that of its series aside. */

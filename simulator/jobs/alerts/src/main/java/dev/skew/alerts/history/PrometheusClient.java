@@ -19,7 +19,9 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
@@ -49,6 +51,7 @@ public final class PrometheusClient {
   }
 
   private final HttpTransport transport;
+  private final Map<String, Optional<ApiResponse>> statuses = new ConcurrentHashMap<>();
   private final RemoteEndpoint endpoint;
   private final int retries;
   private final Backoff backoff;
@@ -75,7 +78,12 @@ public final class PrometheusClient {
 
   /** Reads a status endpoint, which compatible servers and proxies need not offer. */
   Optional<ApiResponse> status(String name) {
-    return optional("status/" + name, "");
+    return statuses.computeIfAbsent(name, key -> optional("status/" + key, ""));
+  }
+
+  /** The data of the endpoint {@code status/config}, if the server offers it. */
+  public Optional<JsonNode> configuration() {
+    return status("config").map(ApiResponse::data);
   }
 
   private Optional<ApiResponse> optional(String path, String parameters) {

@@ -53,6 +53,10 @@ public record KnownExporter(
     return container.program().equals("node") ? Optional.empty() : named(container.program());
   }
 
+  public static Optional<KnownExporter> ofServer(String image) {
+    return ALL.stream().filter(each -> each.servers.stream().anyMatch(image::contains)).findFirst();
+  }
+
   public static Optional<KnownExporter> named(String name) {
     return ALL.stream().filter(each -> each.names.matcher(name).find()).findFirst();
   }

@@ -45,7 +45,7 @@ public record RunningPrometheus(
   public record DownTarget(String job, String error) {}
 
   public static RunningPrometheus read(PrometheusClient client) {
-    client.checkAccess();
+
     Origin origin = Origin.measured(client.endpoint().toString());
     Optional<JsonNode> rules = client.state("rules");
     List<RuleUnit> units = new ArrayList<>();
@@ -207,7 +207,7 @@ public record RunningPrometheus(
   private static PrometheusServer.Alerting alerting(PrometheusClient client, Origin origin) {
     PrometheusServer.Alerting configured =
         client
-            .state("status/config")
+            .configuration()
             .flatMap(data -> parse(data.path("yaml").asText(), origin))
             .map(PrometheusFiles::alerting)
             .orElse(PrometheusServer.Alerting.UNKNOWN);

@@ -12,7 +12,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SignalConditionTest {
 
   @ParameterizedTest
-  @CsvSource({"'0.3, 1.5, 10', 1.5", "'0.5, 1, 2.5', 1", "'0.1, 0.8, 30', 0.8"})
+  @CsvSource({
+    "'0.3, 1.5, 10', 1.5",
+    "'0.5, 1, 2.5', 1",
+    "'0.1, 0.8, 30', 0.8",
+    "'0.005, 0.05, 5', none"
+  })
   void aPercentileIsComparedWithABucketBound(String buckets, String limit) throws BadFileException {
     String profile =
         "metrics: [{ name: took_seconds, signal: request_duration, buckets: [%s] }]"
@@ -22,6 +27,6 @@ class SignalConditionTest {
     SignalCondition slow =
         new SignalCondition(binding.signal(), SignalCondition.Test.P95_ABOVE, 1, Optional.empty());
 
-    assertThat(slow.expressionFor(binding).orElseThrow()).endsWith("> " + limit);
+    assertThat(slow.expressionFor(binding).orElse("> none")).endsWith("> " + limit);
   }
 }

@@ -1,9 +1,11 @@
 package dev.skew.setup.draft;
 
+import dev.skew.alerts.wiring.Relabeling;
 import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.setup.question.Weights;
 import dev.skew.setup.read.MonitoringInputs;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,16 @@ final class MonitoringDraft {
     return probes;
   }
 
+  /**
+   * The metrics of which Prometheus has series that could show a failure, and that the draft lacks.
+   */
+  List<String> incompleteMetrics() {
+    List<String> metrics =
+        new ArrayList<>(probes.isIncomplete() ? List.of("probe_success") : List.of());
+    stated.filter(StatedScrapes::scrapesServerBesideExporter).ifPresent(any -> metrics.add("up"));
+    return metrics;
+  }
+
   void addTo(ProfileFile profile) {
     stated.ifPresent(each -> addJobs(each, profile));
     stated
@@ -50,6 +62,15 @@ final class MonitoringDraft {
 
   private void addJobs(StatedScrapes scrapes, ProfileFile profile) {
     profile.set(ScrapeSettingsText.ofServer(scrapes.server()));
+    for (Relabeling.Step step : scrapes.server().alerting().relabeling().steps()) {
+      if (step.config().map(each -> !each.sourceLabels().isEmpty()).orElse(true)) {
+        notes.ask(
+            Weights.SKIPPED_ALERTING,
+            "Runs route alerts without these relabeling steps",
+            "trust skew audit for the receivers",
+            ScrapeSettingsText.source(step.origin()));
+      }
+    }
     scrapes
         .ofServices()
         .forEach(
@@ -73,8 +94,11 @@ final class MonitoringDraft {
         .targets()
         .forEach(each -> each.labels().value("job").ifPresent(otherJobs::add));
     for (Scrape each : scrapes.unexplained()) {
-      each.jobLabel().ifPresent(otherJobs::remove);
-      notes.omit("Jobs with targets that match nothing in the draft", each.job().name());
+      // Discovery also stands for the targets outside the repository.
+      if (each.job().targets().stream().allMatch(target -> target.workload().isEmpty())) {
+        each.jobLabel().ifPresent(otherJobs::remove);
+        notes.omit("Jobs with targets that match nothing in the draft", each.job().name());
+      }
     }
     profile.reserveJobs(otherJobs);
     if (scrapes.isComplete()) {

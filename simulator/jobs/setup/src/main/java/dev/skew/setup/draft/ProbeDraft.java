@@ -33,12 +33,15 @@ final class ProbeDraft {
   /** The path that is probed at each service, other than the root. Never iterated. */
   private final Map<Node, String> healthPaths = new HashMap<>();
 
+  private boolean isIncomplete;
+
   ProbeDraft(List<Scrape> probes, ScrapeMatcher matcher, Notes notes) {
     this.matcher = matcher;
     this.notes = notes;
     for (Scrape each : probes) {
       Optional<String> url = byUrl.size() < MAX_PROBES ? simulatedUrl(each) : Optional.empty();
       if (url.isEmpty() || byUrl.putIfAbsent(url.get(), each) != null) {
+        isIncomplete = true;
         notes.ask(
             Weights.UNMATCHED_PROBE,
             "Probes that are not simulated, and that may notice a failure",
@@ -105,6 +108,10 @@ final class ProbeDraft {
           service.name + path);
     }
     return healthPaths.computeIfAbsent(service, key -> path).equals(path);
+  }
+
+  boolean isIncomplete() {
+    return isIncomplete;
   }
 
   boolean isEmpty() {

@@ -48,11 +48,11 @@ final class ScenarioText {
       List<Node> order,
       Load load,
       Optional<Platform.Layout> layout,
-      ProbeDraft probes,
+      MonitoringDraft monitoring,
       Notes notes) {
-    ScenarioText text = new ScenarioText(order, load, probes, notes);
+    ScenarioText text = new ScenarioText(order, load, monitoring.probes(), notes);
     text.yaml.put("name", "my-system").put("duration", "5m").blankLine();
-    text.draft();
+    text.draft(monitoring.incompleteMetrics());
     text.topology(layout);
     order.stream()
         .filter(each -> !each.sections.isEmpty())
@@ -64,13 +64,17 @@ final class ScenarioText {
     return text.yaml.toString();
   }
 
-  private void draft() {
+  private void draft(List<String> incomplete) {
     List<String> added =
         order.stream().filter(each -> each.isAdded).map(each -> each.name).toList();
     yaml.comment(
         "Remove partial once this describes your whole system"
             + (added.isEmpty() ? "." : ", and from added what it really has."));
-    yaml.source(YamlText.compact(Entries.of("draft", Entries.of("partial", true, "added", added))))
+    yaml.source(
+            YamlText.compact(
+                Entries.of(
+                    "draft",
+                    Entries.of("partial", true, "added", added, "incomplete", incomplete))))
         .blankLine();
   }
 

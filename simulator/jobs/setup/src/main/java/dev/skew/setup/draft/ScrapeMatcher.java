@@ -15,10 +15,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the part of a draft that an address or a discovered workload stands for. */
 record ScrapeMatcher(Inventory inventory, Nodes nodes, Wiring wiring) {
+  private static final Pattern OTHER_HOST =
+      Pattern.compile("(?<![\\w.-])(?!localhost)[a-z][\\w.-]*+:\\d|://(?!localhost)[a-z]");
   private static final List<String> DOCKER_HOST = List.of("host.docker.internal", "172.17.0.1");
 
   /** The deployed programs at a target, including those that the draft leaves out. */
@@ -80,8 +83,8 @@ record ScrapeMatcher(Inventory inventory, Nodes nodes, Wiring wiring) {
   }
 
   /**
-   * The server that an exporter watches: the only one of its product, or the one that its settings
-   * name.
+   * The server that an exporter watches: the one that its settings name, or else the only one of
+   * its product.
    */
   Optional<Node> serverOf(KnownExporter exporter, List<Component> running) {
     List<Node> servers =
@@ -98,10 +101,14 @@ record ScrapeMatcher(Inventory inventory, Nodes nodes, Wiring wiring) {
             .flatMap(
                 each -> Stream.of(each.value().replaceAll("\\w++://", " ").split("[^\\w-]+", -1)))
             .toList();
+    boolean namesHost =
+        running.stream()
+            .flatMap(each -> each.settings().stream())
+            .anyMatch(each -> OTHER_HOST.matcher(each.value()).find());
     return servers.stream()
         .filter(
             each ->
-                servers.size() == 1
+                (servers.size() == 1 && !namesHost)
                     || !Collections.disjoint(words, each.component.listener().hosts()))
         .findFirst();
   }

@@ -21,16 +21,19 @@ final class ScrapeSettingsText {
   private static final long MIN_INTERVAL_MILLIS = 1_000;
   private static final long MAX_INTERVAL_MILLIS = 3_600_000;
 
-  /** Names and addresses. Any other value could be a secret, or be taken for a placeholder. */
-  private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\w .:/()-]{1,200}");
+  /** Any other value could be a URL with a secret, or be taken for a placeholder. */
+  private static final Pattern PLAIN = Pattern.compile("(?!.*:.*@)[^$?\\p{Cc}]{1,200}");
+
+  private static final Pattern OF_SECRET = Pattern.compile("(?i).*(token|secret|passw|key$).*");
 
   private static final List<String> OF_POD =
       List.of("instance", "namespace", "pod", "container", "node");
 
   private ScrapeSettingsText() {}
 
+  /** A label that alert relabeling gives every alert counts as an external one. */
   static Map<String, Object> ofServer(PrometheusServer server) {
-    Map<String, String> external = plainLabels(server.alerting().externalLabels());
+    Map<String, String> external = plainLabels(server.alerting().send(PartialLabels.NONE).labels());
     Map<String, Object> settings =
         Entries.of("external_labels", external.isEmpty() ? null : external);
     if (server.rules() instanceof RulePatterns patterns) {
@@ -104,6 +107,7 @@ final class ScrapeSettingsText {
         .removeIf(
             each ->
                 !Quotes.isLegacyLabelName(each.getKey())
+                    || OF_SECRET.matcher(each.getKey()).matches()
                     || !PLAIN.matcher(each.getValue()).matches());
     return plain;
   }

@@ -190,7 +190,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     }
     nodes.with(Node.Role.INGRESS).forEach(profile::nameRoutes);
     return new Starter(
-        ScenarioText.of(order, load, layout, monitoring.probes(), notes),
+        ScenarioText.of(order, load, layout, monitoring, notes),
         profile.text(),
         DraftGraph.of(order),
         true);

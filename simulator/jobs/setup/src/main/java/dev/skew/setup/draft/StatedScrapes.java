@@ -5,6 +5,7 @@ import dev.skew.alerts.wiring.PrometheusServer;
 import dev.skew.alerts.wiring.RulePatterns;
 import dev.skew.alerts.wiring.TargetPrograms;
 import dev.skew.rehearse.init.Component;
+import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.setup.read.MonitoringInputs;
 import java.util.ArrayList;
@@ -77,8 +78,7 @@ final class StatedScrapes {
     List<Component> components = matcher.componentsAt(scrape.target());
     Optional<Node> node = matcher.nodeOf(components).or(() -> measuredNode(scrape));
     Optional<KnownExporter> exporter = programs.identify(scrape.job(), scrape.target());
-    if (scrape.job().path().equals(ScrapeJob.BLACKBOX.path())
-        || scrape.target().probedUrl().filter(url -> url.startsWith("http")).isPresent()) {
+    if (isProbe(scrape, exporter)) {
       probes.add(scrape);
     } else if (node.isPresent()) {
       addDirect(scrape, node.get());
@@ -88,6 +88,15 @@ final class StatedScrapes {
         || !isKnownProgram(scrape, components)) {
       unexplained.add(scrape);
     }
+  }
+
+  /** Other exporters also take their server as a parameter. */
+  private static boolean isProbe(Scrape scrape, Optional<KnownExporter> exporter) {
+    boolean hasTarget =
+        scrape.job().path().equals(ScrapeJob.BLACKBOX.path())
+            || scrape.target().probedUrl().filter(url -> url.startsWith("http")).isPresent();
+    return hasTarget
+        && (exporter.isEmpty() || exporter.equals(KnownExporter.ofMetric("probe_success")));
   }
 
   /** A server lists its targets by IP address, so only their labels tell the service. */
@@ -135,11 +144,20 @@ final class StatedScrapes {
   }
 
   private void addDirect(Scrape scrape, Node node) {
+    // These stores have no metrics page, so whatever answers beside them is an exporter.
+    Optional<KnownExporter> sidecar =
+        KnownExporter.ofServer(node.component.image())
+            .filter(each -> node.holdsData() && !each.upMetric().isEmpty());
+    if (isOnClientPort(scrape, node)
+        && (sidecar.isPresent() || node.carriesMessages() || Pools.isPooled(node.name))) {
+      return;
+    }
     if (node.role() != Node.Role.SYSTEM) {
+      sidecar.ifPresent(each -> exporters.put(node, each));
       ofServices.computeIfAbsent(node, key -> new ArrayList<>()).add(scrape);
       return;
     }
-    // A target on the port of a database's own protocol has no metrics.
+
     List<ScrapeJob> jobs = ScrapeJob.ofRole(node.name);
     Optional<ScrapeJob> job =
         scrape.target().workload().isPresent()
@@ -156,6 +174,31 @@ final class StatedScrapes {
     job.map(each -> ofJobs.computeIfAbsent(each, key -> new ArrayList<>()))
         .orElse(unexplained)
         .add(scrape);
+  }
+
+  private static boolean isOnClientPort(Scrape scrape, Node node) {
+    return node.product.isPresent()
+        && scrape
+            .target()
+            .address()
+            .filter(each -> each.port().matches("\\d{1,5}"))
+            .flatMap(each -> Products.byPort(Integer.parseInt(each.port())))
+            .equals(node.product);
+  }
+
+  /**
+   * Whether a service with an exporter is also the target of another job, which the draft leaves
+   * out.
+   */
+  boolean scrapesServerBesideExporter() {
+    return exporters.keySet().stream()
+        .anyMatch(
+            node ->
+                ofServices.getOrDefault(node, List.of()).stream()
+                        .map(Scrape::jobLabel)
+                        .distinct()
+                        .count()
+                    > 1);
   }
 
   private void addExporter(Scrape scrape, KnownExporter exporter, List<Component> running) {

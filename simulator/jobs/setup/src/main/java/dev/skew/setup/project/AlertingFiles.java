@@ -46,11 +46,11 @@ public record AlertingFiles(
       List<Source> sources) {
     List<Path> rules = new ArrayList<>();
     List<String> copied = new ArrayList<>();
-    for (String name : inputs.ruleFiles()) {
+    for (String name : inputs.alerting().ruleFiles()) {
       if (canBeReadAgain(Path.of(name))) {
         rules.add(Path.of(name));
       } else {
-        copied.add(inputs.ruleText(name));
+        copied.add(inputs.alerting().ruleText(name));
       }
     }
     for (Source source : sources) {
@@ -91,7 +91,7 @@ public record AlertingFiles(
 
   /** A routing in which the team's own severities page, if nothing would page without it. */
   public static Optional<String> assumedRouting(Inputs inputs) {
-    return inputs.routingFiles().isEmpty()
+    return inputs.alerting().routingFiles().isEmpty()
         ? PresumedPages.routingFile(inputs.rules())
         : Optional.empty();
   }

@@ -3,12 +3,9 @@ package dev.skew.setup.read;
 import dev.skew.alerts.evidence.Origin;
 import dev.skew.alerts.wiring.PrometheusServer;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.YamlData;
-import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.HelmTemplate;
 import dev.skew.observe.alert.RuleDocument;
-import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.init.InitException;
@@ -17,7 +14,6 @@ import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Platform;
 import dev.skew.rehearse.meter.Sentences;
-import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.setup.question.Weights;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
@@ -29,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,9 +40,7 @@ public final class Inputs {
       "(.*/)?(Chart|kustomization|helmfile|.*(compose|values|env|prod|stag|dev).*)\\.ya?ml|.*Kustomization|.*gotmpl";
   private static final Pattern NO_TEMPLATE =
       Pattern.compile("(?m)# Source: |^kind: (HelmRelease|Application)");
-  private static final Pattern NAMESPACE_VARIABLE =
-      Pattern.compile("(namespace *=~? *\\\\?[\"'])(\\$\\{\\w+}|\\$[A-Z_]+)(?=\\\\?[\"'])");
-  private static final String FILLED_NAMESPACE = "Variables that stand for the namespace default";
+
   static final String TEMPLATE =
       "an unrendered Helm template; run helm template CHART > manifests.yaml and pass that file";
 
@@ -56,16 +49,14 @@ public final class Inputs {
   private final List<Platform> platforms =
       Plugins.of(InitSupport.class).stream().flatMap(each -> each.platform().stream()).toList();
   private final List<SourceFile> composeFiles = new ArrayList<>();
-  private final List<RuleGroup> groups = new ArrayList<>();
   private final List<RuleGroup> queries = new ArrayList<>();
-  private final List<SourceFile> routingFiles = new ArrayList<>();
-  private final Map<String, List<RuleDocument>> ruleDocuments = new TreeMap<>();
   private final Map<YamlValue, SourceFile> objects = new LinkedHashMap<>();
   private final List<String> foundPaths = new ArrayList<>();
   private final Unread unread = new Unread();
   private final Environments environments;
   private final Optional<Renderer> renderer;
   private final MonitoringInputs monitoring;
+  private final AlertingInputs alerting;
   private String environment = Environments.DEFAULT;
 
   /** Whether the user has named a file with workloads, which then stands for what is unread. */
@@ -88,6 +79,7 @@ public final class Inputs {
     this.notes = notes;
     this.environments = new Environments(environment);
     this.renderer = renderer;
+    this.alerting = new AlertingInputs(documents, notes);
     this.monitoring = new MonitoringInputs(environments);
   }
 
@@ -199,7 +191,8 @@ public final class Inputs {
     Documents.VARIABLE_NAMESPACE
         .matcher(file.text())
         .results()
-        .forEach(each -> notes.assume(FILLED_NAMESPACE, each.group(2)));
+        .forEach(
+            each -> notes.assume("Variables that stand for the namespace default", each.group(2)));
     Set<InputKind> kinds = EnumSet.noneOf(InputKind.class);
     List<RuleDocument> rules = new ArrayList<>();
     for (YamlValue document : documents.of(file)) {
@@ -217,74 +210,17 @@ public final class Inputs {
       }
     }
     if (!rules.isEmpty()) {
-      addRules(withNamespace(file));
+      alerting.addRuleFile(file);
     }
-    if (hasValidRouting(file)) {
-      routingFiles.add(file);
+    if (alerting.addRouting(file)) {
       kinds.add(InputKind.ROUTING);
     }
     kinds.forEach(this::count);
     return !kinds.isEmpty();
   }
 
-  private void addRules(SourceFile file) throws BadFileException {
-    RuleFile read =
-        RuleFile.read(file.name(), Documents.yaml(file), MonitoringProfile.DEFAULT.dialect());
-    groups.addAll(read.groups());
-    read.skipped()
-        .forEach(
-            each ->
-                notes.ask(
-                    Weights.SKIPPED_ALERTING,
-                    "Rules that cannot be evaluated",
-                    "skew check lists them all",
-                    each.name() + " (" + each.reason() + ")"));
-    ruleDocuments.put(
-        file.name(),
-        documents.of(file).stream().flatMap(each -> RuleDocument.in(each).stream()).toList());
-  }
-
-  /**
-   * Workloads whose namespace is set at deployment are drafted in the default one, so their rules
-   * must select that.
-   */
-  private SourceFile withNamespace(SourceFile file) {
-    Matcher variable = NAMESPACE_VARIABLE.matcher(file.text());
-    if (!variable.find()) {
-      return file;
-    }
-    notes.assume(FILLED_NAMESPACE, variable.group(2));
-    return new SourceFile.Rendered(file.name(), variable.replaceAll("$1default"));
-  }
-
-  /** Only the rules, since the rest of an object can hold secrets. */
-  private static String text(RuleDocument rules) {
-    YamlValue object = rules.body().parent();
-    Map<String, Object> copy = new LinkedHashMap<>();
-    Stream.of("apiVersion", "kind").forEach(key -> copy.put(key, object.textAt(key)));
-    copy.put("metadata", Map.of("name", object.textAt("metadata", "name")));
-    copy.put("spec", YamlData.of(rules.body()));
-    return YamlText.block(rules.kind().isEmpty() ? YamlData.of(rules.body()) : copy);
-  }
-
-  private boolean hasValidRouting(SourceFile file) {
-    if (!Routing.isConfiguration(file.text())) {
-      return false;
-    }
-    try {
-      Routing.read(file.name(), file.text());
-      return true;
-    } catch (BadFileException e) {
-      // The OpenTelemetry Collector has receivers too, but no route.
-      if (file.text().contains("route:")) {
-        notes.ask(
-            Weights.SKIPPED_ALERTING,
-            "Invalid Alertmanager configurations were skipped",
-            "skew check " + file.name() + " shows why",
-            file.name());
-      }
-      return false;
-    }
+  public AlertingInputs alerting() {
+    return alerting;
   }
 
   public MonitoringInputs monitoring() {
@@ -295,16 +231,17 @@ public final class Inputs {
    * Adds the rules and the routing that have no file of their own. Call it once, after all other
    * inputs.
    */
-  public void addEmbeddedAlerting() {
+  public void addEmbeddedAlerting() throws BadFileException {
     boolean isCompose = Manifests.applications(objects.keySet()).isEmpty();
     monitoring
         .embeddedRules(isCompose ? composeFiles : List.of(), environment)
         .forEach(this::addIfValid);
-    if (groups.isEmpty()) {
+    alerting.fillNamespaces(objects.keySet());
+    if (alerting.groups().isEmpty()) {
       monitoring.loadedRules().forEach(this::addIfValid);
     }
     monitoring
-        .otherRuleFiles(groups)
+        .otherRuleFiles(alerting.groups())
         .forEach(
             name ->
                 notes.ask(
@@ -317,24 +254,10 @@ public final class Inputs {
         .filter(Origin::isInFile)
         .distinct()
         .forEach(each -> count(InputKind.PROMETHEUS_CONFIGURATION));
-    settleRouting();
-  }
-
-  /** One part of a routing tree would call the alerts of the other parts undelivered. */
-  private void settleRouting() {
-    if (routingFiles.stream().anyMatch(monitoring::isPartOfRouting)) {
-      routingFiles.forEach(
-          each ->
-              notes.ask(
-                  Weights.SKIPPED_ALERTING,
-                  "The routing is spread over several files, so runs route by severity",
-                  "pass the Secret that the operator generates to --routing",
-                  each.name()));
-      routingFiles.clear();
-    } else if (routingFiles.isEmpty()) {
+    if (alerting.routingFiles().isEmpty()) {
       monitoring.embeddedRouting(environment).ifPresent(this::addIfValid);
     }
-    routingFiles.sort(monitoring.routingOrder());
+    alerting.settleRouting(monitoring);
   }
 
   /** Counts an input for the summary. */
@@ -453,23 +376,6 @@ public final class Inputs {
 
   /** The rules, followed by the queries of dashboards. */
   public List<RuleGroup> rules() {
-    return Stream.concat(groups.stream(), queries.stream()).toList();
-  }
-
-  /** The files that have a valid Alertmanager configuration. */
-  public List<SourceFile> routingFiles() {
-    return List.copyOf(routingFiles);
-  }
-
-  /** The rules in one of the {@link #ruleFiles}, as a file without its other objects. */
-  public String ruleText(String file) {
-    return ruleDocuments.getOrDefault(file, List.of()).stream()
-        .map(each -> "---\n" + text(each))
-        .collect(Collectors.joining());
-  }
-
-  /** The names of the files that have rules. */
-  public List<String> ruleFiles() {
-    return groups.stream().map(RuleGroup::file).distinct().toList();
+    return Stream.concat(alerting.groups().stream(), queries.stream()).toList();
   }
 }
