@@ -8,10 +8,12 @@ import java.util.List;
  * @param partial whether the real system can have further parts, so that a rule which selects
  *     another name is not wrong
  * @param added the components that no input has, whose failures say nothing about the real system
+ * @param guessed the components of which no input says how users or jobs depend on them
  * @param incomplete the metrics of which the real system has further series about these components
  */
-public record DraftFacts(boolean partial, List<String> added, List<String> incomplete) {
-  private static final DraftFacts NONE = new DraftFacts(false, List.of(), List.of());
+public record DraftFacts(
+    boolean partial, List<String> added, List<String> guessed, List<String> incomplete) {
+  private static final DraftFacts NONE = new DraftFacts(false, List.of(), List.of(), List.of());
   private static final String DOC = "What `skew init` could not take from your files.";
 
   static final Section<DraftFacts> SECTION =
@@ -29,6 +31,11 @@ public record DraftFacts(boolean partial, List<String> added, List<String> incom
                   DraftFacts::added,
                   "Components that the real system may lack. Their failures are no gaps, and no drill draws them.")
               .field(
+                  "guessed",
+                  Shapes.list(Scalars.name("a component name"), 0, 100),
+                  DraftFacts::guessed,
+                  "Components whose share of the requests, or whose schedule, no input states. A map says so at their gaps.")
+              .field(
                   "incomplete",
                   Shapes.list(Scalars.text(200), 0, 100),
                   DraftFacts::incomplete,
@@ -39,6 +46,7 @@ public record DraftFacts(boolean partial, List<String> added, List<String> incom
 
   public DraftFacts {
     added = List.copyOf(added);
+    guessed = List.copyOf(guessed);
     incomplete = List.copyOf(incomplete);
   }
 

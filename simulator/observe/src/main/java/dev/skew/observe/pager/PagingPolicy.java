@@ -89,6 +89,11 @@ public final class PagingPolicy {
         Stream.of(changed), route.routes().stream().flatMap(child -> entering(child, changed)));
   }
 
+  public static boolean hasPager(Routing routing) {
+    return routing.receivers().keySet().stream()
+        .anyMatch(name -> isPaging(routing, name, Labels.of("severity", "critical")));
+  }
+
   /** Why none of an alert's receivers pages; empty if one does. */
   public static Optional<String> whyNotPaging(Routing routing, Labels alert) {
     List<String> receivers = routing.receiversOf(alert);

@@ -81,7 +81,7 @@ record MapAnalysis(
                     DraftFacts.of(planner.system()).incomplete()));
     return (verdict.kind() == Verdict.Kind.NOT_TESTED || isPartlyTested)
         && planner.rules().mayPage(alert.rule())
-        && planner.rules().mayNotify(alert.rule())
+        && planner.rules().mayReachPager(alert.rule())
         && !ExpressionTraits.isHeartbeat(alert.rule());
   }
 
@@ -104,7 +104,7 @@ record MapAnalysis(
             planner.components(),
             outcomes,
             rules.runs().get(0).setIndex(),
-            rules.ruleSet().alerts(),
+            rules.ruleSet(),
             names,
             assumed,
             symptoms,

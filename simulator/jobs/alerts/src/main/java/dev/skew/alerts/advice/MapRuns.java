@@ -139,7 +139,7 @@ final class MapRuns {
             planner.components(),
             outcomes,
             RuleRuns.TUNED,
-            planner.rules().current().alerts(),
+            planner.rules().current(),
             rules,
             Set.of(),
             List.of(),

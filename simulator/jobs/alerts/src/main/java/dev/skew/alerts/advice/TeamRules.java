@@ -69,14 +69,19 @@ final class TeamRules {
     return Optional.ofNullable(untested.get(rule));
   }
 
-  /** False if an alert is never sent, or if the routing drops it whatever its series are. */
-  boolean mayNotify(Rule.Alerting rule) {
+  /**
+   * False if an alert is never sent, or if the routing has no pager or drops it whatever its series
+   * are.
+   */
+  boolean mayReachPager(Rule.Alerting rule) {
     DeliveryCheck delivery =
         new DeliveryCheck(current().routing(), new SelectorCoverage(List.of(), List.of()));
     boolean isDropped =
         delivery.timeLimits(rule).isEmpty()
             && delivery.whyUndeliveredDuring(rule, 0, 0).isPresent();
-    return !isDropped && !current().unsent().containsKey(rule.name());
+    return PagingPolicy.hasPager(current().routing())
+        && !isDropped
+        && !current().unsent().containsKey(rule.name());
   }
 
   PresumedPages presumed() {

@@ -40,6 +40,13 @@ record EndpointAudit(Wiring wiring, List<AuditFinding> findings) {
   void run() {
     for (ScrapeConfig job : wiring.jobs()) {
       checkAllDropped(job);
+      if (job.readsStatusPage()) {
+        findings.add(
+            Check.WRONG_PATH.warning(
+                job.origin(),
+                job.path() + " is a status page, which is not in the format of Prometheus",
+                "scrape the exporter of that server instead"));
+      }
       if (job.settings().filter(each -> each.mentions("__metrics_path__")).isEmpty()) {
         job.targets().forEach(target -> checkTarget(job, target));
       }

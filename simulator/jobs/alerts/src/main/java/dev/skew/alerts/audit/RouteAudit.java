@@ -10,7 +10,6 @@ import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Receiver;
 import dev.skew.observe.pager.Route;
-import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.Quotes;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
@@ -249,12 +248,7 @@ final class RouteAudit {
   }
 
   private void checkPager() {
-    Routing routing = router.routing();
-    Labels urgent = Labels.of(SEVERITY, "critical");
-    boolean hasPager =
-        routing.receivers().keySet().stream()
-            .anyMatch(name -> PagingPolicy.isPaging(routing, name, urgent));
-    if (!hasPager
+    if (!PagingPolicy.hasPager(router.routing())
         && alerts.stream().anyMatch(each -> each.isUrgent() && !each.receivers().isEmpty())) {
       findings.add(
           Check.NO_PAGER.at(

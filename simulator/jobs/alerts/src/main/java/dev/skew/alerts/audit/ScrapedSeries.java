@@ -37,6 +37,7 @@ final class ScrapedSeries implements SeriesLookup {
   private final TargetPrograms programs;
   private final TargetAudit addresses;
   private final Scrapes scrapes;
+  private final NodeCollectors collectors;
   private final List<Container> exportersBeside;
   private final boolean hasUnreadJobs;
   private final Set<String> selectedJobs; // never iterated
@@ -53,6 +54,7 @@ final class ScrapedSeries implements SeriesLookup {
     this.addresses = new TargetAudit(wiring, server);
     this.scrapes = new Scrapes(server, programs);
     this.all = scrapes.all();
+    this.collectors = new NodeCollectors(wiring.hosts());
     List<String> deployment =
         server.container().stream()
             .flatMap(each -> each.definitions().stream())
@@ -110,6 +112,11 @@ final class ScrapedSeries implements SeriesLookup {
     List<Scrape> exporting = exporter.map(each -> thoseThatMayRun(each, selected)).orElse(selected);
     if (exporting.isEmpty()) {
       return withoutExporter(exporter.orElseThrow(), selected);
+    }
+    Optional<Presence> uncollected =
+        collectors.check(selector.metric(), exporting).filter(any -> doubts().isEmpty());
+    if (uncollected.isPresent()) {
+      return uncollected.get();
     }
     List<Scrape> keeping =
         exporting.stream().filter(each -> each.series(selector).droppedAt().isEmpty()).toList();

@@ -25,7 +25,7 @@ public final class Components {
   private final CallGraph graph;
   private final Map<String, String> kinds = new LinkedHashMap<>();
   private final Usage usage;
-  private final List<String> added;
+  private final DraftFacts draft;
 
   /** A call, a route or a delivery from one component to another. */
   public record Edge(String from, String to) {}
@@ -40,13 +40,18 @@ public final class Components {
           each.component(), each.target().values().getOrDefault("type", each.component()));
     }
     kinds.remove(Targets.SYSTEM);
-    this.added = DraftFacts.of(system).added();
+    this.draft = DraftFacts.of(system);
     this.usage = new Usage(graph, hasServices ? system.workloads() : List.of());
   }
 
   /** Whether a draft has added a component that the real system may lack. */
   public boolean isAdded(String component) {
-    return added.contains(component);
+    return draft.added().contains(component);
+  }
+
+  /** Whether a draft has guessed how much depends on a component. */
+  public boolean isGuessed(String component) {
+    return draft.guessed().contains(component);
   }
 
   private static String label(Kind kind) {

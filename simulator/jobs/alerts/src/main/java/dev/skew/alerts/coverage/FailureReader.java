@@ -6,6 +6,8 @@ import dev.skew.alerts.trial.TrialOutcome;
 import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.rule.RuleInputs;
+import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Severity;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +30,7 @@ public record FailureReader(
     Components components,
     List<TrialOutcome> outcomes,
     int ruleSet,
-    List<Rule.Alerting> rules,
+    RuleSet team,
     List<String> names,
     Set<String> assumed,
     List<SymptomRule> symptoms,
@@ -114,6 +116,8 @@ public record FailureReader(
    * fault. If it is quiet otherwise and reads what the suggested rule reads, its severity is.
    */
   private Optional<String> ownAlert(List<CausedAlerts> caused, Optional<SymptomRule> catcher) {
+    List<Rule.Alerting> rules = team.alerts();
+    RuleInputs.Resolver inputs = new RuleInputs.Resolver(team.groups());
     List<Integer> firing =
         IntStream.range(0, rules.size())
             .boxed()
@@ -134,7 +138,9 @@ public record FailureReader(
             .filter(
                 rule ->
                     !noisy.contains(rule)
-                        && catcher.filter(each -> each.readsLike(rules.get(rule))).isPresent());
+                        && catcher
+                            .filter(each -> each.readsLike(inputs.of(rules.get(rule))))
+                            .isPresent());
     return Stream.concat(urgent, alike).findFirst().map(names::get);
   }
 

@@ -2,10 +2,16 @@ package dev.skew.alerts.coverage;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.binding.Binding;
+import dev.skew.observe.promql.Expr;
 import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.DraftFacts;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.RuleInputs;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.world.application.Kind;
+import dev.skew.world.meter.Signal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -13,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A rule that could close a gap of a coverage map.
@@ -37,6 +44,9 @@ public record SymptomRule(
     for (Symptom symptom : Symptom.all()) {
       String name = claimName(symptom.alert(), takenNames);
       if (symptom.condition() instanceof SignalCondition condition) {
+        if (isOnlyOfAdded(condition, system)) {
+          continue;
+        }
         for (Binding binding : metrics.bindings()) {
           Optional<String> expression = condition.expressionFor(binding);
           if (expression.isPresent()) {
@@ -62,9 +72,25 @@ public record SymptomRule(
         missingMetric);
   }
 
-  boolean readsLike(Rule.Alerting other) {
-    return ExpressionTraits.metrics(rule.expression())
-        .equals(ExpressionTraits.metrics(other.expression()));
+  /** Nobody can export the signals of an ingress that only the draft has. */
+  private static boolean isOnlyOfAdded(SignalCondition condition, Scenario system) {
+    List<String> added = DraftFacts.of(system).added();
+    CallGraph graph = system.machinery().services();
+    return !added.isEmpty()
+        && condition.signal() == Signal.INGRESS_DURATION
+        && graph.serviceNames().stream()
+            .filter(name -> graph.application().kindOf(name) instanceof Kind.Ingress)
+            .allMatch(added::contains);
+  }
+
+  /** Whether another alert reads the same metrics, directly or through recording rules. */
+  boolean readsLike(RuleInputs other) {
+    Set<String> theirs =
+        other.selectors().stream()
+            .map(Expr.VectorSelector::metric)
+            .filter(name -> !name.contains(":"))
+            .collect(Collectors.toSet());
+    return theirs.equals(Set.copyOf(ExpressionTraits.metrics(rule.expression())));
   }
 
   /** Returns a name that no other alert has, and marks it as taken. */

@@ -54,8 +54,7 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
           MapText.harm(each.harm()),
           each.name(),
           MapText.catcher(each),
-          MapText.description(each)
-              + (each.alerts().isEmpty() ? "" : "; " + MapText.response(each)));
+          description(each) + (each.alerts().isEmpty() ? "" : "; " + MapText.response(each)));
     }
     cut(section, MAX_ROWS);
     addCatchers(section, gaps, List.of());
@@ -104,6 +103,11 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
     }
   }
 
+  private String description(Failure failure) {
+    return MapText.description(failure)
+        + (map.components().isGuessed(failure.fault().component()) ? " (its use is a guess)" : "");
+  }
+
   private static List<SymptomRule> catchersOf(List<Failure> failures) {
     return failures.stream().flatMap(failure -> failure.catcher().stream()).distinct().toList();
   }
@@ -117,7 +121,7 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
             section.row(
                 each.name(),
                 MapText.catcher(each),
-                MapText.description(each) + ", so " + each.risk().orElseThrow()));
+                description(each) + ", so " + each.risk().orElseThrow()));
     addCatchers(cut(section, MAX_OTHER_ROWS), risks, map.gaps());
     if (!risks.isEmpty() && !report.untested().isEmpty()) {
       section.addParagraph("Rules that were not tested might notice some of it.");

@@ -35,6 +35,18 @@ public final class MapText {
           "Alerts that were not tested may page for them: %s.".formatted(listing(map.untested())));
     }
     lines.add(tally(map));
+    List<String> guessed =
+        map.results(Outcome.GAP).stream()
+            .map(each -> each.fault().component())
+            .filter(map.components()::isGuessed)
+            .toList();
+    if (!guessed.isEmpty()) {
+      lines.add(
+          "The draft guesses how users depend on %s, which decides %s; confirm its questions first."
+              .formatted(
+                  listing(guessed.stream().distinct().toList()),
+                  Sentences.count(guessed.size(), "gap")));
+    }
     List<String> untested =
         map.results(Outcome.NOT_TESTED).stream().map(FaultResult::name).toList();
     if (!untested.isEmpty() && map.hasRequests()) {

@@ -78,6 +78,11 @@ public record ScrapeConfig(
     return metricRelabeling.apply(isNameKnown ? present.with(Labels.NAME, metric) : present);
   }
 
+  /** Whether it asks for the status page of a web server, which Prometheus cannot parse. */
+  public boolean readsStatusPage() {
+    return path.matches("/((nginx|stub|basic)_status|server-status)/?");
+  }
+
   /** Whether Prometheus itself writes a metric for each target. */
   public static boolean isOfScrape(String metric) {
     return metric.equals("up")

@@ -64,6 +64,26 @@ class SlipAuditTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "--no-collector.loadavg, warning dropped-metric",
+    "--collector.disable-defaults, warning dropped-metric",
+    "--collector.disable-defaults --collector.loadavg, ''",
+    "--no-collector.meminfo, ''"
+  })
+  void aMetricNeedsItsCollector(String flags, String expected) {
+    assertThat(
+            TEAM.replacing("prom/node-exporter", "prom/node-exporter, command: " + flags)
+                .findings())
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void aStatusPageHasNoMetrics() {
+    assertThat(TEAM.adding("ops/prometheus.yml", "    metrics_path: /stub_status\n").findings())
+        .isEqualTo("warning wrong-path");
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =

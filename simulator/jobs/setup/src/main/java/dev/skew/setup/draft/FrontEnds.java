@@ -165,6 +165,7 @@ final class FrontEnds {
     }
     backends.forEach(each -> route(ingress, "/", each, ""));
     if (backends.size() > 1) {
+      backends.forEach(each -> each.hasAssumedRoute = !each.isEntry);
       backends.forEach(
           each ->
               notes.ask(

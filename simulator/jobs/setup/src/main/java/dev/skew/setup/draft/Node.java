@@ -65,6 +65,9 @@ final class Node {
   /** Whether no input has this node. */
   boolean isAdded;
 
+  /** Whether it is one of several that users are only assumed to call. */
+  boolean hasAssumedRoute;
+
   /** Whether no request reaches this node, so that it makes its calls on a schedule. */
   boolean isBackground;
 

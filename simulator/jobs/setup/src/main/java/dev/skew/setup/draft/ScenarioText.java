@@ -60,6 +60,7 @@ final class ScenarioText {
     text.graph.write(text.yaml.blankLine());
     layout.ifPresent(each -> text.yaml.blankLine().source(each.sections()));
     text.workloads();
+    text.baseline();
     text.failure();
     return text.yaml.toString();
   }
@@ -69,13 +70,41 @@ final class ScenarioText {
         order.stream().filter(each -> each.isAdded).map(each -> each.name).toList();
     yaml.comment(
         "Remove partial once this describes your whole system"
-            + (added.isEmpty() ? "." : ", and from added what it really has."));
+            + (added.isEmpty() ? "." : ", and from the lists what you have confirmed."));
     yaml.source(
             YamlText.compact(
                 Entries.of(
                     "draft",
-                    Entries.of("partial", true, "added", added, "incomplete", incomplete))))
+                    Entries.of(
+                        "partial",
+                        true,
+                        "added",
+                        added,
+                        "guessed",
+                        order.stream().filter(this::isGuessed).map(each -> each.name).toList(),
+                        "incomplete",
+                        incomplete))))
         .blankLine();
+  }
+
+  private boolean isGuessed(Node node) {
+    List<Call> routes = order.get(0).calls();
+    boolean hasOpenShare =
+        routes.size() > 1
+            && routes.stream().anyMatch(each -> each.to == node && !each.isShareStated);
+    return (node.hasAssumedRoute && hasOpenShare) || (node.isBackground && !node.calls().isEmpty());
+  }
+
+  /** An alert must not be called noisy for a routine that the system cannot have. */
+  private void baseline() {
+    if (order.stream()
+        .filter(each -> !each.isAdded && each.role() != Node.Role.INGRESS)
+        .allMatch(each -> each.instances() == 1 && !each.isHosted())) {
+      yaml.blankLine()
+          .comment(
+              "Nothing has a second instance, so restarting a machine is an outage and no routine.");
+      yaml.source(YamlText.compact(Entries.of("baseline", Entries.of("rolling-restart", 0))));
+    }
   }
 
   private void topology(Optional<Platform.Layout> layout) {

@@ -37,6 +37,7 @@ final class StatedScrapes {
     this.programs = new TargetPrograms(matcher.wiring().hosts());
     this.exporters = matcher.deployedExporters();
     server.jobs().stream()
+        .filter(job -> !job.readsStatusPage())
         .sorted(Comparator.comparingInt(job -> inputs.rank(job.origin())))
         .forEach(job -> job.targets().forEach(target -> add(new Scrape(job, target))));
   }

@@ -86,6 +86,21 @@ class WiringCasesIT {
   }
 
   @Test
+  void aGapSaysWhenItRestsOnAGuessedRoute() throws IOException {
+    draft("chat-only");
+    append("compose.yaml", "  reports: { image: example/reports, ports: ['81:8080'] }");
+    type("init", root.resolve("project").toString(), "--from", root.toString());
+
+    assertThat(map("app-outage-reports"))
+        .contains(
+            "guesses how users depend on reports, which decides 1 gap",
+            "(its use is a guess)",
+            "job=~\"reports|web\"")
+        .doesNotContain("IngressErrors");
+    assertThat(root.resolve("project/scenario.yaml")).content().contains("rolling-restart: 0");
+  }
+
+  @Test
   void suggestedRulesHaveTheTeamsNamespace() throws IOException {
     draft("unscoped-suggestion");
 
