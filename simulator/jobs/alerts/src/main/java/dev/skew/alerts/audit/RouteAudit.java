@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  * does.
  */
 final class RouteAudit {
-  private static final String SEVERITY = "severity";
 
   private final Router router;
   private final List<RoutedAlert> alerts;

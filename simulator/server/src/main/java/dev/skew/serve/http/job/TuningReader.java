@@ -11,6 +11,7 @@ import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.history.HistorySources;
@@ -89,9 +90,10 @@ record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, History
 
   private static List<RepositoryFile> audited(
       TuningBody body, MonitoringSetup monitoring, MonitoringRequest files) {
-    return body.audited() == null
+    List<@Nullable SourceText> uploads = body.audited();
+    return uploads == null
         ? files.audited(monitoring)
-        : RepositoryFile.uploaded(UploadedFiles.validate(body.audited()));
+        : RepositoryFile.uploaded(UploadedFiles.validate(uploads));
   }
 
   /** Only a system has default rules: the built-in ones that apply to it. */
