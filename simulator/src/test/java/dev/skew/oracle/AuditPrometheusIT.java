@@ -11,6 +11,7 @@ import dev.skew.alerts.wiring.PrometheusServer;
 import dev.skew.alerts.wiring.Wiring;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.cli.Terminal;
+import dev.skew.setup.InitProject;
 import dev.skew.testkit.Poll;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -162,6 +163,22 @@ class AuditPrometheusIT {
                 JsonText.parse(
                     JsonText.of(target.labels().knownLabels().with("__name__", "up").toMap())))
         .containsExactlyInAnyOrderElementsOf(up());
+  }
+
+  @Test
+  void aDraftHasTheTargetsAndRulesOfTheServer(@TempDir Path repository) throws Exception {
+    InitProject project = new InitProject(repository);
+
+    project.draft(
+        project.write("compose.yaml", "services: { web: { build: ., ports: ['80:80'] } }"),
+        prometheus.url());
+
+    assertThat(project.query("up{job='web', team='shop'}")).isEqualTo(1);
+    assertThat(project.profile()).contains("source: measured", "site: eu");
+    assertThat(repository.resolve("out/copied-rules.yml"))
+        .content()
+        .contains("OfTeam")
+        .doesNotContain("Unloaded");
   }
 
   @Test

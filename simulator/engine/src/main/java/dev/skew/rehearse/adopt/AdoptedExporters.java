@@ -21,12 +21,15 @@ record AdoptedExporters(Map<String, String> upMetrics) {
   static final AdoptedExporters NONE = new AdoptedExporters(Map.of());
   private static final String SUFFIX = "_up";
 
-  static AdoptedExporters of(Scenario system, KnownSeries known, Set<Selection> selections) {
+  static AdoptedExporters of(KnownSeries known, Set<Selection> selections) {
     Map<String, String> upMetrics = new TreeMap<>();
     for (Selection each : selections) {
       String metric = each.metric();
       if (metric.endsWith(SUFFIX) && known.of(metric).isEmpty()) {
-        onlyServerOf(metric.substring(0, metric.length() - SUFFIX.length()), system)
+        String product = metric.substring(0, metric.length() - SUFFIX.length());
+        known
+            .system()
+            .flatMap(system -> onlyServerOf(product, system))
             .ifPresent(service -> upMetrics.put(service, metric));
       }
     }

@@ -119,10 +119,7 @@ public final class Adoption {
                 : new KnownSeries(Optional.empty(), declared, isRead, hasRuntimes),
             selections,
             name -> !spellings.contains(name) && evidence.isMisspelled(name, spellings));
-    this.exporters =
-        system
-            .map(own -> AdoptedExporters.of(own, asDeclared, selections))
-            .orElse(AdoptedExporters.NONE);
+    this.exporters = AdoptedExporters.of(asDeclared, selections);
     MonitoringProfile profile = exporters.addTo(choice.profile());
     KnownSeries known =
         profile.equals(declared)

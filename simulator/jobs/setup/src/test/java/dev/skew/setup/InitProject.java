@@ -56,7 +56,7 @@ public record InitProject(Path directory, List<String> corrections, List<LabelMa
   }
 
   /** Drafts from paths and URLs. */
-  DraftReport draft(String... sources) {
+  public DraftReport draft(String... sources) {
     DraftRequest request =
         new DraftRequest(
             Stream.of(sources).map(InitProject::source).toList(),
@@ -115,7 +115,7 @@ public record InitProject(Path directory, List<String> corrections, List<LabelMa
   }
 
   /** The value of a query that returns one series, before the failure. */
-  double query(String query) throws IOException {
+  public double query(String query) throws IOException {
     long atNanos = 59 * SimTime.SECOND;
     RunRequest request = new RunRequest(system(), 1, List.of(), OptionalLong.of(atNanos));
     Monitoring monitoring = new Monitoring(request, List.of());

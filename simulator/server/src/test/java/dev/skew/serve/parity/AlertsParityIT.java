@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.alerts.history.ScriptedServer;
 import dev.skew.alerts.reproduce.Archives;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.http.Contract;
 import dev.skew.serve.http.RunningServer;
@@ -120,6 +121,37 @@ class AlertsParityIT {
     assertThat(directory.resolve("data/run-cache")).isNotEmptyDirectory();
     assertThat(cached.get("formatted").asText()).contains("<testsuite");
     assertThat(Contract.errors("Tuning", cached)).isEmpty();
+  }
+
+  @Test
+  void tuneWithTheMonitoringOfAProject(@TempDir Path project) throws IOException {
+    String rules =
+        "groups: [{ name: a, rules: [{ alert: Down, expr: up == 0, labels: { severity: page } }] }]";
+    String prometheus =
+        "rule_files: [rules.yml]\nscrape_configs: [{ job_name: web, bearer_token: hunter2, static_configs: [{ targets: ['web:80'] }] }]";
+    Files.writeString(project.resolve("scenario.yaml"), SYSTEM);
+    Files.writeString(project.resolve("rules.yml"), rules);
+    Files.writeString(project.resolve("prometheus.yml"), prometheus);
+    Files.writeString(project.resolve("skew-project.yaml"), "monitoring: [.]");
+    ObjectNode body =
+        JSON.createObjectNode().put("system", SYSTEM).put("rules", rules).put("baseline", "off");
+    body.putArray("faults").add("app-backends-down-web");
+    body.putPOJO(
+        "monitoring",
+        List.of(new SourceText("rules.yml", rules), new SourceText("prometheus.yml", prometheus)));
+
+    String printed =
+        Terminal.real()
+            .in(project)
+            .type("tune", "--routine=off", "--faults=app-backends-down-web", "--format=json")
+            .out();
+    JsonNode local = JSON.readTree(printed.replace(project + "/", ""));
+    JsonNode status = job("/api/tunings", body);
+
+    assertThat(status.at("/result/audit")).isEqualTo(local.get("audit"));
+    assertThat(status.at("/result/summary")).isEqualTo(local.get("summary"));
+    assertThat(status.at("/result/map/faults/0/outcome").asText()).isEqualTo("gap");
+    assertThat(status.toString()).doesNotContain("hunter2");
   }
 
   @Test

@@ -48,7 +48,8 @@ class SymptomTest {
   void thresholdsAreInTheUnitOfTheBinding() {
     assertThat(
             expression(
-                "RequestsSlow", unlabeled(Signal.REQUEST_DURATION, Binding.Form.HISTOGRAM, 2500.0)))
+                "RequestsSlow",
+                unlabeled(Signal.REQUEST_DURATION, Binding.Form.HISTOGRAM, 1000.0, 2500.0)))
         .contains("histogram_quantile(0.95, sum by (job, le) (rate(m_bucket[2m]))) > 1000");
     assertThat(expression("QueueStalled", unlabeled(Signal.QUEUE_OLDEST_AGE, Binding.Form.GAUGE)))
         .contains("m > 300 * 1000");

@@ -7,6 +7,7 @@ import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.advice.Tuning.Seeds;
 import dev.skew.alerts.report.Gate;
 import dev.skew.alerts.report.Requirement;
+import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.alerts.text.TuneFormat;
 import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.rehearse.scenario.Model;
@@ -14,6 +15,7 @@ import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
+import dev.skew.serve.http.scenario.UploadedFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,6 +135,12 @@ record TuningBody(
         details,
         export,
         null);
+  }
+
+  Optional<List<RepositoryFile>> uploads() {
+    return audited == null
+        ? Optional.empty()
+        : Optional.of(RepositoryFile.uploaded(UploadedFiles.validate(audited)));
   }
 
   Gate gate(boolean isRouted) {

@@ -5,13 +5,11 @@ import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.context.OptionStyle;
 import dev.skew.alerts.history.HistoryRequest;
-import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.alerts.text.TuneFormat;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.history.HistorySources;
@@ -21,7 +19,6 @@ import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.http.scenario.ScenarioDirectory.ScenarioSource;
-import dev.skew.serve.http.scenario.UploadedFiles;
 import dev.skew.serve.job.JobOrder;
 import dev.skew.serve.job.TuningTask;
 import dev.skew.serve.sandbox.MonitoringSetup;
@@ -65,7 +62,7 @@ record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, History
             rules(selection, monitoring),
             against,
             monitoring.routing(),
-            audited(body, monitoring, selection.files()),
+            body.uploads().orElseGet(() -> selection.files().audited(monitoring)),
             target,
             body.seeds(target),
             new TuneRequest.NoiseSources(body.rates(), body.quietSeeds(), history),
@@ -86,14 +83,6 @@ record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, History
             format,
             Boolean.TRUE.equals(body.details()),
             Boolean.TRUE.equals(body.export())));
-  }
-
-  private static List<RepositoryFile> audited(
-      TuningBody body, MonitoringSetup monitoring, MonitoringRequest files) {
-    List<@Nullable SourceText> uploads = body.audited();
-    return uploads == null
-        ? files.audited(monitoring)
-        : RepositoryFile.uploaded(UploadedFiles.validate(uploads));
   }
 
   /** Only a system has default rules: the built-in ones that apply to it. */

@@ -65,7 +65,8 @@ class CoverageMapIT {
             "host-reboot-loop-payments");
     JsonNode down = failure(report, "app-backends-down-orders");
     assertThat(down.at("/harm/share").asDouble()).isEqualTo(1);
-    assertThat(down.at("/catcher/expr").asText()).isEqualTo("max by (job) (up) == 0");
+    assertThat(down.at("/catcher/expr").asText())
+        .isEqualTo("max by (job) (up{job=~\"orders|payments\"}) == 0");
     assertThat(down.get("watch").asText())
         .matches("./skew run .*system.yaml --rules .*rules.yml --fault app-backends-down-orders");
     assertThat(down.get("drill").asText()).startsWith("./skew train ");
