@@ -109,7 +109,10 @@ class InitPrometheusIT {
         .contains(
             "service: shop, count: 2", "rate: 200/s", "errors: 1%", "p50: 98.2ms, p99: 295ms");
     assertThat(api.profile())
-        .contains("scrape_interval: 1m", "mysql: { job_name: mysqld }", "namespace: prod")
+        .contains(
+            "scrape_interval: 1m",
+            "mysql: { job_name: mysqld, source: measured }",
+            "namespace: prod")
         .contains("buckets: [0.1, 0.3]");
     assertThat(page.profile()).contains("prometheus_http_requests_total", "code: '${status}'");
     api.assertPasses();
