@@ -10,6 +10,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A system that provides its own scrape targets, and can run the servers of others in pods. */
@@ -49,10 +50,12 @@ public interface TargetSource extends TargetSchema {
    * An instance of a service in a pod.
    *
    * @param host gives its server, while it has one
+   * @param isEndpoint false while a pod has lost its Service
    */
   record Guest(
       Topology.Node machine,
       String service,
       DiscoveredTarget.Pod pod,
-      Supplier<Optional<Cluster.Host>> host) {}
+      Supplier<Optional<Cluster.Host>> host,
+      BooleanSupplier isEndpoint) {}
 }

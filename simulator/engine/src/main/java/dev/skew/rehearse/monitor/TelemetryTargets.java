@@ -99,7 +99,8 @@ public final class TelemetryTargets {
         .stream()
         .flatMap(
             target ->
-                candidate(endpoint(target, guest.machine().id(), guest.host()), () -> true)
+                candidate(
+                    endpoint(target, guest.machine().id(), guest.host()), listing(target, guest))
                     .stream())
         .toList();
   }
@@ -121,6 +122,12 @@ public final class TelemetryTargets {
         .target()
         .resolveIfValid(profile)
         .map(resolved -> new Candidate(endpoint, resolved, isListed));
+  }
+
+  private BooleanSupplier listing(DiscoveredTarget target, TargetSource.Guest guest) {
+    return target.settings(profile).scraping().viaService().orElse(false)
+        ? guest.isEndpoint()
+        : () -> true;
   }
 
   private BooleanSupplier listing(DiscoveredTarget target, NodeId node) {

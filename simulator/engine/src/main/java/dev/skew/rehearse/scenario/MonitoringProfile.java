@@ -165,7 +165,11 @@ public record MonitoringProfile(
   /** The same profile with a separate exporter for a service, unless it has one. */
   public MonitoringProfile withExporter(String service, String upMetric) {
     Scraping scraping =
-        new Scraping(Optional.empty(), Optional.of(new Scraping.SeparateExporter(upMetric)), "");
+        new Scraping(
+            Optional.empty(),
+            Optional.of(new Scraping.SeparateExporter(upMetric)),
+            Optional.empty(),
+            "");
     Map<String, JobSettings> changed = new TreeMap<>(services);
     changed.merge(service, JobSettings.NONE.with(scraping), JobSettings::over);
     return new MonitoringProfile(

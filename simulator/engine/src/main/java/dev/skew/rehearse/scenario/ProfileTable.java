@@ -84,6 +84,12 @@ final class ProfileTable {
           Shapes.optional(exporterShape()),
           job -> job.scraping().exporter(),
           "For a service: a separate exporter is scraped in its place.");
+  private static final Field<JobSettings, Optional<Boolean>> VIA_SERVICE =
+      Field.of(
+          "via_service",
+          Shapes.optional(Scalars.BOOLEAN),
+          job -> job.scraping().viaService(),
+          "Whether a pod is a target only while its Service selects it (default: false).");
   private static final Field<JobSettings, String> SOURCE =
       Field.of(
           "source",
@@ -184,7 +190,12 @@ final class ProfileTable {
 
   private static JobSettings job(Values values) {
     return settings(values.get(NAME), values)
-        .with(new Scraping(values.get(SCRAPED), values.get(EXPORTER), values.get(SOURCE)));
+        .with(
+            new Scraping(
+                values.get(SCRAPED),
+                values.get(EXPORTER),
+                values.get(VIA_SERVICE),
+                values.get(SOURCE)));
   }
 
   private static Shape<JobSettings> jobShape() {
@@ -193,7 +204,7 @@ final class ProfileTable {
                 "scrape-job",
                 JobSettings.NONE,
                 "Settings of one job, on top of those of the profile.")
-            .with(NAME, SCRAPED, EXPORTER, SOURCE);
+            .with(NAME, SCRAPED, EXPORTER, VIA_SERVICE, SOURCE);
     SHARED.forEach(shape::with);
     return new EitherShape<>(
         NAME.shape(),

@@ -6,12 +6,17 @@ import java.util.Optional;
  * Whether and how Prometheus reaches the targets of a job. An empty value is inherited. Its type is
  * not part of the Java API.
  *
+ * @param viaService whether pods are discovered through their Service
  * @param source the place that states the job, or {@link #ASSUMED}
  */
 public record Scraping(
-    Optional<Boolean> scraped, Optional<SeparateExporter> exporter, String source) {
+    Optional<Boolean> scraped,
+    Optional<SeparateExporter> exporter,
+    Optional<Boolean> viaService,
+    String source) {
   public static final String ASSUMED = "assumed";
-  static final Scraping INHERITED = new Scraping(Optional.empty(), Optional.empty(), "");
+  static final Scraping INHERITED =
+      new Scraping(Optional.empty(), Optional.empty(), Optional.empty(), "");
 
   /**
    * A program that is scraped in place of a service, and that answers while the service is down.
@@ -36,6 +41,7 @@ public record Scraping(
     return new Scraping(
         scraped.or(base::scraped),
         exporter.or(base::exporter),
+        viaService.or(base::viaService),
         source.isEmpty() ? base.source : source);
   }
 }

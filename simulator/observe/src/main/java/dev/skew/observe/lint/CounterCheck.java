@@ -151,7 +151,7 @@ final class CounterCheck implements RuleLint.Check {
                 operand,
                 counter ->
                     ExprEdits.call(
-                        isRatio ? "rate" : "increase",
+                        isRatio && !addsConstant(operand) ? "rate" : "increase",
                         new MatrixSelector(
                             counter, window(counter, findings.context()), counter.span()))));
     // An alert on the first event may be meant to fire until someone restarts the process.
@@ -161,6 +161,15 @@ final class CounterCheck implements RuleLint.Check {
     } else {
       findings.note("counter-without-rate", selectors.get(0), reason, suggestion);
     }
+  }
+
+  /** A guard such as {@code + 1} counts events, and would outweigh a rate per second. */
+  private static boolean addsConstant(Expr ratio) {
+    return ExprTrees.walk(ratio, Binary.class)
+        .anyMatch(
+            each ->
+                each.operator().symbol().equals("+")
+                    && !(each.left().readsSeries() && each.right().readsSeries()));
   }
 
   /** Restarts that back off are too far apart for the usual window. */

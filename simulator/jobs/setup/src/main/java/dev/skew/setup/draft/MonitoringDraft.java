@@ -78,6 +78,14 @@ final class MonitoringDraft {
               Map<String, Object> settings =
                   ScrapeSettingsText.ofTargets(
                       ofFirstJob(targets), node.instances() == 1, node.isHosted());
+              if (targets
+                  .get(0)
+                  .target()
+                  .workload()
+                  .filter(each -> each.kind().equals("Service"))
+                  .isPresent()) {
+                settings.put("via_service", true);
+              }
               profile.setService(node.name, settings);
             });
     scrapes

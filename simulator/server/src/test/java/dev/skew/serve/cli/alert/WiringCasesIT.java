@@ -110,6 +110,24 @@ class WiringCasesIT {
   }
 
   @Test
+  void podsThatLoseTheirServiceVanishFromItsMonitor() throws IOException {
+    Files.writeString(
+        root.resolve("monitor.yaml"),
+        """
+        apiVersion: monitoring.coreos.com/v1
+        kind: ServiceMonitor
+        metadata: { name: web, namespace: shop }
+        spec: { selector: { matchLabels: { app: web } }, endpoints: [{ port: http }] }
+        """);
+    Files.writeString(
+        root.resolve("rules.yml"),
+        "groups: [{ name: a, rules: [{ alert: Gone, expr: 'absent(up{job=\"web\"})', labels: { severity: page } }] }]");
+    draft("hidden-directory");
+
+    assertThat(map("endpoints-missing-web")).contains("The only failure that hurts users pages");
+  }
+
+  @Test
   void aChatIsAPagerOnlyIfTheTeamSaysSo() throws IOException {
     draft("chat-only");
 

@@ -9,6 +9,7 @@ import dev.skew.system.kubernetes.api.Container;
 import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.Pod;
+import dev.skew.system.kubernetes.api.Service;
 import dev.skew.system.kubernetes.api.Templated;
 import dev.skew.system.kubernetes.cluster.KubernetesCluster;
 import dev.skew.system.kubernetes.cluster.KubernetesSettings;
@@ -99,7 +100,7 @@ final class PodDiscovery implements Supplier<List<TargetSource.Guest>> {
     return guests;
   }
 
-  private static TargetSource.Guest guest(Kubelet kubelet, PodWorker worker) {
+  private TargetSource.Guest guest(Kubelet kubelet, PodWorker worker) {
     Pod pod = worker.pod();
     Container container = worker.serverContainer().orElseThrow();
     Labels metadata =
@@ -108,6 +109,18 @@ final class PodDiscovery implements Supplier<List<TargetSource.Guest>> {
         kubelet.machine(),
         container.program(),
         new DiscoveredTarget.Pod(pod.namespace(), pod.name(), container.name(), metadata),
-        worker::server);
+        worker::server,
+        () -> isEndpoint(pod, container.program()));
+  }
+
+  /** Discovery lists unready pods too. A scenario can omit a Service that only serves metrics. */
+  private boolean isEndpoint(Pod pod, String program) {
+    KubernetesSettings settings = cluster.settings();
+    return cluster.store().all(Service.class).stream().anyMatch(each -> each.selects(pod))
+        || settings.containers().stream()
+            .noneMatch(
+                use ->
+                    use.container().program().equals(program)
+                        && KubernetesSettings.serviceOf(use, settings.objects()).isPresent());
   }
 }
