@@ -39,7 +39,7 @@ class RuleLintTest {
           sum by (a) (x) / sum(y) > 1; no-partner note; aggregate both operands by the same labels, or match on the labels that they share
           mysql_global_status_slow_queries offset 2m > 5 or node_vmstat_oom_kill > 5; counter-without-rate NOISY; mysql_global_status_slow_queries offset 2m > 5 or increase(node_vmstat_oom_kill[5m]) > 5
           node_vmstat_oom_kill > 0; counter-without-rate note; increase(node_vmstat_oom_kill[5m]) > 0
-          max(r_total) / (sum(r_total) + 1) > 0.9; counter-without-rate MISSES; max(increase(r_total[5m])) / (sum(increase(r_total[5m])) + 1) > 0.9
+          max(prober_probe_total) / (sum(prober_probe_total) + 1) > 0.9; counter-without-rate MISSES; max(increase(prober_probe_total[5m])) / (sum(increase(prober_probe_total[5m])) + 1) > 0.9
           x_errors_total > 5; counter-without-rate note; increase(x_errors_total[5m]) > 5
           sum(r_total{code='500'}) / sum(r_total) > 0.1; counter-without-rate MISSES; sum(rate(r_total{code="500"}[5m])) / sum(rate(r_total[5m])) > 0.1
           histogram_quantile(0.9, sum by (le) (grpc_server_handling_seconds_bucket)) > 1; counter-without-rate MISSES; histogram_quantile(0.9, sum by (le) (rate(grpc_server_handling_seconds_bucket[5m]))) > 1
