@@ -4,6 +4,7 @@ import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleDirectory;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public record RepositoryFile(String name, String path, Supplier<String> content)
       return List.of(new RepositoryFile(nameOf(root), "", () -> text));
     }
     return RuleDirectory.repositoryFiles(root, CANDIDATE).stream()
+        .filter(file -> !isDrafted(file))
         .map(
             file ->
                 new RepositoryFile(
@@ -51,6 +53,18 @@ public record RepositoryFile(String name, String path, Supplier<String> content)
                     nameOf(root.relativize(file)),
                     () -> InputFiles.routingText(file.normalize())))
         .toList();
+  }
+
+  /**
+   * Whether {@code skew init} wrote a file, such as an assumed routing, and nobody has changed it.
+   */
+  private static boolean isDrafted(Path file) {
+    Path drafted = file.resolveSibling(".skew").resolve(file.getFileName());
+    try {
+      return Files.isRegularFile(drafted) && Files.mismatch(file, drafted) < 0;
+    } catch (IOException e) {
+      return false; // its reader reports the error
+    }
   }
 
   /** The uploads that a search of a directory would find. Their names are relative paths. */

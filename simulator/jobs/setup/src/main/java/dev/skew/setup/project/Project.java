@@ -169,13 +169,7 @@ public record Project(
 
   /** The files to audit: those of {@link #monitoring}, without the ones that a draft wrote. */
   public List<RepositoryFile> monitoringFiles() {
-    List<Path> generated =
-        new ProjectWriter(system.resolveSibling(""))
-            .generatedFiles().stream().map(each -> each.toAbsolutePath().normalize()).toList();
-    return monitoring.stream()
-        .flatMap(each -> RepositoryFile.at(each).stream())
-        .filter(each -> !generated.contains(Path.of(each.name()).toAbsolutePath().normalize()))
-        .toList();
+    return monitoring.stream().flatMap(each -> RepositoryFile.at(each).stream()).toList();
   }
 
   /** The system, followed by the other files. */

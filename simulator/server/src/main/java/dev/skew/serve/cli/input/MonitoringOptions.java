@@ -116,6 +116,9 @@ public final class MonitoringOptions {
     List<Path> files = new ArrayList<>(List.of(project.system()));
     files.addAll(defaultTo(project));
     ProjectOption.announce(files, console);
+    if (rules.isEmpty()) {
+      console.note("this project has no alert rules, so the alerts are Skew's built-in ones");
+    }
     return project.system();
   }
 

@@ -159,6 +159,10 @@ class WiringCasesIT {
   void rulesInsideAComposeFileAreTuned() throws IOException {
     draft("inline-rules");
 
+    assertThat(type("audit", root.toString()).out())
+        .as("without the project's copy")
+        .contains("1 alert:");
+
     assertThat(map("app-backends-down-web"))
         .containsPattern("detects +WebDown")
         .contains("assume that Prometheus scrapes web");
@@ -175,6 +179,7 @@ class WiringCasesIT {
     assertThat(draft(name)).contains(expected, "no rules were found").doesNotContain("debug");
 
     assertThat(type("tune").err()).contains("this project has no alert rules");
+    assertThat(type("train", "--fault", "none").err()).contains("built-in ones");
   }
 
   @Test
