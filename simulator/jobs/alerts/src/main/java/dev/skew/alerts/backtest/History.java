@@ -13,7 +13,7 @@ import java.util.List;
  * @param range the time to report on
  * @param gaps when nothing was recorded; rules are not evaluated then
  * @param incomplete when samples may be missing; rules are evaluated but do not count as tested
- * @param excluded known incidents, whose alerts are not false positives
+ * @param incidents those that are known, whose alerts are not false positives
  */
 public record History(
     String source,
@@ -23,7 +23,7 @@ public record History(
     TimeRanges gaps,
     TimeRanges incomplete,
     MissingData missing,
-    TimeRanges excluded,
+    IncidentList incidents,
     List<String> warnings,
     MemoryLimit memory) {
   public History {
@@ -53,13 +53,18 @@ public record History(
         gaps.certain(),
         gaps.ambiguous(),
         MissingData.NONE,
-        TimeRanges.NONE,
+        IncidentList.NONE,
         gaps.warnings(range),
         memory.using(store.estimatedBytes()));
   }
 
-  public History excluding(TimeRanges incidents) {
+  /** The times of all incidents, whatever their scope. */
+  public TimeRanges excluded() {
+    return incidents.times();
+  }
+
+  public History with(IncidentList known) {
     return new History(
-        source, series, range, settings, gaps, incomplete, missing, incidents, warnings, memory);
+        source, series, range, settings, gaps, incomplete, missing, known, warnings, memory);
   }
 }

@@ -72,7 +72,7 @@ final class HistoryReplay implements TransitionSink {
   }
 
   private void register(Rule rule, RuleGroup group, boolean isAlternative) {
-    RuleLog log = new RuleLog(history, group.intervalMillis(), isAlternative);
+    RuleLog log = new RuleLog(history, rule, group.intervalMillis(), isAlternative);
     groupOf.put(rule, group);
     logs.put(rule, log);
     orderedLogs.add(log);

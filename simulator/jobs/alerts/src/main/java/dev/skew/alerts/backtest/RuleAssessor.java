@@ -6,6 +6,7 @@ import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.ValueType;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +57,8 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
     if (ratio < MIN_TESTED_RATIO && (reasons.isEmpty() || ratio > 0)) {
       reasons.add("complete data for " + (int) (100 * ratio) + " % of the range");
     }
-    TimeRanges evidence = tested.minus(history.excluded());
+    Labels everyAlert = ScopeLabels.of(rule, history.settings()).complete(Labels.EMPTY);
+    TimeRanges evidence = tested.minus(history.incidents().concerning(everyAlert).times());
     return new RuleResult(
         replay.group(rule), rule, firings, log.pending(), tested, evidence, List.copyOf(reasons));
   }

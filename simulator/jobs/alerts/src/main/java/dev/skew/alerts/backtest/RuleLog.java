@@ -2,9 +2,11 @@ package dev.skew.alerts.backtest;
 
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,6 +15,8 @@ import java.util.stream.Stream;
 /** Collects the alert transitions and evaluation errors of one rule as intervals. */
 final class RuleLog {
   private final History history;
+  private final ScopeLabels scopeLabels;
+  private final Map<Labels, TimeRanges> incidentsByAlert = new HashMap<>();
   private final long intervalMillis;
   private final boolean isAlternative;
   private final Map<Labels, AlertTransition> active = new TreeMap<>();
@@ -24,8 +28,9 @@ final class RuleLog {
   private String firstError = "";
 
   /** An alternative keeps only its firing intervals, because a rule has dozens of them. */
-  RuleLog(History history, long intervalMillis, boolean isAlternative) {
+  RuleLog(History history, Rule rule, long intervalMillis, boolean isAlternative) {
     this.history = history;
+    this.scopeLabels = ScopeLabels.of(rule, history.settings());
     this.intervalMillis = intervalMillis;
     this.isAlternative = isAlternative;
   }
@@ -106,12 +111,12 @@ final class RuleLog {
     }
   }
 
-  /** A mere overlap is not enough: it would excuse an alert that is always firing. */
   private boolean isExcluded(AlertTransition start, TimeRange range) {
-    TimeRanges excluded = history.excluded();
-    return excluded.contains(start.activeAtMillis())
-        || excluded.contains(start.atMillis())
-        || 2 * excluded.intersect(range).millis() > range.millis();
+    TimeRanges times =
+        incidentsByAlert.computeIfAbsent(
+            start.labels(),
+            alert -> history.incidents().concerning(scopeLabels.complete(alert)).timesWithMargin());
+    return IncidentList.explain(times, start.activeAtMillis(), range);
   }
 
   List<Firing> firings() {

@@ -8,6 +8,11 @@ public record TimeRange(long fromMillis, long toMillis) {
     return toMillis - fromMillis;
   }
 
+  /** The length of the intersection with another range. */
+  public long millisWithin(TimeRange other) {
+    return Math.max(0, Math.min(toMillis, other.toMillis) - Math.max(fromMillis, other.fromMillis));
+  }
+
   @Override
   public String toString() {
     return Instant.ofEpochMilli(fromMillis) + " to " + Instant.ofEpochMilli(toMillis);

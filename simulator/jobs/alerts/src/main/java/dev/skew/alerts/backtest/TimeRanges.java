@@ -1,7 +1,6 @@
 package dev.skew.alerts.backtest;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -81,11 +80,29 @@ public record TimeRanges(List<TimeRange> list) {
     return index < list.size() && list.get(index).fromMillis() <= atMillis;
   }
 
+  /** The length of the intersection with a range. */
+  public long millisWithin(TimeRange range) {
+    long millis = 0;
+    for (int i = firstEndingAtOrAfter(range.fromMillis());
+        i < list.size() && list.get(i).fromMillis() < range.toMillis();
+        i++) {
+      millis += list.get(i).millisWithin(range);
+    }
+    return millis;
+  }
+
   private int firstEndingAtOrAfter(long atMillis) {
-    int index =
-        Collections.binarySearch(
-            list, new TimeRange(atMillis, atMillis), Comparator.comparingLong(TimeRange::toMillis));
-    return index < 0 ? -index - 1 : index;
+    int low = 0;
+    int high = list.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (list.get(middle).toMillis() < atMillis) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 
   public boolean isEmpty() {

@@ -3,6 +3,7 @@ package dev.skew.alerts.history;
 import dev.skew.alerts.backtest.EvaluationSettings;
 import dev.skew.alerts.backtest.Gaps;
 import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.backtest.IncidentList;
 import dev.skew.alerts.backtest.MemoryLimit;
 import dev.skew.alerts.backtest.MissingData;
 import dev.skew.alerts.backtest.ReadPlan;
@@ -83,7 +84,7 @@ public final class HistoryLoader {
         gaps.certain(),
         gaps.ambiguous().union(queries.incomplete()),
         new MissingData(refused, partial),
-        TimeRanges.NONE,
+        IncidentList.NONE,
         Stream.of(queries.warnings(), warnings, gaps.warnings(range))
             .flatMap(List::stream)
             .toList(),

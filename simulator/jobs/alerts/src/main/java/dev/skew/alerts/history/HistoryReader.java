@@ -77,7 +77,7 @@ public record HistoryReader(
         };
     return new HistoryLoader(client, settings, context.memory(), progress)
         .load(groups, request.serverRange(context.now()))
-        .excluding(request.excluded(HistoryRequest.wholeSecondMillis(context.now())));
+        .with(request.incidentsAt(HistoryRequest.wholeSecondMillis(context.now())));
   }
 
   private History readDump(OpenMetricsDump dump) {
@@ -102,6 +102,6 @@ public record HistoryReader(
               .formatted(name, range, style.name("from"), style.name("to"), sampled));
     }
     return History.ofDump(name, store, range, settings, context.memory())
-        .excluding(request.excluded(sampled.toMillis()));
+        .with(request.incidentsAt(sampled.toMillis()));
   }
 }

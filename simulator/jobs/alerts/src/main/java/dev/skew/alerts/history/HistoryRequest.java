@@ -1,7 +1,8 @@
 package dev.skew.alerts.history;
 
+import dev.skew.alerts.backtest.IncidentList;
+import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.TimeRange;
-import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.alerts.context.OptionStyle;
 import dev.skew.runs.input.BadInputException;
 import java.time.Duration;
@@ -43,7 +44,7 @@ public record HistoryRequest(
   public void requireValidTimes(Instant now) {
     if (source instanceof HistorySource.Server) {
       serverRange(now);
-      excluded(wholeSecondMillis(now));
+      incidentsAt(wholeSecondMillis(now));
     } else {
       dumpRange(new TimeRange(0, wholeSecondMillis(now)));
     }
@@ -80,10 +81,11 @@ public record HistoryRequest(
         millis("to", to, last).orElse(last));
   }
 
-  TimeRanges excluded(long nowMillis) {
-    return new TimeRanges(
+  IncidentList incidentsAt(long nowMillis) {
+    return IncidentList.of(
         incidents.stream()
             .map(each -> HistoryTime.range(each.location(), each.window(), nowMillis))
+            .map(ListedIncident::of)
             .toList());
   }
 

@@ -17,9 +17,10 @@ import dev.skew.alerts.advice.Tuning.RuleTuning;
 import dev.skew.alerts.advice.Tuning.Seeds;
 import dev.skew.alerts.backtest.EvaluationSettings;
 import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.backtest.IncidentList;
+import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.MemoryLimit;
 import dev.skew.alerts.backtest.TimeRange;
-import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.alerts.trial.NamedFault;
 import dev.skew.alerts.trial.Score;
 import dev.skew.kernel.text.BadFileException;
@@ -250,7 +251,9 @@ class TuningAnalysisIT {
 
   @Test
   void firingsInHistoryAreFalsePositivesUnlessTheyAreIncidents() {
-    History excluded = history(7).excluding(TimeRanges.of(new TimeRange(7_100_000, 8_000_000)));
+    History excluded =
+        history(7)
+            .with(IncidentList.of(List.of(ListedIncident.of(new TimeRange(7_100_000, 8_000_000)))));
 
     Tuning noisy = tune(setup(HOLD, OUTAGE, 2).history(history(7)), "off");
     Tuning quiet = tune(setup(HOLD, OUTAGE, 2).history(excluded), "off");

@@ -236,7 +236,11 @@ class BacktestTest {
             new TimeRange(100 * MINUTE, 300 * MINUTE),
             EvaluationSettings.DEFAULT,
             memory);
-    return Backtest.run(history.excluding(incidents), groups(rules), alternatives, rule -> {});
+    return Backtest.run(
+        history.with(IncidentList.of(incidents.list().stream().map(ListedIncident::of).toList())),
+        groups(rules),
+        alternatives,
+        rule -> {});
   }
 
   /** The result of the last rule. */
