@@ -22,7 +22,8 @@ class MistakeArchiveTest {
     List<RuleGroup> rules = Tunings.ruleSet("{alert: Down, expr: up == 0}").groups();
 
     byte[] archive =
-        MistakeArchive.of(List.of(mistake("first"), mistake("second")), rules, 1, caller.context());
+        MistakeArchive.of(
+            List.of(), List.of(mistake("first"), mistake("second")), rules, 1, caller.context());
 
     assertThat(Archives.unzip(archive))
         .containsOnlyKeys("first.tests.yml", "first.om", "rules.yml");

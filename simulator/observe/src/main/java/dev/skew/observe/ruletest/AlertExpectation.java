@@ -18,9 +18,10 @@ import java.util.stream.Collectors;
  * @param firing with their labels and annotations
  * @param samples of {@code ALERTS}, including pending alerts
  */
-record AlertExpectation(String alert, long atMillis, List<String> firing, List<String> samples) {
+public record AlertExpectation(
+    String alert, long atMillis, List<String> firing, List<String> samples) {
 
-  static AlertExpectation of(String alert, long atMillis, List<RuleStatus> statuses) {
+  public static AlertExpectation of(String alert, long atMillis, List<RuleStatus> statuses) {
     List<String> firing = new ArrayList<>();
     List<String> samples = new ArrayList<>();
     for (RuleStatus status : statuses) {
@@ -59,7 +60,7 @@ record AlertExpectation(String alert, long atMillis, List<String> firing, List<S
   }
 
   /** An item of {@code alert_rule_test}. */
-  String asAlertTest() {
+  public String asAlertTest() {
     return "  - eval_time: %s\n    alertname: %s\n    exp_alerts:%s\n"
         .formatted(Durations.format(atMillis), quoted(alert), list(firing));
   }

@@ -11,6 +11,7 @@ import dev.skew.alerts.report.MapText;
 import dev.skew.alerts.report.RuleFileUpdater;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.TuneSections;
+import dev.skew.alerts.reproduce.HistoryExport;
 import dev.skew.alerts.reproduce.MistakeArchive;
 import dev.skew.alerts.reproduce.MistakeExport;
 import dev.skew.alerts.reproduce.Reproductions;
@@ -156,10 +157,14 @@ public final class TuningTask extends ComputeTask implements TuneListener {
   }
 
   private String export(TuneReport report, JobContext context) {
+    List<HistoryExport> history =
+        HistoryExport.allOf(report.tuning(), HistoryExport.Version.CURRENT);
     List<MistakeExport> mistakes = MistakeExport.allOf(report);
     List<RuleGroup> rules = job.request().rules().groups();
     byte[] archive =
-        context.workers().run(() -> MistakeArchive.of(mistakes, rules, FULL_EXPORT_BYTES, context));
+        context
+            .workers()
+            .run(() -> MistakeArchive.of(history, mistakes, rules, FULL_EXPORT_BYTES, context));
     return Base64.getEncoder().encodeToString(archive);
   }
 

@@ -219,6 +219,35 @@ class AlertsParityIT {
   }
 
   @Test
+  void exportOfHistory(@TempDir Path local) throws IOException {
+    String rules =
+        "groups: [{name: site, rules: [{alert: Late, expr: node_ntp_offset_seconds > 0.2}]}]";
+    ObjectNode body =
+        withHistory(JSON.createObjectNode())
+            .put("rules", rules)
+            .put("scenario", CLOCK)
+            .put("lastSeed", 2)
+            .put("baseline", "off")
+            .put("export", true);
+
+    command(
+        "tune",
+        Files.writeString(local.resolve("rules.yml"), rules).toString(),
+        "--scenario=" + file("clock.yaml", CLOCK),
+        "--seeds=1..2",
+        "--routine=off",
+        "--openmetrics=" + file("dump.om", DUMP),
+        "--exclude=" + INCIDENT,
+        "--export=" + local);
+    JsonNode status = job("/api/tunings", body);
+
+    assertThat(Archives.unzip(status.get("export").binaryValue()))
+        .containsKey("rules.yml")
+        .containsEntry(
+            "Late.history.tests.yml", Files.readString(local.resolve("Late.history.tests.yml")));
+  }
+
+  @Test
   void dryRunOfAnAutomaticPlan() throws IOException {
     String local =
         Terminal.real().type("tune", file("rules.yml", RULES), "--dry-run", "--no-adopt").out();

@@ -21,7 +21,7 @@ public record EvaluationSettings(
   public static final EvaluationSettings DEFAULT =
       new EvaluationSettings(Mode.V3, 60_000, 300_000, Labels.EMPTY, true);
 
-  PromqlEngine engine(MemoryLimit memory) {
+  public PromqlEngine engine(MemoryLimit memory) {
     PromqlOptions.Limits limits =
         new PromqlOptions.Limits(PromqlOptions.Limits.DEFAULT.points(), memory.querySamples());
     return new PromqlEngine(new PromqlOptions(mode, false, lookbackMillis, intervalMillis, limits));

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 
 /** History in which the output of the evaluated rules replaces what the server stored for them. */
-final class RecomputedSeries implements SeriesSource {
+public final class RecomputedSeries implements SeriesSource {
   private final SeriesSource stored;
   private final SeriesSource written;
   private final Map<String, List<List<LabelMatcher>>> replaced = new HashMap<>();
 
-  RecomputedSeries(SeriesSource stored, SeriesSource written, List<Rule> rules) {
+  public RecomputedSeries(SeriesSource stored, SeriesSource written, List<Rule> rules) {
     this.stored = stored;
     this.written = written;
     for (Rule rule : rules) {

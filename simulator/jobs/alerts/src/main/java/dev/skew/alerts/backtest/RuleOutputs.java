@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Identifies the series that a rule writes. */
-final class RuleOutputs {
+public final class RuleOutputs {
   private RuleOutputs() {}
 
   /** Matches the series that a server stored when it evaluated the rule. */
@@ -39,7 +39,7 @@ final class RuleOutputs {
   }
 
   /** Whether the selector may match output of the rule. */
-  static boolean feeds(Rule rule, List<LabelMatcher> selector) {
+  public static boolean feeds(Rule rule, List<LabelMatcher> selector) {
     return metrics(rule).stream().anyMatch(metric -> allows(selector, Labels.NAME, metric))
         && matchers(rule).stream().allMatch(each -> allows(selector, each.name(), each.value()))
         && (!(rule instanceof Rule.Alerting alert)

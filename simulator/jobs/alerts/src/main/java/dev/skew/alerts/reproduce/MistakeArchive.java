@@ -3,6 +3,7 @@ package dev.skew.alerts.reproduce;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.skew.alerts.context.JobContext;
+import dev.skew.alerts.context.JobObserver;
 import dev.skew.observe.alert.PlainRules;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.ruletest.RuleTestWriter;
@@ -19,7 +20,10 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** Exports mistakes as a ZIP archive in memory, together with the rules that their tests load. */
+/**
+ * Exports tests of history and mistakes as a ZIP archive in memory, together with the rules that
+ * their tests load.
+ */
 public final class MistakeArchive implements MistakeExport.Destination {
   private static final String RULE_FILE = "rules.yml";
 
@@ -35,15 +39,31 @@ public final class MistakeArchive implements MistakeExport.Destination {
   }
 
   /**
-   * Repeats the run of each mistake, and packs its files.
+   * Packs the tests of history, which are small, and then repeats the run of each mistake.
    *
-   * @param fullBytes the size from which further mistakes are left out, each with a warning
+   * @param fullBytes the size from which further files are left out, each with a warning
    */
   public static byte[] of(
-      List<MistakeExport> mistakes, List<RuleGroup> rules, int fullBytes, JobContext context) {
+      List<HistoryExport> history,
+      List<MistakeExport> mistakes,
+      List<RuleGroup> rules,
+      int fullBytes,
+      JobContext context) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
       MistakeArchive archive = new MistakeArchive(zip, rules);
+      for (HistoryExport each : history) {
+        context.observer().stopIfCanceled();
+        if (bytes.size() >= fullBytes) {
+          context
+              .observer()
+              .warn(
+                  "the export is full and lacks %s; send fewer rules, or use the command line"
+                      .formatted(each.fileName()));
+        } else {
+          archive.writeTests(each, context.observer());
+        }
+      }
       for (MistakeExport mistake : mistakes) {
         context.observer().stopIfCanceled();
         if (bytes.size() >= fullBytes) {
@@ -61,6 +81,12 @@ public final class MistakeArchive implements MistakeExport.Destination {
       throw new UncheckedIOException(e);
     }
     return bytes.toByteArray();
+  }
+
+  private void writeTests(HistoryExport export, JobObserver observer) {
+    HistoryExport.Result result = export.tests(rules, List.of(RULE_FILE));
+    result.text().ifPresent(text -> write(export.fileName(), out -> out.write(text)));
+    result.omissions().forEach(observer::note);
   }
 
   @Override

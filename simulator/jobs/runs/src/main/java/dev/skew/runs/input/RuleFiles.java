@@ -39,6 +39,13 @@ public record RuleFiles(
     }
   }
 
+  /**
+   * The rules as a promtool test loads them.
+   *
+   * @param names the paths of their files, relative to the test
+   */
+  public record TestedFiles(List<RuleGroup> groups, List<String> names) {}
+
   public RuleFiles(List<Path> paths, List<RuleGroup> groups, Model model) {
     this(paths, groups, model, List.of(), List.of());
   }
@@ -100,25 +107,40 @@ public record RuleFiles(
    * promtool cannot load unchanged, are written to plain rule files in the same directory.
    */
   public void writeTest(ScrapedRun run, Path target, UnaryOperator<String> adaptBuiltIn) {
-    Path directory = target.toAbsolutePath().normalize().getParent();
+    TestedFiles tested =
+        paths.isEmpty() ? writeBuiltIn(target, adaptBuiltIn) : prepareForTest(target);
+    OutputFile.replace(
+        target, out -> RuleTestWriter.write(run, tested.groups(), tested.names(), out));
+  }
+
+  private TestedFiles writeBuiltIn(Path test, UnaryOperator<String> adapt) {
     List<String> names = new ArrayList<>();
-    List<RuleGroup> tested;
-    if (paths.isEmpty()) {
-      tested = groups;
-      for (RuleSource file : model.ruleFiles()) {
-        names.add(writeSibling(target, file.name(), adaptBuiltIn.apply(file.text())));
-      }
-    } else if (files.stream().allMatch(Entry::isLoadableByPromtool)) {
-      tested = groups;
-      for (Path each : files.isEmpty() ? paths : files.stream().map(Entry::path).toList()) {
-        Path file = each.toAbsolutePath().normalize();
-        names.add((directory == null ? file : directory.relativize(file)).toString());
-      }
-    } else {
-      tested = PlainRules.withUniqueNames(groups);
-      names.add(writeSibling(target, "plain-rules.yml", PlainRules.text(tested)));
+    for (RuleSource file : model.ruleFiles()) {
+      names.add(writeSibling(test, file.name(), adapt.apply(file.text())));
     }
-    OutputFile.replace(target, out -> RuleTestWriter.write(run, tested, names, out));
+    return new TestedFiles(groups, names);
+  }
+
+  /**
+   * The user's own files if promtool can load them, and otherwise a copy written beside the test.
+   */
+  public TestedFiles prepareForTest(Path test) {
+    if (!areLoadableByPromtool()) {
+      List<RuleGroup> plain = PlainRules.withUniqueNames(groups);
+      return new TestedFiles(
+          plain, List.of(writeSibling(test, "plain-rules.yml", PlainRules.text(plain))));
+    }
+    Path directory = test.toAbsolutePath().normalize().getParent();
+    List<String> names = new ArrayList<>();
+    for (Path each : files.isEmpty() ? paths : files.stream().map(Entry::path).toList()) {
+      Path file = each.toAbsolutePath().normalize();
+      names.add((directory == null ? file : directory.relativize(file)).toString());
+    }
+    return new TestedFiles(groups, names);
+  }
+
+  public boolean areLoadableByPromtool() {
+    return !paths.isEmpty() && files.stream().allMatch(Entry::isLoadableByPromtool);
   }
 
   private static String writeSibling(Path test, String suffix, String text) {

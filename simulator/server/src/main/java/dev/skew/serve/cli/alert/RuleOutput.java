@@ -3,6 +3,8 @@ package dev.skew.serve.cli.alert;
 import dev.skew.alerts.advice.Tuning;
 import dev.skew.alerts.report.RuleFileUpdater;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
@@ -62,6 +64,22 @@ record RuleOutput(RuleFiles rules, Path target, List<Path> files) {
     files.forEach(OutputFile::createDirectoryOf);
     OutputFile.replaceAll(texts, OutputFile::named);
     return files;
+  }
+
+  /**
+   * The rules that {@link #write} has written. They are not read back, as the target may be a pipe.
+   */
+  RuleFiles written(Tuning tuning, RuleFile.Dialect dialect) throws BadFileException {
+    List<RuleSource> edited = RuleFileUpdater.of(rules.sources(), tuning);
+    List<RuleFiles.Entry> entries = new ArrayList<>();
+    List<RuleGroup> groups = new ArrayList<>();
+    for (int i = 0; i < files.size(); i++) {
+      String text = edited.get(i).text();
+      RuleFile parsed = RuleFile.read(files.get(i).toString(), text, dialect);
+      entries.add(new RuleFiles.Entry(files.get(i), text, parsed));
+      groups.addAll(parsed.groups());
+    }
+    return new RuleFiles(files, groups, rules.model(), entries, List.of());
   }
 
   private static void requireWritable(Path file) {

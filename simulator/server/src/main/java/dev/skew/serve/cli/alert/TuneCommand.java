@@ -13,7 +13,6 @@ import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.TuneSections;
 import dev.skew.alerts.report.WiringReport;
 import dev.skew.alerts.repository.RepositoryFile;
-import dev.skew.alerts.reproduce.MistakeExport;
 import dev.skew.alerts.text.Printer;
 import dev.skew.alerts.text.TuneFormat;
 import dev.skew.alerts.text.TuneText;
@@ -151,7 +150,7 @@ public final class TuneCommand extends CliCommand {
       paramLabel = "DIR",
       description =
           "Export the first miss of each fault and the first false positive as promtool"
-              + " rule tests and OpenMetrics files.")
+              + " rule tests and OpenMetrics files. With history, also export tests of each rule.")
   private @Nullable Path export;
 
   @Option(
@@ -228,7 +227,11 @@ public final class TuneCommand extends CliCommand {
       printValidationHint(output.write(report.tuning()), report.tuning());
     }
     if (exported != null) {
-      exported.write(MistakeExport.allOf(report), services.runner(), files, console);
+      Optional<RuleFiles> written =
+          output == null
+              ? Optional.empty()
+              : Optional.of(output.written(report.tuning(), target.profile().dialect()));
+      exported.write(report, files, written, services.runner(), console);
     }
     return report.isMet() ? ExitCode.MET : ExitCode.FAILED;
   }

@@ -1,7 +1,10 @@
 package dev.skew.serve.cli.alert;
 
 import dev.skew.alerts.advice.TuningPlan;
+import dev.skew.alerts.report.TuneReport;
+import dev.skew.alerts.reproduce.HistoryExport;
 import dev.skew.alerts.reproduce.MistakeExport;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.PlannedFault;
@@ -18,7 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Exports plans, missed faults and false positives as files; the latter reproduce without Skew. */
+/** Exports plans, and tests of mistakes and of history that run without Skew. */
 record TuneExport(Path directory) {
 
   /** Called before the runs, so that a bad path fails fast. */
@@ -58,16 +61,61 @@ record TuneExport(Path directory) {
     }
   }
 
+  /**
+   * Writes the tests of a tuning.
+   *
+   * @param written the result of {@code --write}, which the tests of history then load
+   */
   void write(
-      List<MistakeExport> mistakes, SimulationRunner runner, RuleFiles rules, Console console) {
-    if (mistakes.isEmpty()) {
+      TuneReport report,
+      RuleFiles rules,
+      Optional<RuleFiles> written,
+      SimulationRunner runner,
+      Console console) {
+    HistoryExport.Version version =
+        written.isPresent() ? HistoryExport.Version.RECOMMENDED : HistoryExport.Version.CURRENT;
+    List<HistoryExport> history = HistoryExport.allOf(report.tuning(), version);
+    List<MistakeExport> mistakes = MistakeExport.allOf(report);
+    if (!history.isEmpty()) {
+      writeHistoryTests(history, written.orElse(rules), console);
+    } else if (mistakes.isEmpty()) {
       console.err().println("no missed faults or false positives to export to " + directory);
     }
+    writeMistakes(mistakes, runner, rules, console);
+  }
+
+  private void writeMistakes(
+      List<MistakeExport> mistakes, SimulationRunner runner, RuleFiles rules, Console console) {
+
     for (MistakeExport each : mistakes) {
       each.writeTo(new LocalFiles(directory, rules), runner);
       for (String file : List.of(each.testFile(), each.seriesFile())) {
         console.err().println(each.description() + ": written to " + directory.resolve(file));
       }
+    }
+  }
+
+  /** Writes a file of tests for each rule, and says which tests are missing. */
+  private void writeHistoryTests(List<HistoryExport> exports, RuleFiles rules, Console console) {
+
+    RuleFiles.TestedFiles files = rules.prepareForTest(directory.resolve("history.tests.yml"));
+    if (!rules.areLoadableByPromtool()) {
+      console.note(
+          "promtool cannot load the rules as they are, so the tests load a copy: "
+              + directory.resolve(files.names().get(0)));
+    }
+    for (HistoryExport each : exports) {
+      HistoryExport.Result result = each.tests(files.groups(), files.names());
+      if (result.text().isPresent()) {
+        Path file = directory.resolve(each.fileName());
+        OutputFile.replace(file, result.text().get());
+        console
+            .err()
+            .println(
+                "%s: %s written to %s"
+                    .formatted(each.name(), Sentences.count(result.tests(), "test"), file));
+      }
+      result.omissions().forEach(console::note);
     }
   }
 
