@@ -77,7 +77,15 @@ public final class TuneJob {
    */
   public TuneReport run(JobContext context, RunCache cache, TuneListener listener) {
     Tuner.Setup complete =
-        request.noise().history().map(each -> setup.history(load(each, context))).orElse(setup);
+        request
+            .noise()
+            .history()
+            .map(
+                each ->
+                    setup.history(
+                        new Tuner.Recorded(
+                            load(each, context), request.noise().policy(), context.observer())))
+            .orElse(setup);
     Tuner tuner =
         context.workers().run(() -> tuner(complete, Version.CURRENT, context.runner(), cache));
     Tuning tuning = simulate(tuner, Version.CURRENT, context, listener);

@@ -6,8 +6,10 @@ import dev.skew.alerts.history.HistoryRequest;
 import dev.skew.alerts.report.Gate;
 import dev.skew.alerts.report.Requirement;
 import dev.skew.alerts.repository.RepositoryFile;
+import dev.skew.alerts.threshold.SearchPolicy;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
+import dev.skew.runs.input.BadInputException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,11 +39,13 @@ public record TuneRequest(
    *
    * @param weeklyRates replace the default rates of these routine events
    * @param quietSeeds additional seeds that run without a fault
+   * @param policy for settings that are chosen on the history
    */
   public record NoiseSources(
       Map<String, Double> weeklyRates,
       Optional<Seeds> quietSeeds,
-      Optional<HistoryRequest> history) {}
+      Optional<HistoryRequest> history,
+      SearchPolicy policy) {}
 
   public TuneRequest {
     if (gate.isRouted() != routing.isPresent()) {
@@ -52,6 +56,11 @@ public record TuneRequest(
       throw style.invalid(
           "seeds",
           "at least two seeds are required, one half to select settings and one to validate them; use a range such as 1..100");
+    }
+    if (noise.history().isEmpty() && !noise.policy().equals(SearchPolicy.DEFAULT)) {
+      throw new BadInputException(
+          "a page budget and a holdout apply to recorded history; add %s"
+              .formatted(style.name("history")));
     }
     boolean hasSystem = target instanceof TuneTarget.OwnSystem;
     boolean hasBaseline =

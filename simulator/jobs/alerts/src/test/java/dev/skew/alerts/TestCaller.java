@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Lends the test's thread to a job, and keeps the job's messages. */
-final class TestCaller implements JobObserver {
+public final class TestCaller implements JobObserver {
 
   final List<String> messages = new CopyOnWriteArrayList<>();
   final AtomicInteger simulations = new AtomicInteger();

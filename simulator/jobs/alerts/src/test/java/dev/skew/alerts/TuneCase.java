@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.alerts.advice.Tuning;
 import dev.skew.alerts.advice.TuningPlan;
 import dev.skew.alerts.context.OptionStyle;
+import dev.skew.alerts.history.HistoryRequest;
 import dev.skew.alerts.report.Gate;
 import dev.skew.alerts.report.Requirement;
 import dev.skew.alerts.report.TuneReport;
@@ -11,6 +12,7 @@ import dev.skew.alerts.report.TuneSections;
 import dev.skew.alerts.text.Printer;
 import dev.skew.alerts.text.TuneFormat;
 import dev.skew.alerts.text.TuneText;
+import dev.skew.alerts.threshold.SearchPolicy;
 import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.alerts.trial.RunCache;
 import dev.skew.kernel.text.JsonText;
@@ -57,6 +59,8 @@ final class TuneCase {
   private boolean allowsAssumed;
   private boolean adopts = true;
   private boolean isDetailed;
+  private Optional<HistoryRequest> history = Optional.empty();
+  private SearchPolicy policy = SearchPolicy.DEFAULT;
 
   /** A report in one format, and whether its gate passes. */
   record Printed(String text, boolean isMet) {}
@@ -146,6 +150,16 @@ final class TuneCase {
     return this;
   }
 
+  TuneCase history(PressHistory recorded, List<String> incidents) {
+    history = Optional.of(recorded.request(incidents));
+    return this;
+  }
+
+  TuneCase policy(SearchPolicy other) {
+    policy = other;
+    return this;
+  }
+
   TuneCase detailed() {
     isDetailed = true;
     return this;
@@ -165,7 +179,7 @@ final class TuneCase {
             List.of(),
             target,
             Tuning.Seeds.of(1, seeds),
-            new TuneRequest.NoiseSources(routine, Optional.empty(), Optional.empty()),
+            new TuneRequest.NoiseSources(routine, Optional.empty(), history, policy),
             new Gate(
                 requirements,
                 routing.isPresent(),

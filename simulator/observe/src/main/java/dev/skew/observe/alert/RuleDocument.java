@@ -79,7 +79,12 @@ public record RuleDocument(YamlValue body, String kind) {
             rule -> rule.at("alert") != null || rule.at("record") != null || isGrafanaRule(rule));
   }
 
-  public static boolean isGrafanaRule(YamlValue rule) {
+  public static boolean isGrafanaRule(Rule.Alerting rule) {
+    YamlValue name = rule.source().get("alert");
+    return name != null && isGrafanaRule(name.parent());
+  }
+
+  private static boolean isGrafanaRule(YamlValue rule) {
     return rule.at("data") != null && rule.at("title") != null;
   }
 

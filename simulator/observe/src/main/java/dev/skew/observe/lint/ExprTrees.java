@@ -45,7 +45,7 @@ public final class ExprTrees {
     return walk(expression).filter(type::isInstance).map(type::cast);
   }
 
-  static Expr stripParens(Expr expression) {
+  public static Expr stripParens(Expr expression) {
     return expression instanceof Parens parens ? stripParens(parens.inner()) : expression;
   }
 

@@ -107,7 +107,7 @@ public final class ExpressionTraits {
   }
 
   /** The full scale of an apparent ratio (1) or percentage (100); infinite for other values. */
-  static double fullScale(Expr expression) {
+  public static double fullScale(Expr expression) {
     String names = String.join(" ", metrics(expression));
     if (names.contains("percent")
         || ExprTrees.walk(expression)

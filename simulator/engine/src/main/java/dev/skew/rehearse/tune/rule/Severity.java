@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune.rule;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.pager.PagingPolicy;
+import dev.skew.observe.promql.Expr;
 import java.util.Comparator;
 import java.util.Locale;
 
@@ -21,6 +22,20 @@ public enum Severity {
 
   public static Severity of(Rule.Alerting rule) {
     return of(label(rule));
+  }
+
+  /** Rules are tiers if they measure the same, or share a name or metrics but not a severity. */
+  public static boolean areTiers(Rule.Alerting one, Rule.Alerting other) {
+    if (label(one).equals(label(other))) {
+      return measured(one).equals(measured(other));
+    }
+    return one.name().equals(other.name())
+        || ExpressionTraits.metrics(measured(one))
+            .equals(ExpressionTraits.metrics(measured(other)));
+  }
+
+  private static Expr measured(Rule.Alerting rule) {
+    return Threshold.in(rule.expression()).map(Threshold::measured).orElse(rule.expression());
   }
 
   /** Whether a label states a severity. */

@@ -164,8 +164,32 @@ public record Threshold(Binary comparison, boolean isOnRight, double value) {
         && Double.isFinite(value);
   }
 
+  /** The same if recorded values show the scale, so that a threshold of 0 can be raised too. */
+  public boolean isVariable() {
+    return isTunable()
+        || (value == 0
+            && isUpper()
+            && symbol().startsWith(">")
+            && ExpressionTraits.isFractional(measured()));
+  }
+
+  /** Whether an expression returns the measured values that pass this threshold and any guards. */
+  public boolean decidesAlone(Expr expression) {
+    if (expression instanceof Parens parens) {
+      return decidesAlone(parens.inner());
+    }
+    if (expression.equals(comparison)) {
+      return true;
+    }
+    return expression instanceof Binary binary
+        && binary.operator().isSet()
+        && binary.operator() != BinaryOperator.OR
+        && decidesAlone(binary.left())
+        && replacedIn(binary.right(), Double.POSITIVE_INFINITY).equals(binary.right());
+  }
+
   /** Replaces this threshold in an expression with another value. */
-  Expr replacedIn(Expr expression, double other) {
+  public Expr replacedIn(Expr expression, double other) {
     if (expression instanceof Parens parens) {
       return new Parens(replacedIn(parens.inner(), other), parens.span());
     }

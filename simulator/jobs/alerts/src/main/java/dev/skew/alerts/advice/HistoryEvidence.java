@@ -4,6 +4,8 @@ import dev.skew.alerts.backtest.Backtest;
 import dev.skew.alerts.backtest.Firing;
 import dev.skew.alerts.backtest.History;
 import dev.skew.alerts.backtest.RuleResult;
+import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.threshold.HistoryStudy;
 import dev.skew.alerts.trial.Episode;
 import dev.skew.alerts.trial.FiringPeriod;
 import dev.skew.alerts.trial.Observation;
@@ -13,6 +15,7 @@ import dev.skew.alerts.trial.ThresholdProximity;
 import dev.skew.alerts.trial.TrialOutcome;
 import dev.skew.alerts.trial.TrialOutcome.RuleSetResult;
 import dev.skew.alerts.trial.TrialOutcome.SentNotification;
+import dev.skew.alerts.verdict.RuleShape;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.pager.Page;
@@ -30,37 +33,89 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Presents a backtest as one more fault-free run, with times since the epoch. */
 final class HistoryEvidence {
+
+  /** Each simulated threshold costs an evaluation of the whole history. */
+  private static final int MAX_PROBED_SERIES = 100;
 
   private final RuleEvaluator rules;
   private final IdentityHashMap<Rule.Alerting, List<Rule.Alerting>> probes =
       new IdentityHashMap<>();
   private final Backtest backtest;
 
-  private HistoryEvidence(History history, RuleEvaluator rules) {
+  /**
+   * What the history shows.
+   *
+   * @param studies of the user's rules, by the index of their set
+   */
+  record Findings(TrialOutcome outcome, Map<Integer, HistoryStudy> studies) {}
+
+  private HistoryEvidence(Tuner.Recorded recorded, RuleEvaluator rules) {
     this.rules = rules;
-    rules.candidates().forEach(each -> probes.put(each.rule(), each.probes()));
+    History listed = recorded.history();
+    History history =
+        listed.with(listed.incidents().withMargin(HistoryStudy.INCIDENT_MARGIN_MILLIS));
+    IdentityHashMap<Rule.Alerting, List<Rule.Alerting>> evaluated = new IdentityHashMap<>();
+    List<RuleShape> shapes = RuleShape.of(rules.ruleSet());
+    for (int i = 0; i < shapes.size(); i++) {
+      Candidates each = rules.candidates().get(i);
+      if (rules.untested().get(i).isEmpty()) {
+        List<Rule.Alerting> all = each.probes();
+        probes.put(each.rule(), all);
+        // A threshold that depends on the size of the system is chosen on the history alone.
+        boolean keepsThreshold =
+            shapes.get(i).dependsOnSize() || seriesOf(each.rule(), history) > MAX_PROBED_SERIES;
+        evaluated.put(each.rule(), keepsThreshold ? List.of(all.get(each.own())) : all);
+      }
+    }
     this.backtest =
         Backtest.run(
             history,
             rules.ruleSet().groups(),
-            rule -> probes.getOrDefault(rule, List.of()),
-            rule -> {});
+            rule -> evaluated.getOrDefault(rule, List.of()),
+            rule -> recorded.observer().stopIfCanceled());
   }
 
-  static TrialOutcome of(History history, List<RuleEvaluator> evaluators) {
-    List<RuleSetResult> results =
-        evaluators.stream()
-            .map(evaluator -> new HistoryEvidence(history, evaluator).evaluate())
-            .toList();
+  private static int seriesOf(Rule rule, History history) {
+    TimeRange range = history.range();
+    return ExpressionTraits.selectors(rule.expression())
+        .mapToInt(
+            each ->
+                history
+                    .series()
+                    .select(each.allMatchers(), range.fromMillis(), range.toMillis())
+                    .size())
+        .sum();
+  }
+
+  static Findings of(Tuner.Recorded recorded, List<RuleEvaluator> evaluators, Tuner.Setup setup) {
+    List<RuleSetResult> results = new ArrayList<>();
+    Map<Integer, HistoryStudy> studies = new TreeMap<>();
+    for (int set = 0; set < evaluators.size(); set++) {
+      recorded.observer().onActivity("evaluating rules on the history");
+      HistoryEvidence evidence = new HistoryEvidence(recorded, evaluators.get(set));
+      results.add(evidence.evaluate());
+      if (set == RuleRuns.TUNED || set == RuleRuns.OLD) {
+        studies.put(
+            set,
+            HistoryStudy.of(
+                evidence.backtest,
+                evidence.rules.ruleSet(),
+                recorded.policy(),
+                recorded.observer()));
+      }
+    }
     long millis =
         results.get(RuleRuns.TUNED).rules().stream()
             .mapToLong(Observation::observedMillis)
             .max()
             .orElse(0);
-    return new TrialOutcome(Optional.empty(), millis, true, List.of(), results, Optional.empty());
+    return new Findings(
+        new TrialOutcome(Optional.empty(), millis, true, List.of(), results, Optional.empty()),
+        studies);
   }
 
   private RuleSetResult evaluate() {
@@ -108,7 +163,7 @@ final class HistoryEvidence {
   }
 
   private double worst(Candidates rule) {
-    if (rule.threshold().isEmpty()) {
+    if (rule.threshold().isEmpty() || !probes.containsKey(rule.rule())) {
       return Double.NaN;
     }
     Threshold threshold = rule.threshold().get();

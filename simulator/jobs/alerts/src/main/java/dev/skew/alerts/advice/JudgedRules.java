@@ -3,6 +3,8 @@ package dev.skew.alerts.advice;
 import static dev.skew.kernel.Checks.check;
 
 import dev.skew.alerts.advice.AlertJudging.Judgment;
+import dev.skew.alerts.threshold.HistoryStudy;
+import dev.skew.alerts.threshold.RuleHistory;
 import dev.skew.alerts.trial.RuleRuns;
 import dev.skew.alerts.trial.Score;
 import dev.skew.alerts.trial.TrialOutcome;
@@ -13,8 +15,10 @@ import dev.skew.alerts.verdict.Verdict;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -32,7 +36,8 @@ record JudgedRules(
     List<RuleShape> shapes,
     List<Verdict> verdicts,
     Runtimes runtimes,
-    Adoption adoption) {
+    Adoption adoption,
+    Optional<HistoryStudy> study) {
 
   JudgedRules {
     int alerts = ruleSet.alerts().size();
@@ -42,7 +47,8 @@ record JudgedRules(
         alerts);
   }
 
-  static JudgedRules of(RuleSet ruleSet, List<RuleRuns> all, Tuner.Setup setup) {
+  static JudgedRules of(
+      RuleSet ruleSet, List<RuleRuns> all, Tuner.Setup setup, Optional<HistoryStudy> study) {
     // Without a plan, the adoption of the setup knows only the current version of the rules.
     boolean isAdopted = setup.plan().isPresent() || all.get(0).setIndex() == RuleRuns.TUNED;
     Adoption adoption =
@@ -53,13 +59,23 @@ record JudgedRules(
     List<RuleShape> shapes = RuleShape.of(ruleSet);
 
     AlertJudging judging = new AlertJudging(ruleSet, setup, adoption, runtimes);
-    List<Judgment> judgments =
-        all.stream().map(each -> judging.judge(each, shapes.get(each.index()))).toList();
+    List<Judgment> judgments = new ArrayList<>();
+    for (RuleRuns each : all) {
+      RuleShape shape = shapes.get(each.index());
+      judgments.add(
+          study.isEmpty()
+              ? judging.judge(each, shape)
+              : judging.judge(each, shape, study.get().rules().get(each.index())));
+    }
     List<AlertFacts> facts = judgments.stream().map(Judgment::facts).toList();
     List<Verdict> verdicts = judgments.stream().map(Judgment::verdict).toList();
     List<RuleRuns> credited =
         all.stream().map(each -> each.with(verdicts.get(each.index()).credit())).toList();
-    return new JudgedRules(ruleSet, credited, facts, shapes, verdicts, runtimes, adoption);
+    return new JudgedRules(ruleSet, credited, facts, shapes, verdicts, runtimes, adoption, study);
+  }
+
+  Optional<RuleHistory> history(int index) {
+    return study.map(each -> each.rules().get(index));
   }
 
   /** A tested alert of each independent group, by the name of the group. */

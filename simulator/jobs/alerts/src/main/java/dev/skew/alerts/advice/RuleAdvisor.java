@@ -4,6 +4,7 @@ import dev.skew.alerts.advice.SettingSweep.ScoredVariant;
 import dev.skew.alerts.advice.Tuning.Advice;
 import dev.skew.alerts.advice.Tuning.Delivery;
 import dev.skew.alerts.advice.Tuning.RuleTuning;
+import dev.skew.alerts.threshold.RuleHistory;
 import dev.skew.alerts.trial.FiringPeriod;
 import dev.skew.alerts.trial.NamedFault;
 import dev.skew.alerts.trial.Noise;
@@ -14,7 +15,6 @@ import dev.skew.alerts.verdict.AlertFacts;
 import dev.skew.alerts.verdict.RuleShape;
 import dev.skew.alerts.verdict.SilenceDiagnosis;
 import dev.skew.alerts.verdict.Verdict;
-import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleDocument;
 import dev.skew.observe.lint.Gap;
@@ -55,6 +55,7 @@ final class RuleAdvisor {
   private final Set<String> groups = new TreeSet<>();
   private final RuleShape shape;
   private final Verdict verdict;
+  private final Optional<RuleHistory> history;
   private final RuleRuns heldOut;
   private final Candidates candidates;
   private final BenignEvidence evidence;
@@ -76,6 +77,7 @@ final class RuleAdvisor {
         });
     this.shape = rules.shapes().get(index);
     this.verdict = rules.verdicts().get(index);
+    this.history = rules.history(index);
     this.heldOut = runs.half(true);
     this.candidates = runs.candidates();
     this.evidence = new BenignEvidence(runs);
@@ -112,6 +114,26 @@ final class RuleAdvisor {
    * @param discarded routine runs that gave no usable result
    */
   List<Advice> options(List<RuleAdvisor> all, List<TrialOutcome> discarded) {
+    List<Advice> simulated = runs.isSimulated() ? simulatedOptions(all, discarded) : List.of();
+    if (history.isEmpty() || facts.proof().isPresent()) {
+      return simulated;
+    }
+    notes.addAll(history.get().notes());
+    List<Advice> recorded =
+        HistoryAdvice.of(history.get(), verdict.credit() == RuleRuns.Credit.FULL);
+    // Only a simulated setting is known to be silent both on the history and in routine events.
+    if (!simulated.isEmpty()
+        && (recorded.isEmpty() || runs.withoutHistory().score().baselineFalsePositives() > 0)) {
+      return simulated;
+    }
+    if (!recorded.isEmpty()) {
+      whyNotLoosened.ifPresent(notes::remove);
+    }
+    whyNotLoosened = HistoryAdvice.obstacle(history.get()).or(() -> whyNotLoosened);
+    return recorded;
+  }
+
+  private List<Advice> simulatedOptions(List<RuleAdvisor> all, List<TrialOutcome> discarded) {
     if (isHeartbeat() || runs.credit() == RuleRuns.Credit.NONE || hasOtherDefect()) {
       return List.of();
     }
@@ -392,8 +414,7 @@ final class RuleAdvisor {
 
   /** A Grafana rule is a graph of queries, in which only thresholds can be written. */
   Optional<Advice> writable(Advice repair) {
-    YamlValue name = runs.rule().source().get("alert");
-    if (name == null || !RuleDocument.isGrafanaRule(name.parent())) {
+    if (!RuleDocument.isGrafanaRule(runs.rule())) {
       return Optional.of(repair);
     }
     Rule.Alerting rule = repair.variant().rule();
@@ -414,11 +435,14 @@ final class RuleAdvisor {
   /** The result for this rule, with the option that was chosen. */
   RuleTuning result(String name, Optional<Advice> advice, Delivery delivery) {
     Optional<Setting> chosen =
-        advice.flatMap(
-            best ->
-                tried.keySet().stream()
-                    .filter(each -> tried(each).variant().equals(best.variant()))
-                    .findFirst());
+        advice
+            .filter(
+                best -> history.flatMap(each -> each.proposalOf(best.variant().rule())).isEmpty())
+            .flatMap(
+                best ->
+                    tried.keySet().stream()
+                        .filter(each -> tried(each).variant().equals(best.variant()))
+                        .findFirst());
     if (chosen.filter(each -> !evidence.hasMargin(each)).isPresent()) {
       notes.add("the recommended setting has little margin: a slightly larger event would fire it");
     }
@@ -435,6 +459,7 @@ final class RuleAdvisor {
         List.copyOf(notes),
         whyNotLoosened,
         delivery,
-        runs.gaps().stream().map(Gap::message).toList());
+        runs.gaps().stream().map(Gap::message).toList(),
+        history);
   }
 }

@@ -2,8 +2,6 @@ package dev.skew.alerts.advice;
 
 import dev.skew.alerts.advice.Tuning.Advice;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.promql.Expr;
-import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.Severity;
 import dev.skew.rehearse.tune.rule.Threshold;
 import java.util.ArrayList;
@@ -51,7 +49,8 @@ final class Tiers {
     List<Integer> family = new ArrayList<>(List.of(rule));
     for (int i = 0; i < family.size(); i++) {
       for (int other = 0; other < rules.size(); other++) {
-        if (!family.contains(other) && areTiers(rules.get(family.get(i)), rules.get(other))) {
+        if (!family.contains(other)
+            && Severity.areTiers(rules.get(family.get(i)), rules.get(other))) {
           family.add(other);
         }
       }
@@ -82,7 +81,7 @@ final class Tiers {
   private boolean fits(int one, int other) {
     Rule.Alerting first = rules.get(one);
     Rule.Alerting second = rules.get(other);
-    if (!areTiers(first, second)) {
+    if (!Severity.areTiers(first, second)) {
       return true;
     }
     int thresholds = thresholdOrder(first, second);
@@ -105,20 +104,6 @@ final class Tiers {
 
   private Rule.Alerting changed(int rule) {
     return chosen.get(rule).map(each -> each.variant().rule()).orElse(rules.get(rule));
-  }
-
-  /** Rules are tiers if they measure the same, or share a name or metrics but not a severity. */
-  static boolean areTiers(Rule.Alerting one, Rule.Alerting other) {
-    if (Severity.label(one).equals(Severity.label(other))) {
-      return measured(one).equals(measured(other));
-    }
-    return one.name().equals(other.name())
-        || ExpressionTraits.metrics(measured(one))
-            .equals(ExpressionTraits.metrics(measured(other)));
-  }
-
-  private static Expr measured(Rule.Alerting rule) {
-    return Threshold.in(rule.expression()).map(Threshold::measured).orElse(rule.expression());
   }
 
   /** 1 if the first threshold is less sensitive, -1 if it is more, 0 if equal or not comparable. */

@@ -2,8 +2,10 @@ package dev.skew.alerts.advice;
 
 import dev.skew.alerts.advice.Tuning.Seeds;
 import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.context.JobObserver;
 import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.SymptomRule;
+import dev.skew.alerts.threshold.SearchPolicy;
 import dev.skew.alerts.trial.AimedEvent;
 import dev.skew.alerts.trial.Experiment;
 import dev.skew.alerts.trial.RoutineRates;
@@ -59,7 +61,7 @@ public final class Tuner {
       Optional<RuleSet> old,
       Optional<Seeds> quiet,
       Map<String, Double> rates,
-      Optional<History> history,
+      Optional<Recorded> history,
       Function<Rule.Alerting, Optional<String>> untested,
       Optional<TuningPlan> plan) {
 
@@ -116,7 +118,7 @@ public final class Tuner {
       return new Setup(ruleSet, experiments, seeds, old, quiet, checked, history, untested, plan);
     }
 
-    public Setup history(History evidence) {
+    public Setup history(Recorded evidence) {
       return new Setup(
           ruleSet, experiments, seeds, old, quiet, rates, Optional.of(evidence), untested, plan);
     }
@@ -126,12 +128,15 @@ public final class Tuner {
     }
   }
 
+  /** A history with the terms of its study. The observer follows the study, and can cancel it. */
+  public record Recorded(History history, SearchPolicy policy, JobObserver observer) {}
+
   private final Setup setup;
   private final AddedHistory filled;
   private final List<RuleEvaluator> evaluators = new ArrayList<>();
   private final TrialRunner runner;
   private final List<TuningTrial> faultTrials = new ArrayList<>();
-  private final Optional<TrialOutcome> history;
+  private final Optional<HistoryEvidence.Findings> history;
   private final List<SymptomRule> symptoms;
   private final Optional<MapRuns> map;
   private final List<AimedEvent> events;
@@ -183,7 +188,7 @@ public final class Tuner {
     this.map = own.map(each -> new MapRuns(setup.plan.orElseThrow(), seeds));
     this.routineRuns = routineTrials().size();
     batchFaults();
-    this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators));
+    this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators, setup));
   }
 
   /** A tuner that simulates every run. */
@@ -360,11 +365,7 @@ public final class Tuner {
             .map(each -> each.scenario().name())
             .collect(Collectors.joining(", "));
     return new TuningAnalysis(
-            evaluators,
-            Stream.concat(outcomes.stream(), history.stream()).toList(),
-            setup,
-            symptoms,
-            repairs)
+            evaluators, new TuningAnalysis.Evidence(outcomes, history), setup, symptoms, repairs)
         .tuning(name, filled.notesWithWarnings(setup.seeds.first(), runner));
   }
 }

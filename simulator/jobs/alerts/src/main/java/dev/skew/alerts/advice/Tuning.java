@@ -3,6 +3,10 @@ package dev.skew.alerts.advice;
 import dev.skew.alerts.coverage.CoverageMap;
 import dev.skew.alerts.coverage.MapChange;
 import dev.skew.alerts.ledger.Estimate;
+import dev.skew.alerts.threshold.HistoryStudy;
+import dev.skew.alerts.threshold.Proposal;
+import dev.skew.alerts.threshold.RuleHistory;
+import dev.skew.alerts.threshold.RuleOption;
 import dev.skew.alerts.trial.NamedFault;
 import dev.skew.alerts.trial.Score;
 import dev.skew.alerts.trial.TuningTrial;
@@ -62,7 +66,8 @@ public record Tuning(
     List<String> assumptions,
     List<String> runtimes,
     Optional<CoverageMap> map,
-    Optional<CoverageMap> oldMap) {
+    Optional<CoverageMap> oldMap,
+    Optional<HistoryStudy> history) {
   /** How the map differs from that of the earlier rules or system; empty without those. */
   public Optional<List<MapChange>> mapChanges() {
     return oldMap.flatMap(old -> map.map(now -> MapChange.between(old, now)));
@@ -90,7 +95,8 @@ public record Tuning(
         assumptions,
         runtimes,
         map,
-        Optional.of(old));
+        Optional.of(old),
+        history);
   }
 
   /**
@@ -217,7 +223,22 @@ public record Tuning(
       List<String> notes,
       Optional<String> whyNotLoosened,
       Delivery delivery,
-      List<String> gaps) {
+      List<String> gaps,
+      Optional<RuleHistory> history) {
+
+    /** Present if its advice comes from the history. */
+    public Optional<Proposal> proposal() {
+      return advice.flatMap(
+          chosen -> history.flatMap(each -> each.proposalOf(chosen.variant().rule())));
+    }
+
+    public boolean recommends(RuleOption option) {
+      return advice.filter(each -> option.isSettingOf(each.variant().rule())).isPresent();
+    }
+
+    public boolean isTestedOnHistory() {
+      return history.filter(RuleHistory::isTested).isPresent();
+    }
 
     /** Whether it was evaluated on a binding that nobody has confirmed. */
     public boolean isAssumed() {

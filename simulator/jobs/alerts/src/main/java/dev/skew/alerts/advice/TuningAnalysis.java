@@ -10,6 +10,7 @@ import dev.skew.alerts.advice.Tuning.RuleTuning;
 import dev.skew.alerts.backtest.History;
 import dev.skew.alerts.coverage.CoverageMap;
 import dev.skew.alerts.coverage.SymptomRule;
+import dev.skew.alerts.threshold.HistoryStudy;
 import dev.skew.alerts.trial.FiringPeriod;
 import dev.skew.alerts.trial.NamedFault;
 import dev.skew.alerts.trial.Noise;
@@ -27,6 +28,7 @@ import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.rule.Severity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -58,6 +60,10 @@ final class TuningAnalysis {
   private final Repairs repairs;
   private final List<RuleRuns> rules;
   private final Optional<MapAnalysis> maps;
+  private final Map<Integer, HistoryStudy> studies;
+
+  /** The outcomes of the simulated runs, and what any history shows. */
+  record Evidence(List<TrialOutcome> runs, Optional<HistoryEvidence.Findings> history) {}
 
   /**
    * Takes the rules under test, the built-in rules, the repairs and, optionally, rules to compare
@@ -65,15 +71,18 @@ final class TuningAnalysis {
    */
   TuningAnalysis(
       List<RuleEvaluator> evaluators,
-      List<TrialOutcome> all,
+      Evidence evidence,
       Tuner.Setup setup,
       List<SymptomRule> symptoms,
       Repairs repairs) {
+    List<TrialOutcome> all = new ArrayList<>(evidence.runs());
+    evidence.history().ifPresent(each -> all.add(each.outcome()));
+    this.studies = evidence.history().map(HistoryEvidence.Findings::studies).orElse(Map.of());
     this.repairs = repairs;
     this.evaluators = evaluators;
     this.ruleSet = evaluators.get(RuleRuns.TUNED).ruleSet();
     this.names = ruleSet.names();
-    this.simulated = all.stream().filter(each -> each.trial().isPresent()).toList();
+    this.simulated = List.copyOf(evidence.runs());
     this.outcomes = all.stream().filter(each -> each.defect().isEmpty()).toList();
     this.discarded = all.stream().filter(each -> each.defect().isPresent()).toList();
     this.setup = setup;
@@ -89,7 +98,11 @@ final class TuningAnalysis {
   }
 
   private JudgedRules judged(int index) {
-    return JudgedRules.of(evaluators.get(index).ruleSet(), rules(index), setup);
+    return JudgedRules.of(
+        evaluators.get(index).ruleSet(),
+        rules(index),
+        setup,
+        Optional.ofNullable(studies.get(index)));
   }
 
   private List<RuleRuns> rules(int index) {
@@ -109,7 +122,9 @@ final class TuningAnalysis {
     if (map.isPresent() || setup.plan().isEmpty()) { // a built-in system reports no harm
       notes.addAll(SampleNotes.of(simulated));
     }
-    setup.history().ifPresent(each -> notes.addAll(historyNotes(each, results, additions)));
+    setup
+        .history()
+        .ifPresent(each -> notes.addAll(historyNotes(each.history(), results, additions)));
     return new Tuning(
         scenario,
         setup.seeds(),
@@ -136,7 +151,8 @@ final class TuningAnalysis {
                 QueueProducts.sentences(setup, judged.adoption()).stream())
             .toList(),
         map,
-        old.flatMap(each -> maps.map(analysis -> analysis.of(each))));
+        old.flatMap(each -> maps.map(analysis -> analysis.of(each))),
+        judged.study());
   }
 
   /** Gives the rules to add for the faults that some rules miss. */
@@ -223,7 +239,8 @@ final class TuningAnalysis {
     return IntStream.range(0, names.size())
         .filter(i -> groupOf(i).equals(groupOf(rule)))
         .filter(
-            i -> i != rule && Tiers.areTiers(ruleSet.alerts().get(i), ruleSet.alerts().get(rule)))
+            i ->
+                i != rule && Severity.areTiers(ruleSet.alerts().get(i), ruleSet.alerts().get(rule)))
         .mapToObj(names::get)
         .collect(Collectors.joining(", "));
   }
@@ -304,7 +321,7 @@ final class TuningAnalysis {
       History history, List<RuleTuning> results, Collection<Addition> additions) {
     Predicate<Score> isTested =
         score -> score.noise().stream().anyMatch(each -> each.event().equals(Noise.HISTORY));
-    long tested = results.stream().map(RuleTuning::score).filter(isTested).count();
+    long tested = results.stream().filter(RuleTuning::isTestedOnHistory).count();
     Set<String> notes = new LinkedHashSet<>();
     notes.add(
         "history: %s, %s; %d of %d rules tested"

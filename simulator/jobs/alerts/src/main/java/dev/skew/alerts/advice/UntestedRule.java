@@ -11,7 +11,9 @@ import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleInputs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A rule that a tuning could not exercise, or could exercise only in part.
@@ -73,6 +75,26 @@ public record UntestedRule(
       all.add(new UntestedRule(each.name(), Cause.SKIPPED, reason));
     }
     return all;
+  }
+
+  /**
+   * Of the rules that the simulation could not test, those that the history did not test either.
+   */
+  public static List<UntestedRule> withoutHistory(List<UntestedRule> unsimulated, Tuning tuning) {
+    Map<String, RuleTuning> studied =
+        tuning.rules().stream()
+            .filter(each -> each.history().isPresent())
+            .collect(Collectors.toMap(RuleTuning::name, each -> each));
+    List<UntestedRule> untested = new ArrayList<>();
+    for (UntestedRule each : unsimulated) {
+      RuleTuning rule = each.cause == Cause.SKIPPED ? null : studied.get(each.rule);
+      if (rule == null) {
+        untested.add(each);
+      } else if (rule.history().orElseThrow().search().isEmpty()) {
+        untested.add(new UntestedRule(each.rule, each.cause, rule.verdict().reason()));
+      }
+    }
+    return untested;
   }
 
   private static Optional<UntestedRule> tooLong(RuleTuning rule) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Tells a slip of the keyboard from a name that is merely similar. */
-final class Spellings {
+public final class Spellings {
   private static final int MIN_LENGTH = 5;
   private static final Pattern NO_DIGIT = Pattern.compile("\\D");
   private static final Pattern SEPARATOR = Pattern.compile("[-_ ]");
@@ -16,7 +16,7 @@ final class Spellings {
   private Spellings() {}
 
   /** Whether two different words differ only in case, in separators, or by one edit of a letter. */
-  static boolean isMisspelling(String first, String second) {
+  public static boolean isMisspelling(String first, String second) {
     if (first.equals(second) || !digits(first).equals(digits(second))) {
       return false;
     }

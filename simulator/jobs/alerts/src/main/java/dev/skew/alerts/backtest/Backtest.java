@@ -30,6 +30,8 @@ public final class Backtest {
   private final List<RuleResult> results = new ArrayList<>();
   private final IdentityHashMap<Rule.Alerting, RuleResult> byRule = new IdentityHashMap<>();
 
+  private final IdentityHashMap<Routing, List<Page>> notifications = new IdentityHashMap<>();
+
   private Backtest(
       History history, HistoryReplay replay, DataCoverage coverage, List<String> storedRecordings) {
     this.history = history;
@@ -77,18 +79,48 @@ public final class Backtest {
     results.add(result);
     byRule.put(result.rule(), result);
     for (Rule.Alerting each : replay.alternatives(result.rule())) {
-      RuleLog log = replay.log(each);
-      byRule.put(
-          each,
-          new RuleResult(
-              result.group(),
-              each,
-              log.firings(),
-              log.pending(),
-              result.tested().minus(log.failed()),
-              result.evidence().minus(log.failed()),
-              result.reasons()));
+      byRule.put(each, variantOf(result, each));
     }
+  }
+
+  private RuleResult variantOf(RuleResult original, Rule.Alerting variant) {
+    RuleLog log = replay.log(variant);
+    return new RuleResult(
+        original.group(),
+        variant,
+        log.firings(),
+        log.pending(),
+        original.tested().minus(log.failed()),
+        original.evidence().minus(log.failed()),
+        original.reasons(),
+        log.failed().isEmpty() ? original.failure() : Optional.of(log.firstError()),
+        original.loss());
+  }
+
+  /** Evaluates another version of a rule, which must read the same series. */
+  public RuleResult evaluate(Rule.Alerting rule, Rule.Alerting variant) {
+    replay.runVariant(rule, variant);
+    return variantOf(of(rule).orElseThrow(), variant);
+  }
+
+  /** When the alert really fired; empty if the history has no {@code ALERTS} series for it. */
+  public List<Firing> recorded(Rule.Alerting rule) {
+    return RecordedFirings.of(rule, replay.group(rule), history);
+  }
+
+  /** The time of a rule's first evaluation in the range. */
+  public long firstEvaluationMillis(Rule.Alerting rule) {
+    return replay.nextEvaluationMillis(rule, history.range().fromMillis());
+  }
+
+  /** A query on the history, including the output of the rules. */
+  public StepwiseQuery query(Expr expression, long stepMillis) {
+    return replay.query(expression, stepMillis);
+  }
+
+  /** Parses an expression in the PromQL of the history's server. */
+  public Expr parse(String expression) {
+    return history.settings().engine(history.memory()).parse(expression);
   }
 
   public History history() {
@@ -119,6 +151,10 @@ public final class Backtest {
 
   /** The notifications that Alertmanager would have delivered in the range. */
   public List<Page> notifications(Routing routing) {
+    return notifications.computeIfAbsent(routing, this::route);
+  }
+
+  private List<Page> route(Routing routing) {
     TimeRange range = history.range();
     List<AlertTransition> sent =
         results.stream()

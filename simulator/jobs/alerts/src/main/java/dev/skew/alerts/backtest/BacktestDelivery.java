@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /** The notifications of a backtest, and the firing intervals that its routing blocked. */
 public record BacktestDelivery(List<Page> notifications, List<Blocked> undelivered) {
@@ -22,7 +23,7 @@ public record BacktestDelivery(List<Page> notifications, List<Blocked> undeliver
 
   public static BacktestDelivery of(Backtest backtest, Routing routing) {
     List<Page> pages = backtest.notifications(routing);
-    Map<Labels, NavigableSet<Long>> notified = notificationTimes(pages);
+    Map<Labels, NavigableSet<Long>> notified = notificationTimes(pages, (receiver, alert) -> true);
     List<Firing> firings =
         backtest.results().stream()
             .flatMap(each -> each.firings().stream())
@@ -63,11 +64,13 @@ public record BacktestDelivery(List<Page> notifications, List<Blocked> undeliver
     return new BacktestDelivery(pages, blocked);
   }
 
-  private static Map<Labels, NavigableSet<Long>> notificationTimes(List<Page> pages) {
+  /** When each firing alert was sent to a receiver that counts for it. */
+  public static Map<Labels, NavigableSet<Long>> notificationTimes(
+      List<Page> pages, BiPredicate<String, Labels> counts) {
     Map<Labels, NavigableSet<Long>> times = new HashMap<>();
     for (Page page : pages) {
       for (Page.Alert alert : page.alerts()) {
-        if (alert.isFiring()) {
+        if (alert.isFiring() && counts.test(page.receiver(), alert.labels())) {
           times.computeIfAbsent(alert.labels(), key -> new TreeSet<>()).add(page.atMillis());
         }
       }

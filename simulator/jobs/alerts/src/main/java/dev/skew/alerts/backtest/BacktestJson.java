@@ -26,7 +26,10 @@ public final class BacktestJson {
     history(json, backtest.history());
     json.put("storedRecordingRules", backtest.storedRecordings())
         .put("skippedRules", skipped)
-        .putObjects("rules", backtest.results(), BacktestJson::rule);
+        .putObjects(
+            "rules",
+            backtest.results(),
+            (fields, each) -> rule(fields, each, backtest.recorded(each.rule())));
     if (delivery.isPresent()) {
       json.putObjects("notifications", delivery.get().notifications(), BacktestJson::notification)
           .put("undelivered", delivery.get().undelivered());
@@ -47,7 +50,7 @@ public final class BacktestJson {
         .put("warnings", history.warnings());
   }
 
-  private static void rule(JsonObject json, RuleResult result) {
+  private static void rule(JsonObject json, RuleResult result, List<Firing> recorded) {
     json.put("name", result.rule().name())
         .put("file", result.group().file())
         .put("group", result.group().name())
@@ -57,7 +60,8 @@ public final class BacktestJson {
     seconds(json, "intervalSeconds", result.group().intervalMillis());
     seconds(json, "testedSeconds", result.tested().millis());
     seconds(json, "firingSeconds", result.firingTimes().millis());
-    json.putObjects("firings", result.firings(), BacktestJson::firing);
+    json.putObjects("firings", result.firings(), BacktestJson::firing)
+        .putObjects("recordedFirings", recorded, BacktestJson::firing);
   }
 
   private static void firing(JsonObject json, Firing firing) {

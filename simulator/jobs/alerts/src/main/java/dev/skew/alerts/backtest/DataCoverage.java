@@ -91,6 +91,11 @@ final class DataCoverage {
     return inputs;
   }
 
+  /** When a part of a rule has data. */
+  TimeRanges timesOf(Expr expression) {
+    return of(expression, history.range()).times();
+  }
+
   private Inputs of(Expr expression, TimeRange range) {
     if (expression instanceof Expr.VectorSelector selector) {
       return shifted(selector.shift(), 0, range, read -> ofSelector(selector, read));

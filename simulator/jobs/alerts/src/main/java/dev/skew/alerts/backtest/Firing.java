@@ -1,6 +1,8 @@
 package dev.skew.alerts.backtest;
 
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.meter.Sentences;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -19,6 +21,14 @@ public record Firing(
     double value,
     Map<String, String> annotations,
     boolean isExcluded) {
+  /** For example, {@code 24 firings of about 4m}. There must be at least one. */
+  public static String summary(List<Firing> firings) {
+    long[] lengths = firings.stream().mapToLong(each -> each.range().millis()).sorted().toArray();
+    return Sentences.count(lengths.length, "firing")
+        + " of about "
+        + TimeText.duration(lengths[lengths.length / 2]);
+  }
+
   /** Why the interval ends. */
   public enum End {
     RESOLVED,

@@ -91,14 +91,41 @@ final class HistoryReplay implements TransitionSink {
         };
     for (TimeRange period : TimeRanges.of(range).minus(history.gaps()).list()) {
       long end = period.toMillis();
-      long last = end < range.toMillis() ? end - 1 : end;
-      RuleReplay.run(groups, registered, setup, period.fromMillis(), last, this);
+
+      RuleReplay.run(groups, registered, setup, period.fromMillis(), lastMillis(period), this);
       orderedLogs.forEach(log -> log.stop(end));
       // The next period starts with new rule state, which would never end these series.
       written
           .select(List.of(), period.fromMillis(), end)
           .forEach(each -> written.offer(each.labels(), end + 1, Samples.STALE));
     }
+  }
+
+  /** Evaluates an alternative after {@link #run}, on the output that the rules have written. */
+  void runVariant(Rule.Alerting rule, Rule.Alerting variant) {
+    RuleGroup group = group(rule);
+    register(variant, group, true);
+    RuleSetup discarding =
+        new RuleSetup(
+            setup.engine(),
+            setup.source(),
+            (series, atMillis, value) -> {},
+            any -> setup.phases().phaseMillis(group),
+            setup.server());
+    List<RuleGroup> alone = List.of(group.with(List.of(variant)));
+    TimeRange range = new ReadPlan(alone, history.range(), history.settings()).evaluatedRange();
+    for (TimeRange period : TimeRanges.of(range).minus(history.gaps()).list()) {
+      RuleReplay.run(
+          alone, any -> List.of(), discarding, period.fromMillis(), lastMillis(period), this);
+      log(variant).stop(period.toMillis());
+    }
+  }
+
+  /** The end of a period belongs to the gap that follows it, if there is one. */
+  private long lastMillis(TimeRange period) {
+    return period.toMillis() < history.range().toMillis()
+        ? period.toMillis() - 1
+        : period.toMillis();
   }
 
   private void append(Labels series, long atMillis, double value) {
@@ -132,6 +159,16 @@ final class HistoryReplay implements TransitionSink {
     return alternatives.getOrDefault(rule, List.of());
   }
 
+  long nextEvaluationMillis(Rule rule, long fromMillis) {
+    RuleGroup group = group(rule);
+    return fromMillis
+        + Math.floorMod(setup.phases().phaseMillis(group) - fromMillis, group.intervalMillis());
+  }
+
+  StepwiseQuery query(Expr expression, long stepMillis) {
+    return new StepwiseQuery(setup.engine(), setup.source(), expression, stepMillis);
+  }
+
   /** Lazily evaluates an expression at a rule's evaluation times, skipping those that fail. */
   Stream<Samples> query(Rule rule, Expr expression, TimeRanges times) {
     RuleGroup group = group(rule);
@@ -140,15 +177,13 @@ final class HistoryReplay implements TransitionSink {
     long offset = group.queryOffsetMillis();
     List<TimeRange> pages = new ArrayList<>();
     for (TimeRange range : times.list()) {
-      long first =
-          range.fromMillis()
-              + Math.floorMod(setup.phases().phaseMillis(group) - range.fromMillis(), step);
+      long first = nextEvaluationMillis(rule, range.fromMillis());
       for (long from = first; from < range.toMillis(); from += page) {
         pages.add(
             new TimeRange(from - offset, Math.min(from + page, range.toMillis()) - 1 - offset));
       }
     }
-    StepwiseQuery query = new StepwiseQuery(setup.engine(), setup.source(), expression, step);
+    StepwiseQuery query = query(expression, step);
     return pages.stream().flatMap(each -> query.between(each.fromMillis(), each.toMillis()));
   }
 }

@@ -22,6 +22,10 @@ public record ListedIncident(
     return new ListedIncident(range, List.of(), "", false);
   }
 
+  public String description() {
+    return "the incident of " + TimeText.minute(range.fromMillis());
+  }
+
   /** Takes labels from {@link ScopeLabels}. */
   public boolean concerns(Labels alert) {
     return scope.stream().allMatch(each -> each.matches(alert));

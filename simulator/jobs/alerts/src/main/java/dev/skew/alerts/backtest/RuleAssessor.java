@@ -24,10 +24,19 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
     if (!inputs.refusals().isEmpty()) {
       TimeRanges never = TimeRanges.NONE;
       return new RuleResult(
-          replay.group(rule), rule, List.of(), never, never, never, inputs.refusals());
+          replay.group(rule),
+          rule,
+          List.of(),
+          never,
+          never,
+          never,
+          inputs.refusals(),
+          Optional.empty(),
+          Optional.empty());
     }
     RuleLog log = replay.log(rule);
     List<String> reasons = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     inputs.missing().forEach(selector -> reasons.add("no data for " + selector));
     TimeRanges usable =
         inputs.times().minus(history.gaps()).minus(history.incomplete()).minus(inputs.partial());
@@ -35,6 +44,7 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
         Stream.concat(Stream.of(rule), inputs.sources().stream()).distinct().toList()) {
       RuleLog source = replay.log(each);
       if (!source.failed().isEmpty()) {
+        errors.add(source.firstError());
         reasons.add("evaluation of " + each.name() + " failed: " + source.firstError());
         // The time before the first evaluation of a period is not tested either.
         usable = usable.minus(source.failed().shift(-replay.group(each).intervalMillis(), 0));
@@ -57,10 +67,20 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
     if (ratio < MIN_TESTED_RATIO && (reasons.isEmpty() || ratio > 0)) {
       reasons.add("complete data for " + (int) (100 * ratio) + " % of the range");
     }
+    Optional<DataLoss> loss = DataLoss.of(rule, coverage, history);
+    loss.ifPresent(each -> reasons.add(each.description()));
     Labels everyAlert = ScopeLabels.of(rule, history.settings()).complete(Labels.EMPTY);
     TimeRanges evidence = tested.minus(history.incidents().concerning(everyAlert).times());
     return new RuleResult(
-        replay.group(rule), rule, firings, log.pending(), tested, evidence, List.copyOf(reasons));
+        replay.group(rule),
+        rule,
+        firings,
+        log.pending(),
+        tested,
+        evidence,
+        List.copyOf(reasons),
+        errors.stream().findFirst(),
+        loss);
   }
 
   /** Why the rule could not have fired, whatever the values of its series. */

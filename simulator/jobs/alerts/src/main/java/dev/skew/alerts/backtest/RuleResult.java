@@ -3,6 +3,7 @@ package dev.skew.alerts.backtest;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The backtest result of an alerting rule.
@@ -12,6 +13,7 @@ import java.util.List;
  * @param tested when the rule had data and was evaluated without error
  * @param evidence the tested time outside known incidents
  * @param reasons why the rule, or a part of it, was not tested
+ * @param failure the first error of the rule, or of a rule that it reads
  */
 public record RuleResult(
     RuleGroup group,
@@ -20,7 +22,9 @@ public record RuleResult(
     TimeRanges pending,
     TimeRanges tested,
     TimeRanges evidence,
-    List<String> reasons) {
+    List<String> reasons,
+    Optional<String> failure,
+    Optional<DataLoss> loss) {
   /** The verdict on a rule. */
   public enum Status {
     FIRED,

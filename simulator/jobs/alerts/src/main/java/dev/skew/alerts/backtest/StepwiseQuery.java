@@ -19,16 +19,21 @@ public record StepwiseQuery(
 
   /** The values between two inclusive times. One series can come in several parts. */
   public Stream<Samples> between(long fromMillis, long toMillis) {
+    return seriesBetween(fromMillis, toMillis).map(PromqlResult.Points::samples);
+  }
+
+  /** The same with the labels of each part. */
+  public Stream<PromqlResult.Points> seriesBetween(long fromMillis, long toMillis) {
     try {
-      return engine.range(expression, source, fromMillis, toMillis, stepMillis).series().stream()
-          .map(PromqlResult.Points::samples);
+      return engine.range(expression, source, fromMillis, toMillis, stepMillis).series().stream();
     } catch (PromqlException e) {
       long steps = (toMillis - fromMillis) / stepMillis;
       if (steps < 1) {
         return Stream.empty();
       }
       long middle = fromMillis + steps / 2 * stepMillis;
-      return Stream.concat(between(fromMillis, middle), between(middle + stepMillis, toMillis));
+      return Stream.concat(
+          seriesBetween(fromMillis, middle), seriesBetween(middle + stepMillis, toMillis));
     }
   }
 }

@@ -8,6 +8,11 @@ public record TimeRange(long fromMillis, long toMillis) {
     return toMillis - fromMillis;
   }
 
+  /** The end does not count as inside. */
+  public boolean includes(long atMillis) {
+    return atMillis >= fromMillis && atMillis < toMillis;
+  }
+
   /** The length of the intersection with another range. */
   public long millisWithin(TimeRange other) {
     return Math.max(0, Math.min(toMillis, other.toMillis) - Math.max(fromMillis, other.fromMillis));

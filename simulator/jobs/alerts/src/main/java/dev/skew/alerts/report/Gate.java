@@ -7,6 +7,7 @@ import dev.skew.alerts.advice.Tuning.Scores;
 import dev.skew.alerts.advice.UntestedRule;
 import dev.skew.alerts.report.Requirement.RequirementResult;
 import dev.skew.alerts.report.Requirement.Status;
+import dev.skew.alerts.threshold.HistoryStudy;
 import dev.skew.alerts.trial.NamedFault;
 import dev.skew.alerts.trial.Score;
 import dev.skew.observe.lint.DeliveryCheck;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks requirements, and that they are not met vacuously.
@@ -61,14 +63,20 @@ public record Gate(
         results.add(new MapGate(tuning, allowsUntested, allowsAssumed).evaluate(each));
         continue;
       }
-      if (tested.isEmpty()) {
-        String reason =
-            assumed.isEmpty()
-                ? "no rule could be tested"
-                : "all tested rules have assumed bindings";
+      List<RequirementResult> recorded =
+          tuning
+              .history()
+              .map(study -> new HistoryGate(study, isRouted).evaluate(each))
+              .orElse(List.of());
+      results.addAll(recorded);
+      if (tested.isEmpty() && recorded.isEmpty()) {
+        String reason = whyNotTested(tuning, assumed);
         results.add(new RequirementResult(each.text(), Status.NOT_TESTED, reason, List.of()));
       }
       for (GroupResult group : allowsUntested || tested.isEmpty() ? tested : tuning.groups()) {
+        if (!tested.contains(group) && !recorded.isEmpty()) {
+          continue; // its rules were tested on the history, or fail the check of coverage
+        }
         boolean isNamed = tuning.groups().size() > 1 && !group.name().isEmpty();
         evaluate(each, group, untested).stream()
             .map(result -> isNamed ? result.in(group.name()) : result)
@@ -76,26 +84,45 @@ public record Gate(
       }
     }
     if (!allowsUntested) {
-      results.addAll(
-          untested(
-              ALL_TESTED,
-              untested.stream().map(each -> each.rule() + ": " + each.reason()).toList()));
-      results.addAll(
-          untested(
-              ALL_CONFIRMED,
-              assumed.stream()
-                  .map(
-                      each -> each.name() + ": " + String.join(", ", each.facts().assumedMetrics()))
-                  .toList()));
+      results.addAll(coverage(UntestedRule.withoutHistory(untested, tuning), assumed));
     }
+    List<RuleTuning> withData =
+        tuning.rules().stream()
+            .filter(
+                each ->
+                    evaluated.contains(each) || (each.isTestedOnHistory() && !each.isHeartbeat()))
+            .toList();
     List<String> dropped =
-        isRouted && !allowsUndelivered ? dropped(evaluated, routes.get()) : List.of();
+        isRouted && !allowsUndelivered ? dropped(withData, routes.get()) : List.of();
     if (!dropped.isEmpty()) {
       results.add(
           new RequirementResult(
               ALL_DELIVERED, Status.NOT_MET, dropped.size() + " undelivered", dropped));
     }
     return results;
+  }
+
+  private static String whyNotTested(Tuning tuning, List<RuleTuning> assumed) {
+    if (!assumed.isEmpty()) {
+      return "all tested rules have assumed bindings";
+    }
+    return tuning.history().filter(HistoryStudy::hasTestedRule).isPresent()
+        ? "no incident is listed for the history"
+        : "no rule could be tested";
+  }
+
+  private static List<RequirementResult> coverage(
+      List<UntestedRule> untested, List<RuleTuning> assumed) {
+    List<String> reasons =
+        untested.stream().map(each -> each.rule() + ": " + each.reason()).toList();
+    List<String> bindings =
+        assumed.stream()
+            .filter(each -> !each.isTestedOnHistory())
+            .map(each -> each.name() + ": " + String.join(", ", each.facts().assumedMetrics()))
+            .toList();
+    return Stream.concat(
+            untested(ALL_TESTED, reasons).stream(), untested(ALL_CONFIRMED, bindings).stream())
+        .toList();
   }
 
   private boolean counts(RuleTuning rule) {
@@ -144,7 +171,7 @@ public record Gate(
         .map(
             each ->
                 explained(
-                    requirement.evaluate(each.getKey(), each.getValue()),
+                    requirement.evaluate(each.getKey().label(), each.getValue()),
                     each.getKey(),
                     group,
                     isIncomplete))

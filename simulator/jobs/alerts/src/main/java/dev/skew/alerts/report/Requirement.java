@@ -1,7 +1,7 @@
 package dev.skew.alerts.report;
 
+import dev.skew.alerts.threshold.SearchPolicy;
 import dev.skew.alerts.trial.Interval;
-import dev.skew.alerts.trial.NamedFault;
 import dev.skew.alerts.trial.Score;
 import dev.skew.alerts.trial.Score.Detection;
 import dev.skew.kernel.text.Keyword;
@@ -9,6 +9,7 @@ import dev.skew.world.fault.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 public record Requirement(String text, Measure measure, boolean isUpper, double bound) {
 
   private static final Pattern FORM = Pattern.compile("([a-z0-9-]+)\\s*(<=|>=)\\s*(\\S+)");
-  private static final Pattern RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)/(week|day|hour)");
+
   private static final Pattern FRACTION = Pattern.compile("\\d{1,3}(\\.\\d{1,9})?%?");
 
   /** The measures that a requirement can bound. */
@@ -45,10 +46,9 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
 
     private double read(String text) {
       if (this == FALSE_PAGES) {
-        Matcher rate = RATE.matcher(text);
-        require(rate.matches(), "a rate such as 1/week", text);
-        int perWeek = rate.group(2).equals("week") ? 1 : rate.group(2).equals("day") ? 7 : 168;
-        return Double.parseDouble(rate.group(1)) * perWeek;
+        OptionalDouble rate = SearchPolicy.weeklyRate(text);
+        require(rate.isPresent(), "a rate such as 1/week", text);
+        return rate.getAsDouble();
       }
       if (this == NEW_GAPS) {
         require(text.matches("\\d{1,9}"), "a number such as 0", text);
@@ -86,6 +86,10 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
 
     public boolean isMet() {
       return status == Status.MET;
+    }
+
+    RequirementResult explainedBy(List<String> causes) {
+      return isMet() ? this : new RequirementResult(subject, status, measured, causes);
     }
 
     RequirementResult in(String group) {
@@ -186,8 +190,8 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
     return measure != Measure.PRECISION && measure != Measure.FALSE_PAGES;
   }
 
-  RequirementResult evaluate(NamedFault fault, Detection detection) {
-    String suffix = " for " + fault.label();
+  RequirementResult evaluate(String fault, Detection detection) {
+    String suffix = " for " + fault;
     if (measure == Measure.RECALL || measure == Measure.PAGE_RECALL) {
       return result(
           suffix, detection.recall().value(), TuningFormat.percentage(detection.recall()));

@@ -2,6 +2,8 @@ package dev.skew.alerts.report;
 
 import dev.skew.alerts.advice.Tuning;
 import dev.skew.alerts.advice.Tuning.RuleTuning;
+import dev.skew.alerts.threshold.Proposal;
+import dev.skew.alerts.threshold.RuleOption;
 import dev.skew.alerts.trial.Score;
 import dev.skew.alerts.trial.Score.Detection;
 import dev.skew.kernel.text.YamlText;
@@ -61,11 +63,23 @@ final class TuneRecommendations {
     return section;
   }
 
-  /** A correction of logic is not fitted to the runs, so all of them confirm it. */
   private static String evidence(Tuning tuning) {
+    List<RuleTuning> simulated =
+        tuning.rules().stream()
+            .filter(each -> each.advice().isPresent() && each.proposal().isEmpty())
+            .toList();
+    if (simulated.isEmpty() && tuning.additions().isEmpty()) {
+      return "Chosen on the history";
+    }
+    boolean hasRecorded = tuning.rules().stream().anyMatch(each -> each.proposal().isPresent());
+    return simulatedEvidence(tuning, simulated)
+        + (hasRecorded ? ", except for those that were chosen on the history" : "");
+  }
+
+  /** A correction of logic is not fitted to the runs, so all of them confirm it. */
+  private static String simulatedEvidence(Tuning tuning, List<RuleTuning> changed) {
     Tuning.Seeds seeds = tuning.seeds();
-    List<RuleTuning> changed =
-        tuning.rules().stream().filter(each -> each.advice().isPresent()).toList();
+
     long settings = changed.stream().filter(each -> each.sweep().best().isPresent()).count();
     String halves =
         "on %s and validated on %s"
@@ -153,6 +167,10 @@ final class TuneRecommendations {
                   : ""));
     }
     advice.caveats().forEach(each -> lines.add("  " + comment(each)));
+    if (rule.proposal().isPresent()) {
+      lines.addAll(recordedResult(rule, rule.proposal().get()));
+      return lines;
+    }
     advice.bounds().forEach(bound -> lines.add("  # " + bound.text()));
     int shown = lines.size() + 1;
     advice
@@ -175,6 +193,15 @@ final class TuneRecommendations {
         "  # false positives/week: %s, was %s"
             .formatted(noise(advice.after()), noise(advice.before())));
     return lines;
+  }
+
+  private static List<String> recordedResult(RuleTuning rule, Proposal proposal) {
+    String period =
+        proposal.isHeldOut() ? "in the later period" : "on the history to which it was fitted";
+    RuleOption current = rule.history().orElseThrow().options().get(0);
+    return List.of(
+        "  # %s: %s".formatted(period, proposal.reported(proposal.option()).text()),
+        "  # was " + proposal.reported(current).text());
   }
 
   /** The group exactly as it is written. */

@@ -43,7 +43,7 @@ public record TuneReport(
     List<Requirement.RequirementResult> gateResults,
     boolean isRouted,
     Optional<TuningPlan> plan,
-    List<UntestedRule> untested,
+    List<UntestedRule> unsimulated,
     Optional<ProfileProposal> proposal,
     Optional<MapCommands> commands,
     Map<String, TuningTrial> examples,
@@ -70,7 +70,9 @@ public record TuneReport(
         gate.isRouted(),
         plan,
         untested,
-        untested.isEmpty() || adopts(plan) || tuning.map().isPresent()
+        UntestedRule.withoutHistory(untested, tuning).isEmpty()
+                || adopts(plan)
+                || tuning.map().isPresent()
             ? Optional.empty()
             : ProfileProposal.find(file.groups(), profile),
         Optional.empty(),
@@ -86,7 +88,7 @@ public record TuneReport(
         gateResults,
         isRouted,
         plan,
-        untested,
+        unsimulated,
         proposal,
         Optional.of(other),
         examples,
@@ -101,7 +103,7 @@ public record TuneReport(
         gateResults,
         isRouted,
         plan,
-        untested,
+        unsimulated,
         proposal,
         commands,
         runs,
@@ -121,6 +123,11 @@ public record TuneReport(
         .orElse(new ScrapeFacts(List.of(), List.of()));
   }
 
+  /** The rules that neither the simulation nor the history could test. */
+  public List<UntestedRule> untested() {
+    return UntestedRule.withoutHistory(unsimulated, tuning);
+  }
+
   /** Whether the gate passes. */
   public boolean isMet() {
     return gateResults.stream().allMatch(Requirement.RequirementResult::isMet);
@@ -133,7 +140,7 @@ public record TuneReport(
   }
 
   public List<FaultResponse> matrix() {
-    return FaultResponse.matrix(tuning, untested);
+    return FaultResponse.matrix(tuning, unsimulated);
   }
 
   /** The rows of the matrix by scenario and group, in the order of the plan. */

@@ -44,6 +44,7 @@ public final class TuneSections {
   private final List<RuleTuning> evaluated;
   private final TuneVerdicts verdicts;
   private final Optional<MapSections> map;
+  private final Optional<HistorySections> history;
 
   /**
    * Prepares the sections.
@@ -55,8 +56,9 @@ public final class TuneSections {
     this.tuning = report.tuning();
     this.isDetailed = isDetailed;
     this.showsAllChanges = isDetailed || isWritten;
-    this.evaluated = FaultResponse.evaluated(tuning.rules(), report.untested());
+    this.evaluated = FaultResponse.evaluated(tuning.rules(), report.unsimulated());
     this.verdicts = new TuneVerdicts(report, isDetailed);
+    this.history = tuning.history().map(each -> new HistorySections(tuning, each, verdicts));
     this.map = tuning.map().map(each -> new MapSections(report, each, isDetailed));
   }
 
@@ -77,8 +79,9 @@ public final class TuneSections {
             verdicts.differences(),
             verdicts.verdicts(),
             verdicts.requirements(isBrief),
-            TuneRecommendations.of(report, showsAllChanges),
-            verdicts.bindings()));
+            TuneRecommendations.of(report, showsAllChanges)));
+    history.map(HistorySections::all).ifPresent(all::addAll);
+    all.add(verdicts.bindings());
     return filled(all);
   }
 
@@ -96,7 +99,10 @@ public final class TuneSections {
     }
     List<TuneSection> all = new ArrayList<>(List.of(groups(), gaps()));
     map.ifPresent(each -> all.addAll(List.of(each.all(), each.skipped())));
-    if (isDetailed && report.plan().isPresent() && map.isEmpty()) {
+    if (isDetailed
+        && report.plan().isPresent()
+        && map.isEmpty()
+        && (history.isEmpty() || tuning.runs() > 0)) {
       all.add(plan(report.plan().get()));
     }
     if (map.isEmpty() && (isDetailed || report.plan().isEmpty())) {
@@ -278,7 +284,7 @@ public final class TuneSections {
     for (RuleTuning rule : tuning.rules()) {
       List<String> sources =
           rule.score().noise().stream()
-              .filter(each -> each.firings() > 0)
+              .filter(each -> each.firings() > 0 && evaluated.contains(rule))
               .map(this::source)
               .toList();
       if (!rule.isHeartbeat() && !sources.isEmpty()) {
@@ -380,9 +386,12 @@ public final class TuneSections {
             .toList(),
         MAX_LISTED);
     report.proposal().ifPresent(each -> propose(each, section));
-    if (report.proposal().isEmpty() && evaluated.isEmpty() && !report.untested().isEmpty()) {
+    if (report.proposal().isEmpty()
+        && evaluated.isEmpty()
+        && history.isEmpty()
+        && !report.untested().isEmpty()) {
       section.addParagraph(
-          "Use --profile to give simulated metrics your names, or skew backtest to evaluate the rules on your own history.");
+          "Use --profile to give simulated metrics your names, or --prometheus or --history to evaluate the rules on your own history.");
     }
     return section;
   }

@@ -28,7 +28,7 @@ final class TuneStatistics {
             "medal",
             "first alert");
     Tuning tuning = report.tuning();
-    if (FaultResponse.evaluated(tuning.rules(), report.untested()).isEmpty()) {
+    if (FaultResponse.evaluated(tuning.rules(), report.unsimulated()).isEmpty()) {
       return section;
     }
     for (Tuning.GroupResult group : tuning.groups()) {

@@ -26,6 +26,7 @@ public final class TuneSummary {
     Tuning tuning = report.tuning();
     List<String> lines = new ArrayList<>(tuning.map().map(MapText::summary).orElse(List.of()));
     lines.add(alerts(tuning));
+    tuning.history().map(HistorySections::summary).ifPresent(lines::addAll);
     report.wiring().flatMap(WiringReport::headline).ifPresent(line -> lines.add(0, line));
     if (!report.gateResults().isEmpty()) {
       lines.add(report.isMet() ? 1 : 0, requirements(report.gateResults()));

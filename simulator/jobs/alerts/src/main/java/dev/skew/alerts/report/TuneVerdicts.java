@@ -112,7 +112,15 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
     return group.isEmpty() ? name : name + " in " + group;
   }
 
-  private static String basis(RuleTuning rule) {
+  private String basis(RuleTuning rule) {
+    boolean isRecorded =
+        rule.history().filter(each -> each.verdict().kind() != Kind.NOT_TESTED).isPresent();
+    if (isRecorded
+        && rule.facts().proof().isEmpty()
+        && !rule.isAssumed()
+        && FaultResponse.evaluated(List.of(rule), report.unsimulated()).isEmpty()) {
+      return "history";
+    }
     return rule.verdict().kind() == Kind.NOT_TESTED && !rule.isAssumed()
         ? "-"
         : rule.facts().basis().label();

@@ -42,6 +42,7 @@ public final class TuningJson {
     JsonObject firstBy = json.putObject("firstBy");
     tuning.fastestRules().forEach((fault, rule) -> firstBy.put(fault.label(), rule));
     json.putObjects("rules", tuning.rules(), TuningJson::rule);
+    tuning.history().ifPresent(each -> HistoryJson.study(json.putObject("history"), each, tuning));
     JsonObject additions = json.putObject("additions");
     Map<NamedFault, Addition> byFault = new TreeMap<>();
     tuning
@@ -171,6 +172,7 @@ public final class TuningJson {
     SettingSweep sweep = rule.sweep();
     json.putObjects("tried", sweep.distinct(), (out, each) -> variant(out, sweep, each))
         .putObjects("front", sweep.front(), (out, each) -> variant(out, sweep, each));
+    rule.history().ifPresent(each -> HistoryJson.rule(json.putObject("history"), each, rule));
     rule.advice().ifPresent(advice -> advice(json.putObject("advice"), advice));
   }
 
@@ -187,7 +189,7 @@ public final class TuningJson {
         .put("falseAlarmsPerWeek", interval(scored.score().falseAlarmsPerWeek()));
   }
 
-  private static void setting(JsonObject json, Rule.Alerting rule) {
+  static void setting(JsonObject json, Rule.Alerting rule) {
     json.put("expr", PromqlEngine.format(rule.expression()))
         .put("for", Durations.format(rule.forMillis()));
   }

@@ -66,7 +66,11 @@ public final class BacktestText {
     line("");
     plot();
     results.stream()
-        .filter(each -> !each.firings().isEmpty() || !each.reasons().isEmpty())
+        .filter(
+            each ->
+                !each.firings().isEmpty()
+                    || !each.reasons().isEmpty()
+                    || !backtest.recorded(each.rule()).isEmpty())
         .forEach(this::details);
     spans("Gaps in the history", history.gaps());
     spans("Possibly incomplete data", history.incomplete());
@@ -153,6 +157,10 @@ public final class BacktestText {
                 ? ""
                 : ", firing for " + duration(result.firingTimes().millis())));
     result.reasons().forEach(reason -> line("  " + reason));
+    List<Firing> recorded = backtest.recorded(result.rule());
+    if (!recorded.isEmpty()) {
+      line("  what really fired: ALERTS shows " + Firing.summary(recorded));
+    }
     Map<Labels, List<Firing>> byLabels =
         result.firings().stream()
             .collect(Collectors.groupingBy(Firing::labels, TreeMap::new, Collectors.toList()));

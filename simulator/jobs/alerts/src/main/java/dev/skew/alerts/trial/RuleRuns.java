@@ -143,6 +143,16 @@ public record RuleRuns(
     return new RuleRuns(candidates, setIndex, index, untested, half, credit);
   }
 
+  public RuleRuns withoutHistory() {
+    return new RuleRuns(
+        candidates,
+        setIndex,
+        index,
+        untested,
+        outcomes.stream().filter(each -> each.trial().isPresent()).toList(),
+        credit);
+  }
+
   public Score score() {
     return score(candidates.current());
   }

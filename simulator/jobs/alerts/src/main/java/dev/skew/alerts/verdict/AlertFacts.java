@@ -45,6 +45,12 @@ public record AlertFacts(
         group, other, names, assumed, signals, findings, isPlanned, isOnOwnSystem, aimed);
   }
 
+  /** The facts of a verdict that rests on recorded series alone, and so assumes nothing. */
+  public AlertFacts measured() {
+    return new AlertFacts(
+        group, Basis.KNOWN, names, List.of(), signals, findings, isPlanned, isOnOwnSystem, aimed);
+  }
+
   public AlertFacts withAimed(List<PlannedFault> faults) {
     return new AlertFacts(
         group, basis, names, assumed, signals, findings, isPlanned, isOnOwnSystem, faults);

@@ -72,7 +72,7 @@ public record Verdict(
     return new Verdict(kind, reason, detected, faults, credit, isLogicError);
   }
 
-  Verdict with(Credit other) {
+  public Verdict with(Credit other) {
     return new Verdict(kind, reason, detected, missed, other, isLogicError);
   }
 }

@@ -45,6 +45,7 @@ class RuleAdvisorTest {
     Tuner tuner = new Tuner(new Simulation(), setup);
     TrialOutcome outcome = tuner.run(tuner.next().get(0));
     RuleEvaluator evaluator = RuleEvaluator.of(rules, true, each -> Optional.empty());
-    return JudgedRules.of(rules, RuleRuns.of(evaluator, RuleRuns.TUNED, List.of(outcome)), setup);
+    return JudgedRules.of(
+        rules, RuleRuns.of(evaluator, RuleRuns.TUNED, List.of(outcome)), setup, Optional.empty());
   }
 }

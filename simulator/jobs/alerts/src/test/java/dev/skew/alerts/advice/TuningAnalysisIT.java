@@ -12,6 +12,7 @@ import static dev.skew.rehearse.tune.Tunings.tune;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.skew.alerts.TestCaller;
 import dev.skew.alerts.advice.Tuning.Routine;
 import dev.skew.alerts.advice.Tuning.RuleTuning;
 import dev.skew.alerts.advice.Tuning.Seeds;
@@ -21,6 +22,7 @@ import dev.skew.alerts.backtest.IncidentList;
 import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.MemoryLimit;
 import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.threshold.SearchPolicy;
 import dev.skew.alerts.trial.NamedFault;
 import dev.skew.alerts.trial.Score;
 import dev.skew.kernel.text.BadFileException;
@@ -243,7 +245,7 @@ class TuningAnalysisIT {
   @Test
   @Tag("soak")
   void historyOverridesAShorterSimulatedBound() {
-    Tuning tuning = tune(setup(HOLD, OUTAGE, 4).history(history(4)), RESTARTS);
+    Tuning tuning = tune(setup(HOLD, OUTAGE, 4).history(recorded(history(4))), RESTARTS);
 
     assertThat(tuning.rules().get(0).advice()).isEmpty();
     assertThat(tuning.rules().get(0).bounds()).containsExactly(new Bound("for", "history", 240));
@@ -255,8 +257,8 @@ class TuningAnalysisIT {
         history(7)
             .with(IncidentList.of(List.of(ListedIncident.of(new TimeRange(7_100_000, 8_000_000)))));
 
-    Tuning noisy = tune(setup(HOLD, OUTAGE, 2).history(history(7)), "off");
-    Tuning quiet = tune(setup(HOLD, OUTAGE, 2).history(excluded), "off");
+    Tuning noisy = tune(setup(HOLD, OUTAGE, 2).history(recorded(history(7))), "off");
+    Tuning quiet = tune(setup(HOLD, OUTAGE, 2).history(recorded(excluded)), "off");
 
     assertThat(noisy.paged().falseAlarmsPerWeek().value()).isCloseTo(28, within(0.5));
     assertThat(noisy.rules().get(0).notes())
@@ -270,11 +272,16 @@ class TuningAnalysisIT {
   void ruleWithoutDataInHistoryIsReported() {
     RuleSet ruleSet = ruleSet("{alert: NoLeader, expr: etcd_server_has_leader == 0}");
 
-    Tuning tuning = tune(Tuner.Setup.of(ruleSet, List.of(), Seeds.of(1, 2)).history(history(1)));
+    Tuning tuning =
+        tune(Tuner.Setup.of(ruleSet, List.of(), Seeds.of(1, 2)).history(recorded(history(1))));
 
     assertThat(tuning.notes()).anyMatch(note -> note.text().endsWith("0 of 1 rules tested"));
     assertThat(tuning.rules().get(0).notes())
         .anyMatch(note -> note.startsWith("not tested on history"));
+  }
+
+  private static Tuner.Recorded recorded(History history) {
+    return new Tuner.Recorded(history, SearchPolicy.DEFAULT, new TestCaller());
   }
 
   /** Six hours in which a member is down once. */

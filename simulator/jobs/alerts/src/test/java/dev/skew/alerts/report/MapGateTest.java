@@ -56,7 +56,8 @@ class MapGateTest {
             null,
             null,
             Optional.of(map),
-            Optional.of(baseline));
+            Optional.of(baseline),
+            Optional.empty());
     return new MapGate(tuning, allowsUntested, allowsAssumed)
         .evaluate(Requirement.parse(requirement).get(0));
   }

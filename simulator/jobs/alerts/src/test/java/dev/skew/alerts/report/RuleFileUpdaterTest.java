@@ -174,7 +174,8 @@ class RuleFileUpdaterTest {
               List.of(),
               Optional.empty(),
               new Tuning.Delivery(NOTHING, NOTHING, List.of(), List.of()),
-              List.of()));
+              List.of(),
+              Optional.empty()));
     }
     return RuleFileUpdater.of(List.of(new RuleSource("r.yml", text)), tuning(rules, List.of()))
         .get(0)
@@ -206,6 +207,7 @@ class RuleFileUpdaterTest {
         List.of(),
         List.of(),
         List.of(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }

@@ -17,6 +17,7 @@ import dev.skew.alerts.reproduce.MistakeExport;
 import dev.skew.alerts.text.Printer;
 import dev.skew.alerts.text.TuneFormat;
 import dev.skew.alerts.text.TuneText;
+import dev.skew.alerts.threshold.SearchPolicy;
 import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.alerts.trial.RunCache;
 import dev.skew.observe.pager.Routing;
@@ -53,9 +54,9 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "tune",
     description = {
-      "Evaluate alert rules against simulated faults and recommend changes.",
+      "Evaluate alert rules on your history and simulated faults, and recommend changes.",
       "",
-      "Gives each alert a verdict, lists the changes to make, and shows which alerts page for each fault and how soon. With --system, or without arguments in a project, it leads with the failures of your system that page nobody. Without that or --scenario, topologies and faults are chosen from the metrics that the rules read. Thresholds and 'for' durations are selected on the first half of the seeds and validated on the second half."
+      "Gives each alert a verdict, lists the changes to make, and shows which alerts page for each fault and how soon. With --system, or without arguments in a project, it leads with the failures of your system that page nobody. Without that or --scenario, topologies and faults are chosen from the metrics that the rules read. Thresholds and 'for' durations are selected on the first half of the seeds and validated on the second half. With --prometheus or --history, each rule is also scored on your recorded incidents, and settings are chosen on the earlier part of the history and checked on the later part."
     })
 public final class TuneCommand extends CliCommand {
 
@@ -180,6 +181,8 @@ public final class TuneCommand extends CliCommand {
 
   @Mixin private HistoryOptions history = new HistoryOptions();
 
+  @Mixin private SearchOptions policy = new SearchOptions();
+
   /** The files of the project to audit, unless options replace its rules or routing. */
   private List<RepositoryFile> projectMonitoring = List.of();
 
@@ -255,7 +258,8 @@ public final class TuneCommand extends CliCommand {
         new TuneRequest.NoiseSources(
             rates(),
             Optional.ofNullable(quietSeeds).map(each -> Seeds.of(each.first(), each.last())),
-            scenarios.isDryRun() ? Optional.empty() : history.request(console)),
+            scenarios.isDryRun() ? Optional.empty() : history.request(console),
+            scenarios.isDryRun() ? SearchPolicy.DEFAULT : policy.read()),
         gate(),
         OptionStyle.FLAGS);
   }
@@ -335,6 +339,10 @@ public final class TuneCommand extends CliCommand {
     if (tuning.additions().isEmpty()
         && tuning.rules().stream().allMatch(rule -> rule.advice().isEmpty())) {
       console.printf("%nRules written to %s, unchanged.%n", target);
+      return;
+    }
+    if (tuning.runs() == 0) {
+      console.printf("%nRecommended rules written to %s.%n", target);
       return;
     }
     SeedRange used = new SeedRange(tuning.seeds().first(), tuning.seeds().last());

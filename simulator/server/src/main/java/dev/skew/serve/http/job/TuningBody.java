@@ -9,6 +9,7 @@ import dev.skew.alerts.report.Gate;
 import dev.skew.alerts.report.Requirement;
 import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.alerts.text.TuneFormat;
+import dev.skew.alerts.threshold.SearchPolicy;
 import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.SourceText;
@@ -52,6 +53,8 @@ record TuningBody(
     @Nullable Long firstQuietSeed,
     @Nullable Long lastQuietSeed,
     @Nullable JsonNode history,
+    @Nullable String pageBudget,
+    @Nullable String holdout,
     @Nullable Boolean cache,
     @Nullable Integer jobs,
     @Nullable String format,
@@ -129,6 +132,8 @@ record TuningBody(
         firstQuietSeed,
         lastQuietSeed,
         HistoryField.of(history).map(HistoryField::stored).orElse(null),
+        pageBudget,
+        holdout,
         cache,
         jobs,
         format,
@@ -154,6 +159,16 @@ record TuningBody(
         Boolean.TRUE.equals(allowUntested),
         Boolean.TRUE.equals(allowUndelivered),
         Boolean.TRUE.equals(allowAssumed));
+  }
+
+  SearchPolicy policy() {
+    SearchPolicy budgeted =
+        pageBudget == null
+            ? SearchPolicy.DEFAULT
+            : HttpProblem.parse("pageBudget", () -> SearchPolicy.DEFAULT.withBudget(pageBudget));
+    return holdout == null
+        ? budgeted
+        : HttpProblem.parse("holdout", () -> budgeted.withHoldout(holdout));
   }
 
   Map<String, Double> rates() {

@@ -1,0 +1,100 @@
+package dev.skew.alerts.advice;
+
+import dev.skew.alerts.advice.AlertJudging.Judgment;
+import dev.skew.alerts.threshold.RuleHistory;
+import dev.skew.alerts.trial.RuleRuns;
+import dev.skew.alerts.trial.TrialOutcome;
+import dev.skew.alerts.verdict.RuleShape;
+import dev.skew.alerts.verdict.Verdict;
+import dev.skew.alerts.verdict.Verdict.Kind;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+
+/**
+ * Combines the verdict of the simulation on one alert with that of the history. What was recorded
+ * outweighs what was simulated.
+ *
+ * @param runs only the simulated ones
+ */
+record HistoryJudging(RuleRuns runs, RuleShape shape, RuleHistory history) {
+
+  /** A simulated level that is further from the recorded one says nothing about a threshold. */
+  private static final double MAX_LEVEL_FACTOR = 2;
+
+  Judgment combinedWith(Judgment simulated) {
+    Verdict own = simulated.verdict();
+    Verdict recorded = history.verdict();
+    if (ExpressionTraits.isHeartbeat(runs.rule()) || isProven(simulated)) {
+      return simulated;
+    }
+    if (recorded.kind() == Kind.NOT_TESTED) {
+      return own.kind() == Kind.NOT_TESTED
+          ? new Judgment(simulated.facts(), own.as(own.kind(), both(own)))
+          : simulated;
+    }
+    if (!runs.isSimulated()) {
+      return new Judgment(simulated.facts().measured(), recorded);
+    }
+    if (isContradicted(own)) {
+      return new Judgment(simulated.facts().measured(), recorded.with(RuleRuns.Credit.NONE));
+    }
+    return new Judgment(simulated.facts(), worseOf(own, recorded));
+  }
+
+  /** An alert that fired on the history can fire, whatever the linter concludes from its names. */
+  private boolean isProven(Judgment simulated) {
+    return simulated.facts().proof().isPresent()
+        && (simulated.verdict().kind() != Kind.CANNOT_FIRE || history.result().firings().isEmpty());
+  }
+
+  /** Whether the simulated verdict rests on series or levels that the history does not have. */
+  private boolean isContradicted(Verdict simulated) {
+    if (history.verdict().kind() == Kind.CANNOT_FIRE
+        || simulated.credit() == RuleRuns.Credit.NONE) {
+      return true;
+    }
+    if (!history.isTested()) {
+      return false;
+    }
+    boolean firesOnlyThere =
+        runs.score().isAlwaysFiring() && history.verdict().kind() != Kind.ALWAYS_FIRES;
+    return firesOnlyThere
+        || (!simulated.isLogicError() && shape.dependsOnSize() && hasOtherLevel());
+  }
+
+  private boolean hasOtherLevel() {
+    double recorded =
+        Math.abs(history.search().map(RuleHistory.SearchResult::usualValue).orElse(Double.NaN));
+    double simulated =
+        runs.outcomes().stream()
+            .filter(TrialOutcome::isIdle)
+            .map(each -> runs.in(each).proximity())
+            .flatMapToDouble(each -> DoubleStream.of(each.worst(), each.best()))
+            .filter(Double::isFinite)
+            .map(Math::abs)
+            .max()
+            .orElse(Double.NaN);
+    // What is 0 on a healthy system, such as a lag, has no level to compare.
+    return Math.min(recorded, simulated) > 0
+        && Math.max(recorded, simulated) > MAX_LEVEL_FACTOR * Math.min(recorded, simulated);
+  }
+
+  private Verdict worseOf(Verdict simulated, Verdict recorded) {
+    return new Verdict(
+        Collections.min(List.of(simulated.kind(), recorded.kind())),
+        both(simulated),
+        Stream.concat(simulated.detected().stream(), recorded.detected().stream()).toList(),
+        Stream.concat(simulated.missed().stream(), recorded.missed().stream()).toList(),
+        simulated.credit(),
+        simulated.isLogicError());
+  }
+
+  private String both(Verdict simulated) {
+    String kind = simulated.kind().isConclusive() ? " (" + simulated.kind().text() + ")" : "";
+    return "history: %s. Simulation%s: %s"
+        .formatted(history.verdict().reason(), kind, simulated.reason());
+  }
+}

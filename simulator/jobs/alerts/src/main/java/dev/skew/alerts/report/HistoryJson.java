@@ -1,0 +1,75 @@
+package dev.skew.alerts.report;
+
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.advice.Tuning.RuleTuning;
+import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.threshold.HistoryStudy;
+import dev.skew.alerts.threshold.Proposal;
+import dev.skew.alerts.threshold.RuleHistory;
+import dev.skew.alerts.threshold.RuleOption;
+import dev.skew.alerts.threshold.Tally;
+import dev.skew.kernel.text.JsonObject;
+import java.time.Instant;
+
+/** Writes the fields {@code history} of a tuning and of its rules. */
+final class HistoryJson {
+
+  private HistoryJson() {}
+
+  static void study(JsonObject json, HistoryStudy study, Tuning tuning) {
+    range(json.put("source", study.history().source()), study.history().range());
+    json.put("laterFrom", study.periods().later().map(each -> time(each.fromMillis())).orElse(null))
+        .putRounded("pageBudgetPerWeek", study.policy().pagesPerWeek());
+    tally(json.putObject("all"), study.fired());
+    tally(json.putObject("paged"), study.paged());
+    json.putObjects(
+        "incidents",
+        study.incidents(),
+        (fields, each) ->
+            range(fields, each.range())
+                .put("title", each.title())
+                .put("caughtBy", HistorySections.catchers(tuning, each)));
+    json.putObjects(
+        "probableIncidents",
+        study.probableIncidents(),
+        (fields, each) ->
+            range(fields, each.range()).put("rule", each.rule()).put("line", each.line()));
+  }
+
+  static void rule(JsonObject json, RuleHistory history, RuleTuning rule) {
+    json.put("tested", history.isTested())
+        .put("reasons", history.result().reasons())
+        .put("notes", history.notes());
+    tally(json.putObject("whole"), history.whole());
+    json.putObject("recorded", history.recorded(), HistoryJson::tally)
+        .put("heldOut", rule.proposal().map(Proposal::isHeldOut).orElse(null))
+        .putObjects("options", history.options(), (fields, each) -> option(fields, each, rule))
+        .put("charts", history.charts());
+  }
+
+  private static void option(JsonObject json, RuleOption option, RuleTuning rule) {
+    TuningJson.setting(json, option.rule());
+    json.put("label", option.label())
+        .put("current", option.isSettingOf(rule.rule()))
+        .put("recommended", rule.recommends(option));
+    tally(json.putObject("whole"), option.whole());
+    tally(json.putObject("earlier"), option.earlier());
+    json.putObject("later", option.later(), HistoryJson::tally);
+  }
+
+  private static void tally(JsonObject json, Tally tally) {
+    json.put("incidents", tally.incidents())
+        .put("caught", tally.caught())
+        .putRounded("medianSeconds", tally.medianSeconds())
+        .put("falsePages", tally.falsePages())
+        .putRounded("falsePagesPerWeek", tally.falsePagesPerWeek());
+  }
+
+  private static JsonObject range(JsonObject json, TimeRange range) {
+    return json.put("from", time(range.fromMillis())).put("to", time(range.toMillis()));
+  }
+
+  private static String time(long millis) {
+    return Instant.ofEpochMilli(millis).toString();
+  }
+}

@@ -1,0 +1,139 @@
+package dev.skew.alerts.threshold;
+
+import dev.skew.alerts.backtest.Backtest;
+import dev.skew.alerts.backtest.Firing;
+import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.backtest.ListedIncident;
+import dev.skew.alerts.backtest.RuleResult;
+import dev.skew.alerts.backtest.TimeRanges;
+import dev.skew.alerts.context.JobObserver;
+import dev.skew.alerts.verdict.Verdict;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a history says about a set of rules.
+ *
+ * @param rules in the order of the alerts
+ * @param fired all rules together
+ * @param notified the same, counting only the alerts that reached a receiver, when they did
+ * @param paged the same for pages
+ */
+public record HistoryStudy(
+    History history,
+    SearchPolicy policy,
+    Periods periods,
+    List<ListedIncident> incidents,
+    List<RuleHistory> rules,
+    Tally fired,
+    Tally notified,
+    Tally paged) {
+
+  /** People note the times of an incident no more exactly than this. */
+  public static final long INCIDENT_MARGIN_MILLIS = Duration.ofMinutes(10).toMillis();
+
+  /**
+   * Studies each rule.
+   *
+   * @param backtest of these rules, with {@link #INCIDENT_MARGIN_MILLIS} around its incidents
+   */
+  public static HistoryStudy of(
+      Backtest backtest, RuleSet ruleSet, SearchPolicy policy, JobObserver observer) {
+    History history = backtest.history();
+    Periods periods = Periods.of(history.range(), policy.holdout());
+    List<RuleContext> contexts =
+        ruleSet.alerts().stream()
+            .map(
+                rule ->
+                    new RuleContext(
+                        backtest, backtest.of(rule).orElseThrow(), periods, policy, observer))
+            .toList();
+    Peers peers =
+        new Peers(
+            contexts.stream()
+                .filter(each -> !ruleSet.unsent().containsKey(each.rule().name()))
+                .toList());
+    List<RuleHistory> rules = contexts.stream().map(each -> study(each, peers)).toList();
+    JointScore joint = new JointScore(backtest, ruleSet);
+    return new HistoryStudy(
+        history,
+        policy,
+        periods,
+        joint.incidents(),
+        rules,
+        joint.fired(),
+        joint.notified(),
+        joint.paged());
+  }
+
+  private static RuleHistory study(RuleContext context, Peers peers) {
+    context.observer().onActivity("trying settings on the history: " + context.rule().name());
+    RuleResult result = context.result();
+    TimeRanges running = TimeRanges.of(context.history().range()).minus(context.history().gaps());
+    Optional<Tally> recorded =
+        Optional.of(context.backtest().recorded(context.rule()))
+            .filter(each -> !each.isEmpty())
+            .map(each -> context.tally(running, each));
+    Optional<Verdict> settled = withoutSearch(context, recorded);
+    if (settled.isPresent()) {
+      return new RuleHistory(
+          result,
+          settled.get(),
+          context.tally(result.tested(), result.firings()),
+          recorded,
+          Optional.empty());
+    }
+    RuleStudy study = new RuleStudy(context, peers);
+    return new RuleHistory(
+        result, study.verdict(), study.tally(), recorded, Optional.of(study.result()));
+  }
+
+  /** The verdict on a rule for which no other setting needs to be tried. */
+  private static Optional<Verdict> withoutSearch(RuleContext context, Optional<Tally> recorded) {
+    if (ExpressionTraits.isHeartbeat(context.rule())) {
+      return Optional.of(Verdict.of(Verdict.Kind.NOT_TESTED, "a heartbeat, which fires by design"));
+    }
+    Optional<Verdict> defect = new DataDefects(context).verdict();
+    if (defect.isPresent() || !context.result().tested().isEmpty()) {
+      return defect;
+    }
+    String reasons = String.join("; ", context.result().reasons());
+    if (recorded.isEmpty()) {
+      return Optional.of(Verdict.of(Verdict.Kind.NOT_TESTED, reasons));
+    }
+    boolean isNoisy = !recorded.get().isWithin(context.policy().pagesPerWeek());
+    return Optional.of(
+        Verdict.of(
+            isNoisy ? Verdict.Kind.NOISY : Verdict.Kind.NOT_TESTED,
+            "ALERTS shows %s: %s; %s"
+                .formatted(
+                    Firing.summary(context.backtest().recorded(context.rule())),
+                    recorded.get().text(),
+                    reasons)));
+  }
+
+  public boolean hasTestedRule() {
+    return fired.weeks() > 0;
+  }
+
+  /** In order of time. Of those that overlap, the first stands for the others. */
+  public List<ProbableIncident> probableIncidents() {
+    List<ProbableIncident> distinct = new ArrayList<>();
+    for (ProbableIncident each :
+        rules.stream()
+            .flatMap(rule -> rule.search().stream())
+            .flatMap(search -> search.probableIncidents().stream())
+            .sorted(Comparator.comparingLong(found -> found.range().fromMillis()))
+            .toList()) {
+      if (distinct.stream().noneMatch(other -> other.range().millisWithin(each.range()) > 0)) {
+        distinct.add(each);
+      }
+    }
+    return distinct;
+  }
+}

@@ -1,0 +1,96 @@
+package dev.skew.alerts.threshold;
+
+import dev.skew.alerts.backtest.ListedIncident;
+import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.backtest.TimeRanges;
+import dev.skew.alerts.backtest.TimeText;
+import dev.skew.observe.alert.AlertTransition;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the incident that a setting only just catches, and the noise that it only just ignores. */
+record Moments(RuleContext context, Trial trial) {
+
+  private static final int MARGIN_STEPS = 3;
+  private static final int MAX_SCANS = 4;
+
+  List<Moment> all() {
+    return Stream.of(decidingIncident(), nearMiss()).flatMap(Optional::stream).toList();
+  }
+
+  private Optional<Moment> decidingIncident() {
+    Sweep.Setting setting = trial.setting();
+    List<Tally> byThreshold =
+        setting.sweep().withDuration(setting.duration()).stream()
+            .skip(setting.rung())
+            .map(each -> each.card().whole())
+            .toList();
+    return trial.card().whole().catches().stream()
+        .map(Tally.Catch::incident)
+        .min(
+            Comparator.comparingLong(
+                incident -> byThreshold.stream().filter(each -> each.hasCaught(incident)).count()))
+        .flatMap(this::firstAlertOf);
+  }
+
+  private Optional<Moment> firstAlertOf(ListedIncident incident) {
+    long earliest = incident.range().fromMillis() - context.history().incidents().marginMillis();
+    List<String> added =
+        Stream.concat(
+                trial.rule().labels().keySet().stream(), Stream.of(AlertTransition.ALERT_NAME))
+            .toList();
+    return trial.result().incidentFirings().stream()
+        .filter(
+            each ->
+                each.range().toMillis() > earliest
+                    && incident.concerns(context.scopeLabels().complete(each.labels())))
+        .findFirst()
+        .map(
+            each ->
+                new Moment(
+                    Moment.Kind.INCIDENT,
+                    incident.description(),
+                    context.history(),
+                    around(each.range().fromMillis() - trial.rule().forMillis()),
+                    each.labels().without(added)));
+  }
+
+  /** The first false alert that a lower threshold, or else a shorter duration, would add. */
+  private Optional<Moment> nearMiss() {
+    Sweep.Setting own = trial.setting();
+    Sweep sweep = own.sweep();
+    List<Sweep.Setting> nearestFirst =
+        new ArrayList<>(sweep.withRung(own.rung()).subList(0, own.duration()));
+    nearestFirst.addAll(sweep.withDuration(own.duration()).subList(0, own.rung()));
+    Collections.reverse(nearestFirst);
+    TimeRanges firing = trial.result().firingTimes();
+    int pages = own.card().whole().falsePages();
+    return nearestFirst.stream()
+        .filter(each -> each.card().whole().falsePages() > pages)
+        .limit(MAX_SCANS)
+        .flatMap(each -> sweep.excursions(each).stream())
+        .map(
+            each ->
+                new Moment(
+                    Moment.Kind.NEAR_MISS,
+                    "the near miss of " + TimeText.minute(each.range().fromMillis()),
+                    context.history(),
+                    around(each.range().fromMillis()),
+                    each.series()))
+        .filter(
+            each ->
+                firing.millisWithin(each.range()) == 0
+                    && context.history().range().includes(each.range().fromMillis()))
+        .findFirst();
+  }
+
+  /** From shortly before a condition became true until shortly after the rule's {@code for}. */
+  private TimeRange around(long pendingMillis) {
+    long margin = MARGIN_STEPS * trial.setting().sweep().ladder().values().stepMillis();
+    return new TimeRange(pendingMillis - margin, pendingMillis + trial.rule().forMillis() + margin);
+  }
+}

@@ -1,0 +1,72 @@
+package dev.skew.alerts.threshold;
+
+import dev.skew.alerts.backtest.RuleResult;
+import dev.skew.alerts.verdict.Verdict;
+import dev.skew.observe.alert.Rule;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the history says about one rule.
+ *
+ * @param verdict from the history alone
+ * @param recorded what really fired, if the history has the alert's {@code ALERTS} series
+ * @param search empty if the rule has no data or cannot be varied
+ */
+public record RuleHistory(
+    RuleResult result,
+    Verdict verdict,
+    Tally whole,
+    Optional<Tally> recorded,
+    Optional<SearchResult> search) {
+
+  /**
+   * The result of trying other settings.
+   *
+   * @param usualValue the median of what the rule compares with its threshold; NaN without one
+   * @param options the rule as it is, and then settings that show the trade-off
+   * @param proposals the best first; a later one is for when the first would collide with another
+   *     tier
+   * @param moments those of the rule as it is
+   */
+  public record SearchResult(
+      double usualValue,
+      List<RuleOption> options,
+      List<Proposal> proposals,
+      List<String> notes,
+      List<ProbableIncident> probableIncidents,
+      List<ThresholdChart> charts,
+      List<Moment> moments) {}
+
+  public boolean isTested() {
+    return !result.tested().isEmpty();
+  }
+
+  public List<RuleOption> options() {
+    return search.map(SearchResult::options).orElse(List.of());
+  }
+
+  public List<Proposal> proposals() {
+    return search.map(SearchResult::proposals).orElse(List.of());
+  }
+
+  public Optional<Proposal> proposalOf(Rule.Alerting version) {
+    return proposals().stream().filter(each -> each.option().isSettingOf(version)).findFirst();
+  }
+
+  public List<String> notes() {
+    return search.map(SearchResult::notes).orElse(List.of());
+  }
+
+  public List<ThresholdChart> charts() {
+    return search.map(SearchResult::charts).orElse(List.of());
+  }
+
+  /** The moments of a proposal; for any other version, those of the rule as it is. */
+  public List<Moment> momentsOf(Rule.Alerting version) {
+    return proposalOf(version)
+        .map(Proposal::moments)
+        .or(() -> search.map(SearchResult::moments))
+        .orElse(List.of());
+  }
+}

@@ -1,0 +1,126 @@
+package dev.skew.alerts.threshold;
+
+import dev.skew.alerts.backtest.Firing;
+import dev.skew.alerts.backtest.IncidentList;
+import dev.skew.alerts.backtest.ListedIncident;
+import dev.skew.alerts.backtest.ScopeLabels;
+import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.telemetry.Labels;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+
+/** Counts the incidents that firings catch, and the false pages that they cause. */
+final class Scorecard {
+
+  /** Alerts that start together share a page, as with Alertmanager's default group interval. */
+  private static final long GROUP_MILLIS = Duration.ofMinutes(5).toMillis();
+
+  /** Alertmanager's default repeat interval. */
+  private static final long REPEAT_MILLIS = Duration.ofHours(4).toMillis();
+
+  private static final double WEEK_MILLIS = 7 * 86_400_000.0;
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final Scoring scoring;
+  private final long startMillis;
+
+  /** By expected incident, when its first alert fired. */
+  private final long[] caughtAtMillis;
+
+  /** The group intervals that have a false page, counted from the start. */
+  private final BitSet falsePages = new BitSet();
+
+  Scorecard(Scoring scoring) {
+    this.scoring = scoring;
+    this.startMillis = scoring.history().range().fromMillis();
+    this.caughtAtMillis = new long[scoring.expected().size()];
+    Arrays.fill(caughtAtMillis, NEVER);
+  }
+
+  void addAll(Rule.Alerting rule, List<Firing> firings) {
+    ScopeLabels labels = ScopeLabels.of(rule, scoring.history().settings());
+    Map<Labels, Scoring.AlertScope> scopes = new HashMap<>(); // never iterated
+    for (Firing each : firings) {
+      Scoring.AlertScope scope =
+          scopes.computeIfAbsent(each.labels(), alert -> scoring.scopeOf(labels.complete(alert)));
+      add(scope, each.range().fromMillis() - rule.forMillis(), each.range());
+    }
+  }
+
+  void add(Scoring.AlertScope scope, long pendingMillis, TimeRange firing) {
+    if (IncidentList.explain(scope.excused(), pendingMillis, firing)) {
+      addCatches(scope, firing);
+    } else {
+      addFalsePage(firing.fromMillis());
+    }
+    for (long at = firing.fromMillis() + REPEAT_MILLIS;
+        at < firing.toMillis();
+        at += REPEAT_MILLIS) {
+      if (!scope.excused().contains(at)) {
+        addFalsePage(at);
+      }
+    }
+  }
+
+  /**
+   * An alert that was already firing tells nobody of an incident, unless it was an early warning.
+   */
+  private void addCatches(Scoring.AlertScope scope, TimeRange firing) {
+    long margin = scoring.history().incidents().marginMillis();
+    long at = firing.fromMillis();
+    for (int index : scope.expected()) {
+      TimeRange incident = scoring.expected().get(index).range();
+      boolean startsInIt =
+          at >= incident.fromMillis() - margin && at <= incident.toMillis() + margin;
+      if (startsInIt || 2 * firing.millisWithin(incident) > firing.millis()) {
+        caughtAtMillis[index] = Math.min(caughtAtMillis[index], at);
+      }
+    }
+  }
+
+  private void addFalsePage(long atMillis) {
+    if (scoring.tested().contains(atMillis)) {
+      falsePages.set((int) ((atMillis - startMillis) / GROUP_MILLIS));
+    }
+  }
+
+  Tally whole() {
+    return in(scoring.history().range());
+  }
+
+  Tally in(TimeRange period) {
+    int incidents = 0;
+    List<Tally.Catch> catches = new ArrayList<>();
+    for (int i = 0; i < caughtAtMillis.length; i++) {
+      ListedIncident incident = scoring.expected().get(i);
+      long began = incident.range().fromMillis();
+      if (period.includes(began)) {
+        incidents++;
+        if (caughtAtMillis[i] != NEVER) {
+          catches.add(new Tally.Catch(incident, Math.max(0, caughtAtMillis[i] - began) / 1000.0));
+        }
+      }
+    }
+    int pages =
+        falsePages
+            .get(firstGroupFrom(period.fromMillis()), firstGroupFrom(period.toMillis()))
+            .cardinality();
+    return new Tally(
+        incidents, catches, pages, (double) scoring.tested().millisWithin(period) / WEEK_MILLIS);
+  }
+
+  private int firstGroupFrom(long atMillis) {
+    return (int) ((atMillis - startMillis + GROUP_MILLIS - 1) / GROUP_MILLIS);
+  }
+
+  LongStream falsePageTimes() {
+    return falsePages.stream().mapToLong(group -> startMillis + group * GROUP_MILLIS);
+  }
+}

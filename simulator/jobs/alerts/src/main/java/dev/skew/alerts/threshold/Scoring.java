@@ -1,0 +1,81 @@
+package dev.skew.alerts.threshold;
+
+import dev.skew.alerts.backtest.Firing;
+import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.backtest.IncidentList;
+import dev.skew.alerts.backtest.ListedIncident;
+import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.backtest.TimeRanges;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.telemetry.Labels;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.apache.commons.statistics.distribution.BinomialDistribution;
+
+/**
+ * What firings are scored against.
+ *
+ * @param expected the incidents to catch, ordered by their start
+ * @param tested when there was data
+ */
+record Scoring(History history, List<ListedIncident> expected, TimeRanges tested) {
+
+  /**
+   * The incidents of one alert.
+   *
+   * @param excused when it is not false
+   * @param expected indexes of the incidents that it can catch
+   */
+  record AlertScope(TimeRanges excused, List<Integer> expected) {}
+
+  /** Expects the incidents that began in the history, and during which there was data. */
+  static Scoring of(History history, TimeRanges tested, Predicate<ListedIncident> isConcerned) {
+    long margin = history.incidents().marginMillis();
+    // An outage can take the data with it, and must still count.
+    TimeRanges observable = tested.shift(0, margin);
+    List<ListedIncident> expected =
+        history.incidents().list().stream()
+            .filter(
+                each ->
+                    !each.isMaintenance() && history.range().includes(each.range().fromMillis()))
+            .filter(each -> observable.millisWithin(each.range()) > 0)
+            .filter(isConcerned)
+            .toList();
+    return new Scoring(history, expected, tested);
+  }
+
+  /** The same for a setting that has nothing to compare with at the start of the history. */
+  Scoring skipping(long millis) {
+    TimeRange range = history.range();
+    return new Scoring(
+        history,
+        expected,
+        tested.intersect(new TimeRange(range.fromMillis() + millis, range.toMillis())));
+  }
+
+  /** Takes labels from {@link ScopeLabels}. */
+  AlertScope scopeOf(Labels alert) {
+    return new AlertScope(
+        history.incidents().concerning(alert).timesWithMargin(),
+        IntStream.range(0, expected.size())
+            .filter(i -> expected.get(i).concerns(alert))
+            .boxed()
+            .toList());
+  }
+
+  Scorecard score(Rule.Alerting rule, List<Firing> firings) {
+    Scorecard card = new Scorecard(this);
+    card.addAll(rule, firings);
+    return card;
+  }
+
+  /** The probability that as many alerts at random times would catch as many incidents. */
+  double chanceOf(Tally tally) {
+    TimeRanges windows =
+        new IncidentList(expected, history.incidents().marginMillis()).timesWithMargin();
+    double share = (double) windows.intersect(tested).millis() / Math.max(1, tested.millis());
+    return BinomialDistribution.of(tally.caught() + tally.falsePages(), share)
+        .survivalProbability(tally.caught() - 1);
+  }
+}

@@ -1,0 +1,172 @@
+package dev.skew.alerts.threshold;
+
+import dev.skew.alerts.backtest.RuleResult;
+import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.promql.PromqlEngine;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Chooses a better setting for one rule on the earlier period, and checks it on the later one. */
+final class SettingSearch {
+
+  /** Many settings are tried, so one of them meets some unrelated incident by chance. */
+  private static final double MAX_CHANCE = 0.001;
+
+  /** For a rule that is too noisy to stay as it is. */
+  private static final double MAX_CHANCE_IF_NOISY = 0.02;
+
+  /** A value that goes this many times further than ever otherwise is no chance, even once. */
+  private static final double CLEAR_SPAN = 3;
+
+  /** Bounds the evaluations for settings whose sweep promised too much. */
+  private static final int MAX_TRIALS = 3;
+
+  private final RuleContext context;
+  private final List<Sweep> sweeps;
+  private final Trial current;
+  private final double budget;
+
+  /**
+   * A setting to recommend.
+   *
+   * @param plateau the settings that were as good
+   * @param isHeldOut whether the later period took no part in the choice
+   * @param rejected the choice of the earlier period, if it failed in the later one
+   */
+  record Choice(
+      Trial trial, Plateau plateau, boolean isHeldOut, Optional<Sweep.Setting> rejected) {}
+
+  SettingSearch(RuleContext context, List<Sweep> sweeps, Trial current) {
+    this.context = context;
+    this.sweeps = sweeps;
+    this.current = current;
+    this.budget = context.policy().pagesPerWeek();
+  }
+
+  boolean isNoisy() {
+    return !current.card().whole().isWithin(budget);
+  }
+
+  /** A setting that catches incidents, and is better than the current one. */
+  Optional<Choice> byIncidents() {
+    Periods periods = context.periods();
+    Preference earlier = new Preference(context.rule(), periods.earlier());
+    Optional<Plateau> first =
+        periods.later().flatMap(later -> earlier.bestOf(sweeps, budget).stream().findFirst());
+    Optional<Choice> confirmed =
+        first
+            .filter(each -> holdsLater(earlier.settingOn(each).card()))
+            .flatMap(
+                each ->
+                    improvement(each, earlier)
+                        .map(trial -> new Choice(trial, each, true, Optional.empty())));
+    if (confirmed.isPresent()) {
+      return confirmed;
+    }
+
+    Preference whole = new Preference(context.rule(), periods.whole());
+    for (Plateau each : whole.bestOf(sweeps, budget).stream().limit(MAX_TRIALS).toList()) {
+      Optional<Trial> trial = improvement(each, whole);
+      if (trial.isPresent()) {
+        return Optional.of(new Choice(trial.get(), each, false, first.map(earlier::settingOn)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether it keeps the budget, and misses few incidents that another setting catches. */
+  private boolean holdsLater(Scorecard card) {
+    Tally later = card.in(context.periods().later().orElseThrow());
+    int attainable =
+        new Preference(context.rule(), context.periods().whole())
+            .bestOf(sweeps, budget).stream()
+                .findFirst()
+                .map(each -> each.tally().caught())
+                .orElse(0);
+    return later.falsePages() <= Math.ceil(budget * later.weeks())
+        && card.whole().caught() >= Math.min(attainable - 1, 0.75 * attainable);
+  }
+
+  private Optional<Trial> improvement(Plateau plateau, Preference preference) {
+    return Optional.of(preference.settingOn(plateau))
+        .filter(setting -> improves(setting.card().whole(), plateau))
+        .map(this::evaluate)
+        .filter(
+            trial -> trial.result().failure().isEmpty() && improves(trial.card().whole(), plateau));
+  }
+
+  private boolean improves(Tally after, Plateau plateau) {
+    Tally before = current.card().whole();
+    if (after.caught() == 0 || !after.isWithin(budget)) {
+      return false;
+    }
+    Sweep.Setting setting = plateau.first();
+    boolean isClear =
+        setting.form().baseline().isEmpty()
+            && after.falsePages() == 0
+            && plateau.span() >= CLEAR_SPAN;
+    double chance = setting.sweep().scoring().chanceOf(after);
+    if (isNoisy()) {
+      return isClear || chance < MAX_CHANCE_IF_NOISY;
+    }
+    return (isClear || chance < MAX_CHANCE)
+        && after.caught() > before.caught()
+        && Preference.benefit(after)
+            > Preference.benefit(before) + setting.form().cost();
+  }
+
+  /** The smallest change that keeps the budget, when no incident shows what the rule must catch. */
+  Optional<Choice> byBudget() {
+    Periods periods = context.periods();
+    Optional<Sweep.Setting> first = periods.later().flatMap(later -> quieter(periods.earlier()));
+    Optional<Sweep.Setting> confirmed = first.filter(each -> each.card().whole().isWithin(budget));
+    return confirmed
+        .or(() -> quieter(periods.whole()))
+        .map(this::evaluate)
+        .filter(trial -> trial.card().whole().isWithin(budget))
+        .map(
+            trial ->
+                new Choice(
+                    trial,
+                    new Plateau(List.of(trial.setting()), trial.card().whole()),
+                    confirmed.isPresent(),
+                    first.filter(each -> confirmed.isEmpty())));
+  }
+
+  /** One step beyond the first setting within the budget, so that slightly more noise fits too. */
+  private Optional<Sweep.Setting> quieter(TimeRange period) {
+    Sweep.Setting own = current.setting();
+    Stream<Sweep.Setting> higher =
+        own.sweep().withDuration(own.duration()).stream().skip(own.rung());
+    Stream<Sweep.Setting> longer = own.sweep().withRung(own.rung()).stream().skip(own.duration());
+    return Stream.of(higher, longer)
+        .flatMap(
+            settings -> settings.filter(each -> each.card().in(period).isWithin(budget)).skip(1))
+        .findFirst();
+  }
+
+  Trial evaluate(Sweep.Setting setting) {
+    context.observer().stopIfCanceled();
+    RuleResult result = context.backtest().evaluate(context.rule(), withBackstop(setting));
+    return new Trial(
+        setting, result, setting.sweep().scoring().score(result.rule(), result.firings()));
+  }
+
+  /**
+   * A baseline hides a slow or lasting failure, so the old condition stays if it makes no noise.
+   */
+  private Rule.Alerting withBackstop(Sweep.Setting setting) {
+    Sweep.Setting own =
+        new Sweep.Setting(current.setting().sweep(), current.setting().rung(), setting.duration());
+    if (setting.form().baseline().isEmpty() || own.card().whole().falsePages() > 0) {
+      return setting.rule();
+    }
+    String both =
+        PromqlEngine.format(context.rule().expression())
+            + " or "
+            + PromqlEngine.format(setting.rule().expression());
+    return context.variant(context.backtest().parse(both), setting.forMillis());
+  }
+}

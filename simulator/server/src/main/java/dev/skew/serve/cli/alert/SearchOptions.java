@@ -1,0 +1,43 @@
+package dev.skew.serve.cli.alert;
+
+import dev.skew.alerts.context.OptionStyle;
+import dev.skew.alerts.threshold.SearchPolicy;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code tune} for settings that are chosen on recorded history. */
+final class SearchOptions {
+
+  @Option(
+      names = "--page-budget",
+      paramLabel = "RATE",
+      description =
+          "False pages that one rule may cause on the history (default: 2/week). If given, a noisy rule is loosened even without an incident to check it.")
+  private @Nullable String budget;
+
+  @Option(
+      names = "--holdout",
+      paramLabel = "PERCENT",
+      description =
+          "The last part of the history, which checks a setting and takes no part in its choice (default: 33%%).")
+  private @Nullable String holdout;
+
+  SearchPolicy read() {
+    SearchPolicy budgeted =
+        apply("page-budget", budget, SearchPolicy.DEFAULT, SearchPolicy::withBudget);
+    return apply("holdout", holdout, budgeted, SearchPolicy::withHoldout);
+  }
+
+  private static SearchPolicy apply(
+      String option,
+      @Nullable String text,
+      SearchPolicy policy,
+      BiFunction<SearchPolicy, String, SearchPolicy> change) {
+    try {
+      return text == null ? policy : change.apply(policy, text);
+    } catch (IllegalArgumentException e) {
+      throw OptionStyle.FLAGS.invalid(option, e.getMessage());
+    }
+  }
+}
