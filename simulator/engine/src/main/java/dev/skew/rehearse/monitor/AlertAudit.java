@@ -55,8 +55,7 @@ public final class AlertAudit {
                     status.rule().name(), Durations.format(status.group().intervalMillis())));
       }
     }
-    Routing routing =
-        config.routing().map(own -> config.routingFor(monitoring.scenario())).orElse(null);
+    Routing routing = ownRouting().orElse(null);
     this.deliveries =
         routing == null
             ? monitoring.episodes().stream()
@@ -156,8 +155,7 @@ public final class AlertAudit {
   /** The paging alerts that reflect the system's state, delivered or not. */
   public List<AlertDelivery> pages() {
     List<AlertDelivery> candidates =
-        config
-            .routing()
+        ownRouting()
             .map(
                 routing ->
                     AlertDelivery.ofPages(
@@ -181,8 +179,7 @@ public final class AlertAudit {
   private boolean mayPage(Rule.Alerting rule) {
     return isSignal(rule)
         && (Alarm.mayBeRaisedBy(rule)
-            || config
-                .routing()
+            || ownRouting()
                 .filter(routing -> new DeliveryCheck(routing, coverage).reachesPager(rule))
                 .isPresent());
   }
@@ -230,7 +227,7 @@ public final class AlertAudit {
 
   /** Why routing delivers none of the tested rules that may page; empty if it may deliver one. */
   public Optional<String> pagingUnreachable() {
-    if (config.routing().isEmpty() || !alarms().isEmpty()) {
+    if (ownRouting().isEmpty() || !alarms().isEmpty()) {
       return Optional.empty();
     }
     DeliveryCheck check = new DeliveryCheck(config.routingFor(monitoring.scenario()), coverage);
@@ -268,10 +265,13 @@ public final class AlertAudit {
   }
 
   List<String> timeLimits(AlertDelivery delivery) {
-    return config
-        .routing()
+    return ownRouting()
         .map(routing -> routing.mutedAtOtherTimes(delivery.episode().labels()))
         .orElse(List.of());
+  }
+
+  private Optional<Routing> ownRouting() {
+    return config.ownRoutingFor(monitoring.scenario());
   }
 
   static Optional<String> summarize(List<String> reasons) {

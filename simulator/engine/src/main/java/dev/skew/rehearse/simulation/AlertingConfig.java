@@ -4,7 +4,6 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.SkippedRule;
 import dev.skew.observe.pager.Routing;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
@@ -47,14 +46,17 @@ public record AlertingConfig(
 
   /** The user's routing, or else the scenario's default, which honors the pages of its drill. */
   public Routing routingFor(Scenario scenario) {
-    return routing
-        .map(own -> own.withExternalLabels(scenario.monitoring().externalLabels()))
-        .orElseGet(scenario::routing);
+    return ownRoutingFor(scenario).orElseGet(scenario::routing);
   }
 
-  /** The user's routing, or else the model's default. */
-  public Routing routingFor(Model model) {
-    return routing.orElseGet(model::routing);
+  /** The user's routing, or else the default of the scenario's model. */
+  public Routing routingOutsideDrill(Scenario scenario) {
+    return ownRoutingFor(scenario).orElseGet(scenario.model()::routing);
+  }
+
+  /** The user's routing, with the external labels of the scenario's Prometheus. */
+  public Optional<Routing> ownRoutingFor(Scenario scenario) {
+    return routing.map(own -> own.withExternalLabels(scenario.monitoring().externalLabels()));
   }
 
   /** The alerting rules, in file order. */

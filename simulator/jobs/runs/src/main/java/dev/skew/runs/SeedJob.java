@@ -148,7 +148,9 @@ public final class SeedJob {
     long endNanos = result.virtualNanos();
     AlertHistory alerts =
         monitoring
-            .map(each -> each.alerts(request.alerting().routingFor(result.model()), endNanos))
+            .map(
+                each ->
+                    each.alerts(request.alerting().routingOutsideDrill(each.scenario()), endNanos))
             .orElse(AlertHistory.NONE);
     return new SeedReport(
         new FinishedRun(result, elapsedNanos, alerts),

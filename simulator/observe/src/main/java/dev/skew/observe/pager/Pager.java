@@ -85,7 +85,7 @@ public final class Pager {
     }
     groups.values().removeIf(group -> isExpired(group, at));
     for (Route route : routing.routesOf(labels)) {
-      Labels group = route.grouping().of(labels);
+      Labels group = route.grouping().of(routing.asSent(labels));
       groups
           .computeIfAbsent(new Key(route, group), key -> new AlertGroup(route, at))
           .put(alert, at);
@@ -147,7 +147,7 @@ public final class Pager {
   }
 
   private boolean isMuted(Labels alert, long atMillis) {
-    return silences.stream().anyMatch(silence -> silence.mutes(alert, atMillis))
+    return silences.stream().anyMatch(silence -> silence.mutes(routing.asSent(alert), atMillis))
         || routing.inhibitions().stream()
             .anyMatch(each -> routing.mutes(each, alert, firing.keySet()));
   }

@@ -85,7 +85,8 @@ public record Routing(
         externalLabels.isEmpty() ? sources : sources.stream().map(this::asSent).toList());
   }
 
-  private Labels asSent(Labels alert) {
+  /** The labels with which Alertmanager gets an alert. */
+  public Labels asSent(Labels alert) {
     if (externalLabels.isEmpty()) {
       return alert;
     }
@@ -187,7 +188,7 @@ public record Routing(
                 new Group(
                     route.id(),
                     route.receiver(),
-                    route.grouping().of(alert),
+                    route.grouping().of(asSent(alert)),
                     route.mutedBy(atMillis)))
         .toList();
   }

@@ -3,8 +3,12 @@ package dev.skew.observe.pager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TeamRoutingTest {
@@ -92,5 +96,25 @@ class TeamRoutingTest {
     assertThat(routing.receiversOf(CRITICAL)).containsExactly("a/pager", "b/pager");
     assertThat(routing.routesOf(CRITICAL).get(0).grouping().waitMillis()).isEqualTo(5_000);
     assertThat(routing.undelivered(Labels.EMPTY, 0, List.of())).isEmpty();
+  }
+
+  @Test
+  void externalLabelsCountInGroupsAndSilences() throws BadFileException {
+    Labels site = Labels.of("site", "eu");
+    Routing routing =
+        Routing.read("am.yml", FILE.replace("route:", "route:\n  group_by: [site]"))
+            .withExternalLabels(site);
+    List<AlertTransition> history = List.of(firing(CRITICAL), firing(site));
+    Silence silence = new Silence(List.of(LabelMatcher.equal("site", "eu")), 0, 60_000);
+
+    assertThat(routing.groupsOf(CRITICAL, 0)).map(Routing.Group::labels).containsExactly(site);
+    assertThat(Pager.pages(routing, List.of(), history, 60_000))
+        .map(Page::group)
+        .containsExactly(site);
+    assertThat(Pager.pages(routing, List.of(silence), history, 60_000)).isEmpty();
+  }
+
+  private static AlertTransition firing(Labels labels) {
+    return new AlertTransition(0, labels, AlertState.PENDING, AlertState.FIRING, 0, 1, Map.of());
   }
 }

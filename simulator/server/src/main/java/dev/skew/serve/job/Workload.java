@@ -74,7 +74,7 @@ public record Workload(
         monitoring.rules().isEmpty()
             ? RuleFiles.onSystem(List.of(), system).merged()
             : setup.rules();
-    Routing routing = setup.alerting().routingFor(system.model());
+    Routing routing = setup.alerting().routingOutsideDrill(system);
     ScenarioFile source = new ScenarioFile(displayed, text, system);
     return SystemPlan.withFault(source, rules, routing, name, OptionStyle.FIELDS).scenario();
   }

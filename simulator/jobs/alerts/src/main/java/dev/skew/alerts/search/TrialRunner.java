@@ -107,7 +107,8 @@ record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringP
     AlertHistory alerts(Report report) {
       return monitoring == null
           ? AlertHistory.NONE
-          : monitoring.alerts(config.routingFor(report.model()), report.virtualNanos());
+          : monitoring.alerts(
+              config.routingOutsideDrill(monitoring.scenario()), report.virtualNanos());
     }
 
     Paging paging(AlertHistory alerts, Report report) {

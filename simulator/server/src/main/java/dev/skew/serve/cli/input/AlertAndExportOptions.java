@@ -4,7 +4,6 @@ import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Measure;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -87,8 +86,8 @@ public final class AlertAndExportOptions {
     return alerts && !isImplied;
   }
 
-  public Routing routing(Model model) {
-    return config.routingFor(model);
+  public Routing routing(Scenario scenario) {
+    return config.routingOutsideDrill(scenario);
   }
 
   /** Takes the files that no option names from a project. Rules or routing turn alerts on. */

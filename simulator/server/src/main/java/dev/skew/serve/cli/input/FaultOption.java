@@ -22,7 +22,8 @@ public final class FaultOption {
     Routing routing =
         options.routingPath() == null
             ? system.scenario().model().routing()
-            : RuleFiles.routing(options.routingPath());
+            : RuleFiles.routing(options.routingPath())
+                .withExternalLabels(system.scenario().monitoring().externalLabels());
     return SystemPlan.withFault(system, rules, routing, fault, OptionStyle.FLAGS);
   }
 }

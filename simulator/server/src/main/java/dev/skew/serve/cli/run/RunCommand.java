@@ -2,6 +2,7 @@ package dev.skew.serve.cli.run;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.Calibration;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
@@ -217,9 +218,9 @@ public final class RunCommand extends CliCommand {
     result.alertWarnings().forEach(console::warn);
 
     if (isSummary) {
-      summarize(run, overview.orElseThrow());
+      summarize(run, overview.orElseThrow(), file.scenario());
     } else if (leadsWithImpact) {
-      describeApplication(run, overview.orElseThrow());
+      describeApplication(run, overview.orElseThrow(), file.scenario());
     } else {
       format.results(console, "").writeSingle(run);
     }
@@ -259,20 +260,20 @@ public final class RunCommand extends CliCommand {
     console.err().println("report written to " + page);
   }
 
-  private RunSummary summary(FinishedRun run, RunOverview overview) {
-    return new RunSummary(console, run, overview, monitoringOptions.routing(run.report().model()));
+  private RunSummary summary(FinishedRun run, RunOverview overview, Scenario system) {
+    return new RunSummary(console, run, overview, monitoringOptions.routing(system));
   }
 
-  private void describeApplication(FinishedRun run, RunOverview overview) {
+  private void describeApplication(FinishedRun run, RunOverview overview, Scenario system) {
     new TextResults(console, "")
         .writeApplication(
             verbose || monitoringOptions.listsAlerts() ? run : run.with(AlertHistory.NONE),
-            summary(run, overview).lead(),
+            summary(run, overview, system).lead(),
             overview.impact().orElseThrow(),
             verbose);
   }
 
-  private void summarize(FinishedRun run, RunOverview overview) {
+  private void summarize(FinishedRun run, RunOverview overview, Scenario system) {
     boolean isApplication = overview.impact().isPresent();
     if (!isApplication && !run.alerts().episodes().isEmpty()) {
       new TextResults(console, "").alerts(run.alerts());
@@ -295,7 +296,7 @@ public final class RunCommand extends CliCommand {
       steps.add(services.program() + " dashboard truth-health" + source);
       steps.add(services.program() + " shell" + source);
     }
-    summary(run, overview).print(steps);
+    summary(run, overview, system).print(steps);
     if (isApplication && monitoringOptions.listsAlerts()) {
       new TextResults(console, "").alerts(run.alerts());
     }

@@ -111,7 +111,7 @@ public final class AlertView {
     List<String> silences =
         alertmanager.silences().stream()
             .filter(each -> state(each).equals("active"))
-            .filter(each -> Filter.matches(each.silence().matchers(), labels))
+            .filter(each -> Filter.matches(each.silence().matchers(), routing.asSent(labels)))
             .map(Alertmanager.Entry::id)
             .toList();
     List<String> inhibitors =
