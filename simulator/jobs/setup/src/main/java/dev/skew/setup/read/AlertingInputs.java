@@ -12,29 +12,26 @@ import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The rules and the routing among the inputs of a draft. */
 public final class AlertingInputs {
-  private static final Pattern NAMESPACE_VARIABLE =
-      Pattern.compile("(namespace *=~? *\\\\?[\"'])(\\$\\{\\w+}|\\$[A-Z_]+)(?=\\\\?[\"'])");
 
   private final Documents documents;
   private final Notes notes;
+  private final NamespaceVariables variables;
   private final List<RuleGroup> groups = new ArrayList<>();
   private final List<SourceFile> routingFiles = new ArrayList<>();
   private final Map<String, List<RuleDocument>> ruleDocuments = new TreeMap<>();
   private final List<SourceFile> awaitingNamespace = new ArrayList<>();
 
-  AlertingInputs(Documents documents, Notes notes) {
+  AlertingInputs(Documents documents, NamespaceVariables variables, Notes notes) {
+    this.variables = variables;
     this.documents = documents;
     this.notes = notes;
   }
@@ -44,7 +41,7 @@ public final class AlertingInputs {
    * #fillNamespaces}.
    */
   void addRuleFile(SourceFile file) throws BadFileException {
-    if (NAMESPACE_VARIABLE.matcher(file.text()).find()) {
+    if (variables.areIn(file)) {
       RuleFile.read(file.name(), Documents.yaml(file), MonitoringProfile.DEFAULT.dialect());
       awaitingNamespace.add(file);
     } else {
@@ -52,10 +49,11 @@ public final class AlertingInputs {
     }
   }
 
-  void fillNamespaces(Collection<YamlValue> objects) throws BadFileException {
+  void fillNamespaces() throws BadFileException {
     for (SourceFile file : awaitingNamespace) {
-      addRules(withNamespace(file, objects));
+      addRules(variables.fill(file));
     }
+    awaitingNamespace.clear();
   }
 
   /** Returns whether the file has a valid routing. */
@@ -100,26 +98,6 @@ public final class AlertingInputs {
     ruleDocuments.put(
         file.name(),
         documents.of(file).stream().flatMap(each -> RuleDocument.in(each).stream()).toList());
-  }
-
-  /** Fills in the namespace of the applications, unless they have several. */
-  private SourceFile withNamespace(SourceFile file, Collection<YamlValue> objects) {
-    List<String> namespaces =
-        objects.stream()
-            .filter(each -> !Manifests.applications(List.of(each)).isEmpty())
-            .map(each -> each.textAt("metadata", "namespace"))
-            .distinct()
-            .toList();
-    if (namespaces.size() != 1 || !namespaces.get(0).matches("[a-z0-9-]*")) {
-      return file;
-    }
-    String namespace = namespaces.get(0).isEmpty() ? "default" : namespaces.get(0);
-    notes.assume("The namespace for which a variable in the rules stands", namespace);
-    return new SourceFile.Rendered(
-        file.name(),
-        NAMESPACE_VARIABLE
-            .matcher(file.text())
-            .replaceAll(each -> Matcher.quoteReplacement(each.group(1) + namespace)));
   }
 
   /** Only the rules, since the rest of an object can hold secrets. */

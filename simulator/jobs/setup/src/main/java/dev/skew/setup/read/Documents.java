@@ -28,9 +28,6 @@ public final class Documents {
   private static final Pattern WORKLOAD =
       Pattern.compile("(?m)^kind: *[\"']?(Deployment|StatefulSet|Rollout|HelmRelease)\\b");
 
-  static final Pattern VARIABLE_NAMESPACE =
-      Pattern.compile("(\\bnamespace: +[\"']?)(\\$\\{\\w+}|\\$[A-Z_]+)");
-
   private final Map<String, List<YamlValue>> parsed = new HashMap<>(); // never iterated
   private final Map<String, Problems> problems = new LinkedHashMap<>();
 
@@ -46,7 +43,7 @@ public final class Documents {
    * place of a variable. Lines keep their numbers.
    */
   static String yaml(SourceFile file) {
-    String text = VARIABLE_NAMESPACE.matcher(file.text()).replaceAll("$1default");
+    String text = NamespaceVariables.withDefaults(file.text());
     return MESSAGES.matcher(text).replaceAll(each -> each.group().replaceAll(".+", ""));
   }
 

@@ -56,6 +56,7 @@ public final class Inputs {
   private final Environments environments;
   private final Optional<Renderer> renderer;
   private final MonitoringInputs monitoring;
+  private final NamespaceVariables variables;
   private final AlertingInputs alerting;
   private String environment = Environments.DEFAULT;
 
@@ -79,7 +80,8 @@ public final class Inputs {
     this.notes = notes;
     this.environments = new Environments(environment);
     this.renderer = renderer;
-    this.alerting = new AlertingInputs(documents, notes);
+    this.variables = new NamespaceVariables(notes);
+    this.alerting = new AlertingInputs(documents, variables, notes);
     this.monitoring = new MonitoringInputs(environments);
   }
 
@@ -188,11 +190,7 @@ public final class Inputs {
   }
 
   private boolean addDocuments(SourceFile file) throws BadFileException {
-    Documents.VARIABLE_NAMESPACE
-        .matcher(file.text())
-        .results()
-        .forEach(
-            each -> notes.assume("Variables that stand for the namespace default", each.group(2)));
+    variables.add(file, documents.objects(List.of(file)));
     Set<InputKind> kinds = EnumSet.noneOf(InputKind.class);
     List<RuleDocument> rules = new ArrayList<>();
     for (YamlValue document : documents.of(file)) {
@@ -236,9 +234,10 @@ public final class Inputs {
     monitoring
         .embeddedRules(isCompose ? composeFiles : List.of(), environment)
         .forEach(this::addIfValid);
-    alerting.fillNamespaces(objects.keySet());
+    alerting.fillNamespaces();
     if (alerting.groups().isEmpty()) {
       monitoring.loadedRules().forEach(this::addIfValid);
+      alerting.fillNamespaces();
     }
     monitoring
         .otherRuleFiles(alerting.groups())
