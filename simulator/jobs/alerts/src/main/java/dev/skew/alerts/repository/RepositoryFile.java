@@ -7,10 +7,9 @@ import dev.skew.runs.input.RuleDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,6 +22,9 @@ import java.util.stream.Stream;
  * @param content throws {@link BadInputException} if the file cannot be read
  */
 public record RepositoryFile(String name, String path, Supplier<String> content) {
+  /** Where {@code skew init} keeps a copy of each file that it writes. */
+  private static final String DRAFTS = ".skew";
+
   private static final Pattern CONFIGURATION =
       Pattern.compile(
           "(?i)\\.(ya?ml|json|rules?|alerts?|tmpl|tpl|template|tftpl|gotmpl|j2|jinja2?|erb|ya?ml\\.\\w+)$");
@@ -59,7 +61,7 @@ public record RepositoryFile(String name, String path, Supplier<String> content)
    * Whether {@code skew init} wrote a file, such as an assumed routing, and nobody has changed it.
    */
   private static boolean isDrafted(Path file) {
-    Path drafted = file.resolveSibling(".skew").resolve(file.getFileName());
+    Path drafted = file.resolveSibling(DRAFTS).resolve(file.getFileName());
     try {
       return Files.isRegularFile(drafted) && Files.mismatch(file, drafted) < 0;
     } catch (IOException e) {
@@ -69,19 +71,26 @@ public record RepositoryFile(String name, String path, Supplier<String> content)
 
   /** The uploads that a search of a directory would find. Their names are relative paths. */
   public static List<RepositoryFile> uploaded(List<SourceText> uploads) {
-    List<RepositoryFile> files = new ArrayList<>();
-    Set<String> names = new HashSet<>(); // never iterated
+    Map<String, String> texts = new LinkedHashMap<>();
     for (SourceText upload : uploads) {
-      String name = FileNames.resolve("", upload.name());
-      if (!names.add(name)) {
+      if (texts.put(FileNames.resolve("", upload.name()), upload.text()) != null) {
         throw new BadInputException(upload.name() + ": two files have this name");
       }
-      if (CANDIDATE.matcher(name).find()
-          && Stream.of(name.split("/", -1)).noneMatch(RuleDirectory::belongsToTool)) {
-        files.add(new RepositoryFile(name, name, upload::text));
-      }
     }
-    return files;
+    return texts.entrySet().stream()
+        .filter(each -> isSearched(each.getKey()))
+        .filter(each -> !each.getValue().equals(texts.get(draftedCopyOf(each.getKey()))))
+        .map(each -> new RepositoryFile(each.getKey(), each.getKey(), each::getValue))
+        .toList();
+  }
+
+  private static boolean isSearched(String name) {
+    return CANDIDATE.matcher(name).find()
+        && Stream.of(name.split("/", -1)).noneMatch(RuleDirectory::belongsToTool);
+  }
+
+  private static String draftedCopyOf(String name) {
+    return FileNames.resolve(name, DRAFTS + "/" + FileNames.last(name));
   }
 
   private static String nameOf(Path file) {

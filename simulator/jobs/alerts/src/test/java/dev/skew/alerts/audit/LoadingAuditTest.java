@@ -189,4 +189,15 @@ class LoadingAuditTest {
     assertThatThrownBy(() -> new Team(Map.of("compose.yaml", Team.COMPOSE)).audit())
         .hasMessageContaining("found no rules");
   }
+
+  @Test
+  void anUploadedDraftCountsOnlyOnceItIsEdited() {
+    Team team =
+        Team.ON_COMPOSE
+            .adding("project/alertmanager.yml", Team.ROUTING)
+            .adding("project/.skew/alertmanager.yml", Team.ROUTING);
+
+    assertThat(team.audit().routings()).hasSize(1);
+    assertThat(team.adding("project/alertmanager.yml", "# edited").audit().routings()).hasSize(2);
+  }
 }
