@@ -174,7 +174,7 @@ public final class Auditor {
   /** Follows the alerts of the units that the same servers evaluate. */
   private void follow(List<PlacedUnit> units, List<Ruler> rulers) {
     ExpressionAudit expressions =
-        new ExpressionAudit(units, rulers.stream().map(Ruler::server).toList(), findings);
+        new ExpressionAudit(wiring, units, rulers.stream().map(Ruler::server).toList(), findings);
     for (PlacedUnit placed : units) {
       for (Rule.Alerting rule : placed.unit().alerts()) {
         AlertName name = placed.nameOf(rule);

@@ -7,6 +7,7 @@ import dev.skew.alerts.evidence.Placeholders;
 import dev.skew.alerts.repository.Mount;
 import dev.skew.alerts.wiring.PrometheusServer;
 import dev.skew.alerts.wiring.RuleUnit;
+import dev.skew.alerts.wiring.Wiring;
 import dev.skew.kernel.text.Problem;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.Finding;
@@ -30,11 +31,18 @@ final class ExpressionAudit {
   private static final Set<String> OF_EMPTY_RESULTS =
       Set.of("no-buckets", "no-partner", "no-such-label", "removed-metric", "short-window");
 
+  private static final String ZERO_DIVISOR = "zero-divisor";
+
+  private final MemoryLimits limits;
   private final LintContext context;
   private final List<AuditFinding> findings;
 
   ExpressionAudit(
-      List<PlacedUnit> units, List<PrometheusServer> servers, List<AuditFinding> findings) {
+      Wiring wiring,
+      List<PlacedUnit> units,
+      List<PrometheusServer> servers,
+      List<AuditFinding> findings) {
+    this.limits = new MemoryLimits(wiring);
     this.findings = findings;
     long intervalMillis =
         servers.stream()
@@ -87,7 +95,7 @@ final class ExpressionAudit {
       } else if (OF_EMPTY_RESULTS.contains(finding.check())) {
         canMatch = canMatch.and(Answer.UNKNOWN);
       }
-      findings.add(
+      AuditFinding reported =
           new AuditFinding(
               finding.check(),
               level,
@@ -96,7 +104,12 @@ final class ExpressionAudit {
               List.of(alert),
               List.of(evidence(finding, alert)),
               finding.suggestion(),
-              finding.page()));
+              finding.page());
+      if (finding.check().equals(ZERO_DIVISOR)) {
+        limits.refine(reported, rule.expression()).ifPresent(findings::add);
+      } else {
+        findings.add(reported);
+      }
     }
     return canMatch;
   }
@@ -123,8 +136,8 @@ final class ExpressionAudit {
   }
 
   private static Level levelOf(Finding finding) {
-    // Whether a limit is set is a matter of the deployment, which the linter does not see.
-    if (finding.isNote() || finding.check().equals("zero-divisor")) {
+    // A limit can also come from outside the files, such as the defaults of a namespace.
+    if (finding.isNote() || finding.check().equals(ZERO_DIVISOR)) {
       return Level.NOTE;
     }
     return finding.effect() == Finding.Effect.CANNOT_FIRE
