@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reports the routes that are muted around the clock, or that hold back urgent alerts for hours.
@@ -32,15 +33,14 @@ record TimingAudit(Router router, List<RoutedAlert> alerts, List<AuditFinding> f
   }
 
   private Optional<AuditFinding> check(Route route, RoutedAlert alert) {
-    boolean mutesActiveTimes =
-        !route.activeIntervals().isEmpty()
-            && route.muteIntervals().containsAll(route.activeIntervals());
-    if (mutesActiveTimes || coverWeek(route.muteIntervals())) {
+    if (hasNoActiveTime(route) || coverWeek(route.muteIntervals())) {
       return Optional.of(
           Check.NOT_DELIVERED.warning(
               router.originOf(route),
               "the route to " + Quotes.quote(route.receiver()) + " is muted at all times",
-              "narrow its mute_time_intervals"));
+              route.activeIntervals().isEmpty()
+                  ? "narrow its mute_time_intervals"
+                  : "give its active_time_intervals a time that is not muted"));
     }
     if (alert.isUrgent()
         && alert.matches().size() == 1
@@ -54,17 +54,35 @@ record TimingAudit(Router router, List<RoutedAlert> alerts, List<AuditFinding> f
     return Optional.empty();
   }
 
+  private static boolean hasNoActiveTime(Route route) {
+    return !route.activeIntervals().isEmpty()
+        && route.activeIntervals().stream()
+            .filter(each -> !route.muteIntervals().contains(each))
+            .flatMap(each -> each.periods().stream())
+            .allMatch(each -> cover(route.muteIntervals(), each));
+  }
+
+  /** Only periods of the same time zone are compared. */
+  private static boolean cover(List<TimeInterval> intervals, TimeInterval.Period period) {
+    List<TimeInterval.Period> weekly =
+        weeklyPeriods(intervals).filter(each -> each.location().equals(period.location())).toList();
+    return IntStream.range(0, 7)
+        .allMatch(
+            day -> minutesOf(day, List.of(period)).stream().allMatch(minutesOf(day, weekly)::get));
+  }
+
   /** A day that ends at 23:59 counts as whole. */
   private static boolean coverWeek(List<TimeInterval> intervals) {
-    List<TimeInterval.Period> weekly =
-        intervals.stream()
-            .flatMap(each -> each.periods().stream())
-            .filter(
-                each -> List.of(Field.TIMES, Field.WEEKDAYS).containsAll(each.fields().keySet()))
-            .toList();
+    List<TimeInterval.Period> weekly = weeklyPeriods(intervals).toList();
     return weekly.stream().map(TimeInterval.Period::location).distinct().count() == 1
         && IntStream.range(0, 7)
             .allMatch(day -> minutesOf(day, weekly).nextClearBit(0) >= DAY_MINUTES - 1);
+  }
+
+  private static Stream<TimeInterval.Period> weeklyPeriods(List<TimeInterval> intervals) {
+    return intervals.stream()
+        .flatMap(each -> each.periods().stream())
+        .filter(each -> List.of(Field.TIMES, Field.WEEKDAYS).containsAll(each.fields().keySet()));
   }
 
   private static BitSet minutesOf(int day, List<TimeInterval.Period> periods) {
