@@ -55,15 +55,7 @@ public record Container(
 
   /** The value of a flag such as {@code --config.file}. */
   public Optional<String> option(String flag) {
-    for (int i = 0; i < arguments.size(); i++) {
-      if (arguments.get(i).startsWith(flag + "=")) {
-        return Optional.of(arguments.get(i).substring(flag.length() + 1));
-      }
-      if (arguments.get(i).equals(flag) && i + 1 < arguments.size()) {
-        return Optional.of(arguments.get(i + 1));
-      }
-    }
-    return Optional.empty();
+    return Flags.valuesOf(flag, arguments).stream().findFirst();
   }
 
   /** The paths at which it sees a file. A mount hides what an outer one has at its place. */

@@ -62,15 +62,7 @@ public record ScriptCommand(List<String> words, Origin origin) {
 
   /** The values of a flag that can be repeated. */
   public List<String> options(String flag) {
-    List<String> values = new ArrayList<>();
-    for (int i = 1; i < words.size(); i++) {
-      if (words.get(i - 1).equals(flag)) {
-        values.add(words.get(i));
-      } else if (words.get(i).startsWith(flag + "=")) {
-        values.add(words.get(i).substring(flag.length() + 1));
-      }
-    }
-    return values;
+    return Flags.valuesOf(flag, words);
   }
 
   public boolean installs(String chart) {

@@ -44,7 +44,7 @@ public record Monitor(Manifest resource, List<Manifest> selected, List<ScrapeCon
 
   /** The labels of a Service, or of the pods of a workload. */
   public static PartialLabels labelsOf(Manifest object, Overlays overlays) {
-    return overlays.labelsOf(object.file().part("spec", "template").orElse(object.file()));
+    return overlays.labelsOf(object.template());
   }
 
   public Answer selectsNamespaceOf(Manifest object, Overlays overlays) {
@@ -66,10 +66,7 @@ public record Monitor(Manifest resource, List<Manifest> selected, List<ScrapeCon
 
   public static List<String> portNames(Manifest object) {
     List<ConfigFile> ports = new ArrayList<>(object.file().items("spec", "ports"));
-    object
-        .file()
-        .items("spec", "template", "spec", "containers")
-        .forEach(each -> ports.addAll(each.items("ports")));
+    ports.addAll(object.containerPorts());
     return ports.stream().map(port -> port.text("name")).filter(name -> !name.isEmpty()).toList();
   }
 
