@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.skew.alerts.repository.Repository;
 import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.alerts.wiring.PrometheusServer;
 import dev.skew.alerts.wiring.Wiring;
@@ -88,9 +87,9 @@ class AuditPrometheusIT {
           - { receiver: shop, matchers: [team=shop], continue: true }
           - { receiver: pager, matchers: [severity=critical, site=eu] }
       receivers:
-        - { name: chat, webhook_configs: [{ url: "http://chat.invalid/" }] }
-        - { name: shop, webhook_configs: [{ url: "http://shop.invalid/" }] }
-        - { name: pager, webhook_configs: [{ url: "http://pager.invalid/" }] }
+        - { name: chat, webhook_configs: [{ url: "http://chat.test/" }] }
+        - { name: shop, webhook_configs: [{ url: "http://shop.test/" }] }
+        - { name: pager, webhook_configs: [{ url: "http://pager.test/" }] }
       """;
 
   /** The labels with which Prometheus has sent each alert. */
@@ -154,8 +153,7 @@ class AuditPrometheusIT {
 
   @Test
   void targetsHaveTheSameLabels() throws Exception {
-    PrometheusServer stated =
-        Wiring.read(Repository.read(RepositoryFile.at(directory))).servers().get(0);
+    PrometheusServer stated = Wiring.read(RepositoryFile.at(directory)).servers().get(0);
 
     assertThat(stated.targets())
         .map(

@@ -2,11 +2,8 @@ package dev.skew.alerts;
 
 import dev.skew.alerts.audit.Audit;
 import dev.skew.alerts.audit.Auditor;
-import dev.skew.alerts.repository.Repository;
-import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.alerts.wiring.Wiring;
 import dev.skew.runs.input.BadInputException;
-import java.util.List;
 
 /** Audits monitoring without a simulation, for {@code skew audit} and {@code POST /api/audits}. */
 public final class AuditJob {
@@ -19,7 +16,7 @@ public final class AuditJob {
    * @throws dev.skew.alerts.history.HistoryException if the server cannot be queried
    */
   public static Audit run(AuditRequest request) {
-    Wiring wiring = wiringOf(request.files());
+    Wiring wiring = Wiring.read(request.files());
     Audit audit =
         request
             .server()
@@ -34,10 +31,5 @@ public final class AuditJob {
           "found no rules, and no Prometheus or Alertmanager configuration; give the files that configure your monitoring, or a Prometheus server");
     }
     return audit;
-  }
-
-  /** What some files state about monitoring, without any judgment. */
-  public static Wiring wiringOf(List<RepositoryFile> files) {
-    return Wiring.read(Repository.read(files));
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.alerts.audit;
 
 import dev.skew.alerts.evidence.Fact;
+import dev.skew.alerts.evidence.Origin;
 import dev.skew.alerts.repository.ConfigFile;
 import dev.skew.alerts.repository.Container;
 import dev.skew.alerts.repository.FileNames;
@@ -19,29 +20,25 @@ import java.util.TreeSet;
 final class ReceiverAudit {
   private final Wiring wiring;
   private final Router router;
+  private final List<Container> alertmanagers;
   private final List<AuditFinding> findings = new ArrayList<>();
 
-  /** The receivers that have an integration without a finding. */
+  /** The receivers that have an integration without a finding or a placeholder. */
   private final Set<String> sound = new TreeSet<>();
 
   ReceiverAudit(Wiring wiring, Router router) {
     this.wiring = wiring;
     this.router = router;
-    List<Container> alertmanagers = wiring.containers().stream().filter(router::isRunBy).toList();
+    this.alertmanagers = wiring.containers().stream().filter(router::isRunBy).toList();
     List<Integration> integrations = Integration.of(router);
     for (Integration each : integrations) {
-      List<AuditFinding> defects =
-          alertmanagers.isEmpty()
-              ? checkService(each).stream().toList()
-              : alertmanagers.stream()
-                  .flatMap(container -> check(each, container).stream())
-                  .toList();
-      if (defects.isEmpty() || defects.size() < alertmanagers.size()) {
+      Optional<AuditFinding> defect = checkInDeployment(each).or(() -> checkExample(each));
+      defect.ifPresent(findings::add);
+      if (defect.isEmpty() && !each.hasPlaceholder()) {
         sound.add(each.receiver());
-      } else {
-        findings.add(defects.get(0));
       }
     }
+    checkForms(integrations);
     checkKeys(integrations);
   }
 
@@ -51,6 +48,56 @@ final class ReceiverAudit {
 
   boolean isAnySound(List<String> receivers) {
     return receivers.stream().anyMatch(sound::contains);
+  }
+
+  /** A defect counts only if every Alertmanager that runs the file has one. */
+  private Optional<AuditFinding> checkInDeployment(Integration integration) {
+    if (alertmanagers.isEmpty()) {
+      return checkService(integration);
+    }
+    List<AuditFinding> defects =
+        alertmanagers.stream().flatMap(each -> check(integration, each).stream()).toList();
+    return defects.size() < alertmanagers.size() ? Optional.empty() : Optional.of(defects.get(0));
+  }
+
+  /** A private DNS server can still resolve such a name, so this is a note. */
+  private static Optional<AuditFinding> checkExample(Integration integration) {
+    return integration
+        .destination()
+        .filter(setting -> Address.parse(setting.text()).filter(Address::isExample).isPresent())
+        .map(
+            setting ->
+                Check.WRONG_ADDRESS.at(
+                    setting.origin(),
+                    Level.NOTE,
+                    "this address is in a domain that is reserved for examples",
+                    "write the real address of the receiver"));
+  }
+
+  /** One such address stops all receivers. It is never quoted, because it can be a credential. */
+  private void checkForms(List<Integration> integrations) {
+    List<Fact> malformed =
+        integrations.stream()
+            .filter(each -> !each.hasPlaceholder())
+            .flatMap(each -> each.malformedDestination().stream())
+            .map(setting -> setting.origin().says("is not a valid address"))
+            .toList();
+    if (malformed.isEmpty()) {
+      return;
+    }
+    sound.clear();
+    Optional<Fact> doubt =
+        alertmanagers.stream().anyMatch(this::mountsUnchanged)
+            ? editingScript()
+            : Optional.of(Origin.ASSUMED.says("nothing replaces it at deployment"));
+    findings.add(
+        Check.INVALID_FILE
+            .warning(
+                malformed.get(0).origin(),
+                "Alertmanager refuses a configuration with an invalid address",
+                "write an http or https URL, or host:port for a mail server")
+            .because(malformed)
+            .unless(doubt));
   }
 
   /** A later version can add a key, so this is no error. */
@@ -81,6 +128,7 @@ final class ReceiverAudit {
     }
     return integration
         .destination()
+        .filter(setting -> integration.malformedDestination().isEmpty())
         .flatMap(
             setting ->
                 Address.parse(setting.text())
@@ -94,20 +142,18 @@ final class ReceiverAudit {
     ServiceAddressCheck services = new ServiceAddressCheck(wiring, Optional.empty());
     return integration
         .destination()
+        .filter(setting -> integration.malformedDestination().isEmpty())
         .flatMap(
             setting ->
                 Address.parse(setting.text())
                     .flatMap(address -> services.check(address, setting.origin())));
   }
 
-  /** A file inside another is filled in with it, and a script can edit a file in place. */
   private Optional<AuditFinding> checkVariable(ConfigFile setting, Container alertmanager) {
-    String id = router.file().id();
-    if (Mount.isEmbedded(id) || alertmanager.hasOtherFiles()) {
+    if (!mountsUnchanged(alertmanager)) {
       return Optional.empty();
     }
-    Optional<Fact> script =
-        wiring.references().to(FileNames.last(id)).or(() -> wiring.references().to("envsubst"));
+    Optional<Fact> script = editingScript();
     return Optional.of(
         Check.UNEXPANDED_VARIABLE
             .at(
@@ -118,5 +164,18 @@ final class ReceiverAudit {
             .because(alertmanager.origin().says("mounts the file as it is"))
             .because(script.stream().toList())
             .because(setting.origin().says("has a variable")));
+  }
+
+  /** A file inside another is filled in with it. */
+  private boolean mountsUnchanged(Container alertmanager) {
+    return !Mount.isEmbedded(router.file().id()) && !alertmanager.hasOtherFiles();
+  }
+
+  /** A script can edit a file in place. */
+  private Optional<Fact> editingScript() {
+    return wiring
+        .references()
+        .to(FileNames.last(router.file().id()))
+        .or(() -> wiring.references().to("envsubst"));
   }
 }

@@ -9,7 +9,6 @@ import dev.skew.alerts.audit.format.AuditJson;
 import dev.skew.alerts.audit.format.AuditText;
 import dev.skew.alerts.evidence.Answer;
 import dev.skew.alerts.evidence.Origin;
-import dev.skew.alerts.repository.Repository;
 import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.alerts.wiring.Wiring;
 import dev.skew.kernel.text.JsonObject;
@@ -34,7 +33,7 @@ public record WiringReport(Audit audit) {
     if (files.isEmpty()) {
       return Optional.empty();
     }
-    WiringReport report = new WiringReport(Auditor.ofFiles(Wiring.read(Repository.read(files))));
+    WiringReport report = new WiringReport(Auditor.ofFiles(Wiring.read(files)));
     return report.audit.servers().isEmpty() && report.findings().isEmpty()
         ? Optional.empty()
         : Optional.of(report);

@@ -32,16 +32,8 @@ public record DataObject(
           .after("create", "configmap")
           .ifPresent(name -> all.add(withAnyKeys(CONFIG_MAP, name, command.origin())));
     }
-    for (ConfigFile file :
-        Stream.concat(
-                repository.documents().stream(),
-                repository.manifests().stream().map(Manifest::file))
-            .toList()) {
-      file.items("secretGenerator")
-          .forEach(each -> all.add(withAnyKeys(SECRET, each.text("name"), each.origin())));
-      file.items("configMapGenerator")
-          .forEach(each -> all.add(withAnyKeys(CONFIG_MAP, each.text("name"), each.origin())));
-    }
+    Generator.ofSecrets(repository).forEach(each -> all.add(each.generate(SECRET)));
+    Generator.ofConfigMaps(repository).forEach(each -> all.add(each.generate(CONFIG_MAP)));
     return all;
   }
 

@@ -55,7 +55,8 @@ public enum Subject {
                   "Namespace",
                   "Kustomization",
                   "Component")
-              || scan.hasKey("configMapGenerator", "commonLabels", "resources", "bases")
+              || scan.hasKey(
+                  "configMapGenerator", "secretGenerator", "commonLabels", "resources", "bases")
               || (scan.hasKey("services")
                   && scan.hasKey("image", "build", "volumes", "command", "networks", "ports"));
     };

@@ -24,6 +24,11 @@ public record Address(String host, String port) {
     return List.of("localhost", "127.0.0.1", "0.0.0.0").contains(host);
   }
 
+  /** Whether RFC 2606 reserves the host for examples or as invalid. */
+  public boolean isExample() {
+    return host.matches("(?i)(.+\\.(example|invalid)|(.+\\.)?example\\.(com|net|org))\\.?");
+  }
+
   @Override
   public String toString() {
     return port.isEmpty() ? host : host + ":" + port;

@@ -84,9 +84,15 @@ record DiscoveryRoles(ClusterObjects cluster, Overlays overlays) {
 
   /** One for each port of the Service, and one for each further port of its pods. */
   private List<Discoverable> ofEndpoints(Manifest service, String role) {
-    String portName = META + (role.equals("endpoints") ? "endpoint" : role) + "_port_name";
+    boolean isSlice = role.equals("endpointslice");
+    String portName = META + (isSlice ? role : "endpoint") + "_port_name";
+    Discoverable unnamed = service(service).with(portName, "");
     Discoverable shared =
-        service(service).with(META + "endpoints_name", overlays.nameOf(service)).with(portName, "");
+        isSlice
+            ? unnamed.settling("endpoint_").settling("endpoints_")
+            : unnamed
+                .settling("endpointslice_")
+                .with(META + "endpoints_name", overlays.nameOf(service));
     List<Manifest> workloads = cluster.workloadsOf(service);
     List<Discoverable> containerPorts =
         workloads.stream()

@@ -1,5 +1,6 @@
 package dev.skew.alerts.wiring;
 
+import dev.skew.alerts.evidence.Placeholders;
 import dev.skew.alerts.repository.ConfigFile;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.kernel.text.Problems;
@@ -8,6 +9,7 @@ import dev.skew.kernel.text.YamlValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +19,13 @@ import java.util.stream.Stream;
  */
 public record Integration(
     String receiver, String list, ConfigFile settings, Optional<ConfigFile> global) {
+  private static final Pattern URL =
+      Pattern.compile("(?is)https?://([^/?#]*@)?(\\[[^/]+]|[^\\s/?#:]+)(:\\d*)?([/?#].*)?");
+  private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]*):[^:]+");
+
+  /** What Alertmanager and Skew print in place of an address that they hide. */
+  private static final String REDACTED = "<secret>";
+
   private static final String FILE = "integrations.yaml";
   private static final YamlValue KEYS =
       YamlValue.readAll(
@@ -60,6 +69,18 @@ public record Integration(
           settings.part("api_url").or(() -> global.flatMap(each -> each.part("slack_api_url")));
       default -> settings.part("url").or(() -> settings.part("webhook_url"));
     };
+  }
+
+  /** The destination, if it has a form that Alertmanager rejects when it loads the file. */
+  public Optional<ConfigFile> malformedDestination() {
+    Pattern form = list.equals("email_configs") ? HOST_AND_PORT : URL;
+    return destination()
+        .filter(each -> !each.text().equals(REDACTED) && !form.matcher(each.text()).matches());
+  }
+
+  /** Whether a template engine or a script still has to fill in its destination. */
+  public boolean hasPlaceholder() {
+    return destination().filter(each -> Placeholders.areIn(each.text())).isPresent();
   }
 
   /** The first address or credential that still has a variable such as {@code ${TOKEN}}. */

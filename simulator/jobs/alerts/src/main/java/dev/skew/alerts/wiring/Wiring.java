@@ -8,11 +8,13 @@ import dev.skew.alerts.repository.ClusterObjects;
 import dev.skew.alerts.repository.ConfigFile;
 import dev.skew.alerts.repository.Container;
 import dev.skew.alerts.repository.FileNames;
+import dev.skew.alerts.repository.Generator;
 import dev.skew.alerts.repository.Manifest;
 import dev.skew.alerts.repository.Mount;
 import dev.skew.alerts.repository.Overlays;
 import dev.skew.alerts.repository.References;
 import dev.skew.alerts.repository.Repository;
+import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.alerts.repository.ScriptCommand;
 import dev.skew.alerts.repository.Subject;
 import dev.skew.alerts.repository.UnreadFile;
@@ -51,7 +53,9 @@ public record Wiring(
   /** A resource, with the selectors that exclude it. */
   public record Unselected(Manifest resource, List<Fact> evidence) {}
 
-  public static Wiring read(Repository repository) {
+  /** What some files state about monitoring, without any judgment. */
+  public static Wiring read(List<RepositoryFile> files) {
+    Repository repository = Repository.read(files);
     List<UnreadFile> unread = new ArrayList<>(repository.unread());
     Overlays overlays = new Overlays(repository);
     List<Container> containers = repository.readContainers(overlays);
@@ -199,6 +203,7 @@ public record Wiring(
               each ->
                   each.kind() != Router.Kind.FILE
                       || isPutInSecret(each)
+                      || isInGeneratedSecret(each)
                       || (Mount.isEmbedded(each.file().id()) && !isMounted(each, containers)))
           .toList();
     }
@@ -249,6 +254,12 @@ public record Wiring(
                         value ->
                             FileNames.resolve(
                                 each.origin().source(), value.substring(key.length()))))
+        .anyMatch(router.file().id()::equals);
+  }
+
+  private boolean isInGeneratedSecret(Router router) {
+    return Generator.ofSecrets(repository).stream()
+        .flatMap(each -> each.fileAt("alertmanager.yaml").stream())
         .anyMatch(router.file().id()::equals);
   }
 

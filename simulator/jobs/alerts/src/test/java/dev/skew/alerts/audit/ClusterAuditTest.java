@@ -2,6 +2,7 @@ package dev.skew.alerts.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.alerts.evidence.Answer;
 import dev.skew.alerts.repository.Manifest;
 import dev.skew.alerts.wiring.Target;
 import java.io.ByteArrayOutputStream;
@@ -14,6 +15,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterAuditTest {
 
@@ -293,5 +295,59 @@ class ClusterAuditTest {
     assertThat(team.findings()).isEmpty();
     assertThat(team.replacing("port: http", "port: web").findings())
         .isEqualTo("warning wrong-address");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "endpointslice, endpointslice_port_name, http, ''",
+    "endpointslice, endpointslice_port_name, metrics, warning empty-job",
+    "endpointslice, endpoint_port_name, http, warning empty-job",
+    "endpointslice, endpoints_name, checkout, warning empty-job",
+    "endpoints, endpoints_name, checkout, ''",
+    "endpoints, endpointslice_port_name, http, warning empty-job"
+  })
+  void eachRoleHasOnlyItsOwnLabels(String role, String label, String value, String expected) {
+    Team team =
+        scraping(ENDPOINTS)
+            .replacing("role: endpoints", "role: " + role)
+            .replacing("endpoint_port_name], regex: http", label + "], regex: " + value);
+
+    assertThat(team.findings()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kind: SealedSecret\nmetadata: { name: %s }\nspec: { encryptedData: { %s: AgB } }",
+        "kind: ExternalSecret\nspec: { target: { name: %s }, data: [{ secretKey: %s }] }",
+        "kind: Kustomization\nsecretGenerator: [{ name: %s, files: [private/%s] }]",
+        "kind: Kustomization\nsecretGenerator: [{ name: %s, files: [%s=private/a.yml] }]"
+      })
+  void aSecretWithHiddenContentStillHasANameAndKeys(String form) {
+    Team team = scraping(ENDPOINTS).without("secret.yaml");
+    String file = form.contains("Kustomization") ? "kustomization.yaml" : "secret.yaml";
+    Team correct = team.adding(file, form.formatted("routing-config", "alertmanager.yaml"));
+
+    assertThat(correct.findings()).isEmpty();
+    assertThat(correct.path("Gone").delivered()).isEqualTo(Answer.UNKNOWN);
+    assertThat(correct.replacing("name: routing-config", "name: routing-confg").findings())
+        .as("name")
+        .isEqualTo("warning broken-reference");
+    assertThat(correct.replacing("alertmanager.yaml", "alertmanager.yml").findings())
+        .as("key")
+        .isEqualTo("warning broken-reference");
+  }
+
+  @Test
+  void aGeneratorCanPutTheRoutingInASecret() {
+    Team team =
+        scraping(ENDPOINTS)
+            .without("secret.yaml")
+            .adding("routes.yml", Team.ROUTING)
+            .adding(
+                "kustomization.yaml",
+                "secretGenerator: [{ name: routing-config, files: [alertmanager.yaml=routes.yml] }]");
+
+    assertThat(team.path("Gone").receivers()).containsExactly("chat");
   }
 }

@@ -29,7 +29,7 @@ class DeliveryAuditTest {
       , matchers: [severity=critical]                 | ''                                | warning unreachable-route, warning unreachable-receiver
       routing_key: hunter2                            | routing_key: a, subject: b        | warning invalid-file
       routing_key: hunter2                            | 'routing_key: "${KEY}"'           | warning unexpanded-variable
-      https://outside.invalid/                        | http://127.0.0.1:5001/            | warning wrong-address
+      https://outside.test/                        | http://127.0.0.1:5001/            | warning wrong-address
       vector(1)                                       | node_load1 > 9                    | note no-heartbeat
       """)
   void aChangedRoutingIsReported(String text, String replacement, String expected) {
@@ -139,6 +139,55 @@ class DeliveryAuditTest {
             TEAM.replacing("node_load5", "node_load5{job=\"machines\"}")
                 .adding(ROUTING, rule)
                 .findings())
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      YOUR_SLACK_WEBHOOK          | warning invalid-file | UNKNOWN | UNKNOWN
+      ''                          | warning invalid-file | UNKNOWN | UNKNOWN
+      hunter2                     | warning invalid-file | UNKNOWN | UNKNOWN
+      https://                    | warning invalid-file | UNKNOWN | UNKNOWN
+      https://chat.test:PORT/     | warning invalid-file | UNKNOWN | UNKNOWN
+      https://example.com/hunter2 | note wrong-address   | UNKNOWN | YES
+      https://chat.invalid/       | note wrong-address   | UNKNOWN | YES
+      https://chat.test/<TOKEN>   | ''                   | UNKNOWN | YES
+      $WEBHOOK                    | ''                   | UNKNOWN | YES
+      https://example.com.test/   | ''                   | YES     | YES
+      HTTP://a:b@[2001:db8::1]:80 | ''                   | YES     | YES
+      <secret>                    | ''                   | YES     | YES
+      """)
+  void aPlaceholderIsNoAddress(String url, String expected, Answer chat, Answer pager) {
+    Team team = TEAM.replacing("https://chat.test/hunter2", url);
+
+    assertThat(team.findings()).isEqualTo(expected);
+    assertThat(team.path("LoadHigh").delivered()).isEqualTo(chat);
+    assertThat(team.path("WebDown").delivered()).isEqualTo(pager);
+    assertThat(team.audit().findings().toString()).doesNotContain("hunter2");
+  }
+
+  @Test
+  void anInvalidAddressThatAScriptMayReplaceIsANote() {
+    Team team =
+        TEAM.replacing("https://chat.test/hunter2", "HOOK")
+            .adding("up.sh", "sed -i s,HOOK,$1, ops/alertmanager.yml");
+
+    assertThat(team.findings()).isEqualTo("note invalid-file");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mail.test:25, ''",
+    "mail.test, warning invalid-file",
+    "smtp.example.org:25, note wrong-address"
+  })
+  void aMailServerNeedsAHostAndAPort(String server, String expected) {
+    String mail = "email_configs: [{ to: a, from: b, smarthost: '%s' }], ".formatted(server);
+
+    assertThat(TEAM.replacing("slack_configs", mail + "slack_configs").findings())
         .isEqualTo(expected);
   }
 }

@@ -207,7 +207,7 @@ class SlipAuditTest {
         TEAM.without(ROUTING)
             .adding(
                 ROUTING,
-                "route: { receiver: chat }\nreceivers: [{ name: chat, slack_configs: [{ api_url: 'https://chat.invalid/' }] }]\n");
+                "route: { receiver: chat }\nreceivers: [{ name: chat, slack_configs: [{ api_url: 'https://chat.test/' }] }]\n");
 
     assertThat(team.findings()).isEqualTo("note no-pager");
     assertThat(team.adding(ROUTING, "# skew pager: chat").findings()).isEmpty();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.alerts.AuditJob;
 import dev.skew.alerts.AuditRequest;
-import dev.skew.alerts.repository.Repository;
 import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.alerts.wiring.Wiring;
 import dev.skew.rehearse.scenario.SourceText;
@@ -62,9 +61,9 @@ record Team(Map<String, String> files) {
           - { receiver: pager, matchers: [severity=critical] }
           - { receiver: outside, matchers: [alertname=Heartbeat] }
       receivers:
-        - { name: chat, slack_configs: [{ api_url: "https://chat.invalid/hunter2" }] }
+        - { name: chat, slack_configs: [{ api_url: "https://chat.test/hunter2" }] }
         - { name: pager, pagerduty_configs: [{ routing_key: hunter2 }] }
-        - { name: outside, webhook_configs: [{ url: "https://outside.invalid/" }] }
+        - { name: outside, webhook_configs: [{ url: "https://outside.test/" }] }
       """;
 
   static final Team ON_COMPOSE =
@@ -108,7 +107,7 @@ record Team(Map<String, String> files) {
   }
 
   Wiring wiring() {
-    return Wiring.read(Repository.read(uploads()));
+    return Wiring.read(uploads());
   }
 
   private List<RepositoryFile> uploads() {

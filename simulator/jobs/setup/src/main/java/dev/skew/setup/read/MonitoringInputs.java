@@ -1,6 +1,5 @@
 package dev.skew.setup.read;
 
-import dev.skew.alerts.AuditJob;
 import dev.skew.alerts.evidence.Origin;
 import dev.skew.alerts.repository.ConfigFile;
 import dev.skew.alerts.repository.FileNames;
@@ -55,13 +54,13 @@ public final class MonitoringInputs {
 
   /** Whether a file configures a Prometheus server, by itself or as the values of a chart. */
   static boolean isConfiguration(SourceFile file) {
-    return AuditJob.wiringOf(List.of(asNamed(file))).servers().stream()
+    return Wiring.read(List.of(asNamed(file))).servers().stream()
         .anyMatch(each -> each.origin().isInFile());
   }
 
   public Wiring wiring() {
     if (wiring == null) {
-      wiring = AuditJob.wiringOf(files);
+      wiring = Wiring.read(files);
     }
     return wiring;
   }

@@ -1,0 +1,50 @@
+package dev.skew.rehearse.monitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.TestScenarios;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AlertAuditTest {
+  private static final String SCENARIO =
+      """
+      name: s
+      duration: 40s
+      topology: { nodes: [{ role: store, count: 3 }] }
+      monitoring: { external_labels: { site: %s } }
+      """;
+  private static final String RULES =
+      "groups: [{ name: a, interval: 5s, rules: [{ alert: Up, expr: count(up) > 0, labels: { severity: warning } }] }]";
+  private static final String ROUTING =
+      """
+      route: { receiver: nobody, group_wait: 1s, routes: [{ receiver: pager, matchers: [site=eu] }] }
+      receivers: [{ name: nobody }, { name: pager, pagerduty_configs: [{ routing_key: key }] }]
+      """;
+
+  @ParameterizedTest
+  @CsvSource({"eu, 1", "us, 0"})
+  void anExternalLabelDecidesWhetherAnAlertPages(String site, int pages) throws BadFileException {
+    Scenario scenario = TestScenarios.read(SCENARIO.formatted(site));
+    List<RuleGroup> rules =
+        RuleFile.read("rules.yml", RULES, scenario.monitoring().dialect()).groups();
+    AlertingConfig config =
+        new AlertingConfig(rules, List.of(), Optional.of(Routing.read("am.yml", ROUTING)));
+    Monitoring run = ScrapedScenario.of(scenario, rules).monitoring();
+    long endNanos = scenario.duration().toNanos();
+
+    AlertAudit audit = new AlertAudit(run, config, new RuleErrors(run), endNanos);
+
+    assertThat(audit.pagingRules()).hasSize(pages);
+    assertThat(audit.alarms()).hasSize(pages);
+    assertThat(run.alerts(config.routingOutsideDrill(scenario), endNanos).pages()).hasSize(pages);
+  }
+}
