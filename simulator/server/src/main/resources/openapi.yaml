@@ -5203,16 +5203,31 @@ components:
       properties:
         source: { type: string, description: A name from `GET /api/history-sources`. }
         upload:
-          type: object
-          description: An OpenMetrics file with timestamps.
+          description: One or several files of OpenMetrics, Grafana CSV, query JSON, `promtool tsdb dump` or a VictoriaMetrics export.
+          type: [object, array]
           required: [name]
           properties:
             name: { type: string, description: Shown in messages; never used as a path. }
-            text: { type: string, description: Required in a request. It is not stored with the job. }
+            text: { type: string, description: A request needs this or `base64`. Neither is stored with the job. }
+            base64: { type: string, description: The bytes of a gzipped file. }
+          items: { $ref: "#/components/schemas/HistoryFile" }
         from: { type: [string, integer], description: "RFC 3339, a date, a Unix timestamp, or relative, such as `7d` (default: one day before `to`, or the start of the upload)." }
         to: { type: [string, integer], description: "The default is now; for an upload, now is its last sample." }
-        exclude: { type: array, items: { type: string }, description: "Known incidents as `FROM..TO`, whose alerts are not false positives." }
+        exclude: { type: array, items: { type: string }, description: "Known incidents as `FROM..TO [{matchers}] [maintenance] [# title]`, whose alerts are not false positives." }
+        incidents:
+          type: array
+          description: Lists of such lines, or postmortems and exports that `skew import` reads.
+          items: { $ref: "#/components/schemas/HistoryFile" }
+        zone: { type: string, description: "Time zone of times that have none, such as `Europe/Paris` (default: UTC)." }
         useRecorded: { type: boolean, description: Reads the stored output of recording rules instead of recomputing it. }
+
+    HistoryFile:
+      type: object
+      required: [name]
+      properties:
+        name: { type: string, description: Shown in messages; never used as a path. }
+        text: { type: string, description: A request needs this or `base64`. Neither is stored with the job. }
+        base64: { type: string, description: The bytes of a file that is compressed or not UTF-8. }
 
     BacktestOrder:
       type: object

@@ -3,8 +3,8 @@ package dev.skew.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.alerts.context.OptionStyle;
+import dev.skew.alerts.history.HistoryFiles;
 import dev.skew.alerts.history.HistoryRequest;
-import dev.skew.alerts.history.OpenMetricsDump;
 import dev.skew.alerts.text.Printer;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.pager.Routing;
@@ -43,7 +43,7 @@ class BacktestJobTest {
         """);
     HistoryRequest history =
         new HistoryRequest(
-            OpenMetricsDump.ofText("dump.om", samples),
+            HistoryFiles.ofText("dump.om", samples),
             Optional.empty(),
             Optional.empty(),
             List.of(new HistoryRequest.KnownIncident("exclude", "2d..1d")),

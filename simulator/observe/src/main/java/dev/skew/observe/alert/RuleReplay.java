@@ -8,6 +8,8 @@ import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlQueryException;
 import dev.skew.observe.promql.PromqlResult.Points;
 import dev.skew.observe.promql.PromqlResult.Sample;
+import dev.skew.observe.promql.SampleLimitException;
+import dev.skew.observe.promql.ShardedQuery;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +25,7 @@ import java.util.function.Supplier;
  */
 public final class RuleReplay {
 
-  /** Keeps a query within the limits on points and samples. */
+  /** Keeps a query within the limit on points. It is halved until the samples fit too. */
   private static final int STEPS_PER_QUERY = 5_000;
 
   private final RuleSetup setup;
@@ -144,38 +146,54 @@ public final class RuleReplay {
   private void replay(Expr expression, List<SingleRuleEvaluator> variants, RuleGroup group) {
     long interval = group.intervalMillis();
     long offset = group.queryOffsetMillis();
-    long span = (STEPS_PER_QUERY - 1) * interval;
-    long first = GroupEvaluator.firstMillis(group, setup.phases(), startMillis);
-    for (long from = first; from <= endMillis; from += span + interval) {
-      long to = Math.min(from + span, endMillis);
-      Supplier<Steps> results = query(expression, from - offset, to - offset, interval);
+    long stepCount = STEPS_PER_QUERY;
+    long from = GroupEvaluator.firstMillis(group, setup.phases(), startMillis);
+    while (from <= endMillis) {
+      long to = Math.min(from + (stepCount - 1) * interval, endMillis);
+      Supplier<Steps> results;
+      try {
+        results = query(expression, from - offset, to - offset, interval);
+      } catch (SampleLimitException e) {
+        stepCount = ((to - from) / interval + 1) / 2;
+        if (stepCount > 0) {
+          continue;
+        }
+        // Not even one step fits. Instant queries report which of the next ones fail.
+        stepCount = STEPS_PER_QUERY;
+        to = Math.min(from + (stepCount - 1) * interval, endMillis);
+        results = () -> instantQueries(expression);
+      }
       for (SingleRuleEvaluator evaluator : variants) {
         Steps steps = results.get();
         for (long at = from; at <= to; at += interval) {
           evaluate(evaluator, steps, at, offset);
         }
       }
+      from = to + interval;
     }
   }
 
   private Supplier<Steps> query(
       Expr expression, long fromMillis, long toMillis, long intervalMillis) {
-    RuleQuerier queries = new RuleQuerier(setup.engine(), setup.source());
-    Steps instantQueries = atMillis -> queries.at(expression, atMillis);
     if (RuleDependencies.usesRangeBound(expression)) {
-      return () -> instantQueries;
+      return () -> instantQueries(expression);
     }
     try {
       List<Points> series =
-          setup
-              .engine()
-              .range(expression, setup.source(), fromMillis, toMillis, intervalMillis)
-              .series();
+          new ShardedQuery(setup.engine(), setup.source(), expression, intervalMillis)
+              .between(fromMillis, toMillis);
       return () -> new Matrix(series);
+    } catch (SampleLimitException e) {
+      throw e;
     } catch (PromqlQueryException e) {
       // At least one step fails, but others may succeed.
-      return () -> instantQueries;
+      return () -> instantQueries(expression);
     }
+  }
+
+  private Steps instantQueries(Expr expression) {
+    RuleQuerier queries = new RuleQuerier(setup.engine(), setup.source());
+    return atMillis -> queries.at(expression, atMillis);
   }
 
   private void evaluate(

@@ -14,7 +14,7 @@ final class QueryBudget {
     checkDeadline();
     sampleCount = Math.addExact(sampleCount, samples);
     if (sampleCount > limits.samples()) {
-      throw new PromqlQueryException(
+      throw new SampleLimitException(
           "query processing would load too many samples into memory in query execution: more than "
               + limits.samples());
     }

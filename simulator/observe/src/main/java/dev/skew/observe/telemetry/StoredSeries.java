@@ -6,6 +6,8 @@ import java.util.List;
 /** One series of a store: full chunks, and one that is being written. */
 final class StoredSeries implements Series {
 
+  private static final int CHUNK_OVERHEAD_BYTES = 60;
+
   private final Labels labels;
   private List<Chunk> full = List.of();
   private final ChunkWriter open = new ChunkWriter();
@@ -38,10 +40,15 @@ final class StoredSeries implements Series {
       }
       Chunk sealed = open.seal();
       full.add(sealed);
-      sealedBytes = 60 + sealed.allocatedBytes();
+      sealedBytes = CHUNK_OVERHEAD_BYTES + sealed.allocatedBytes();
     }
     open.add(atMillis, value);
     return sealedBytes;
+  }
+
+  /** The heap of the full chunks. */
+  long chunkBytes() {
+    return full.stream().mapToLong(each -> CHUNK_OVERHEAD_BYTES + each.allocatedBytes()).sum();
   }
 
   boolean isEmpty() {

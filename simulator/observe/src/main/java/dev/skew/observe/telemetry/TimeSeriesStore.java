@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A compressed in-memory time series store for a single writer. Samples older than the retention
@@ -29,7 +30,12 @@ public final class TimeSeriesStore implements SeriesSource {
   private final Map<String, Metric> metrics = new TreeMap<>();
   private long newestMillis = Long.MIN_VALUE;
   private long nextSweepMillis = Long.MIN_VALUE;
-  private long allocatedBytes;
+  private long seriesBytes;
+  private long chunkBytes;
+
+  /** Readers of files and responses add many samples to one series in a row. */
+  private @Nullable StoredSeries lastUsed;
+
   private SeriesSource queried = withoutHistory();
 
   /**
@@ -78,7 +84,7 @@ public final class TimeSeriesStore implements SeriesSource {
 
   /** Adds a sample to a series that was looked up before. */
   void add(StoredSeries series, long atMillis, double value) {
-    allocatedBytes += series.add(atMillis, value);
+    chunkBytes += series.add(atMillis, value);
     if (atMillis > newestMillis) {
       newestMillis = atMillis;
       if (newestMillis >= nextSweepMillis) {
@@ -92,17 +98,35 @@ public final class TimeSeriesStore implements SeriesSource {
    * to it at least once per retention period, or look it up again.
    */
   StoredSeries series(Labels labels) {
-    return byName
-        .computeIfAbsent(labels.metric(), name -> new TreeMap<>())
-        .computeIfAbsent(labels, this::newSeries);
+    if (lastUsed == null || !lastUsed.labels().equals(labels)) {
+      lastUsed = family(labels).computeIfAbsent(labels, this::newSeries);
+    }
+    return lastUsed;
+  }
+
+  /** Takes over a series that has samples and that the store lacks, without copying it. */
+  void adopt(StoredSeries series) {
+    family(series.labels()).put(series.labels(), series);
+    seriesBytes += bytesOfSeries(series.labels());
+    chunkBytes += series.chunkBytes();
+    newestMillis = Math.max(newestMillis, series.lastMillis());
+  }
+
+  private Map<Labels, StoredSeries> family(Labels labels) {
+    return byName.computeIfAbsent(labels.metric(), name -> new TreeMap<>());
   }
 
   private StoredSeries newSeries(Labels labels) {
-    allocatedBytes += SERIES_BYTES + labels.toString().length();
+    seriesBytes += bytesOfSeries(labels);
     return new StoredSeries(labels);
   }
 
+  static int bytesOfSeries(Labels labels) {
+    return SERIES_BYTES + labels.toString().length();
+  }
+
   private void sweep() {
+    lastUsed = null;
     long oldestMillis = newestMillis - retentionMillis;
     for (Map<Labels, StoredSeries> family : byName.values()) {
       family.values().removeIf(each -> each.endsBefore(oldestMillis));
@@ -168,6 +192,11 @@ public final class TimeSeriesStore implements SeriesSource {
 
   /** Estimated heap of all series and chunks ever written, including expired ones. */
   public long estimatedBytes() {
-    return allocatedBytes;
+    return seriesBytes + chunkBytes;
+  }
+
+  /** The part of {@link #estimatedBytes} that grows with the number of samples. */
+  public long chunkBytes() {
+    return chunkBytes;
   }
 }

@@ -25,7 +25,7 @@ public final class HistoryMemory implements MemoryLimit.Pool, AutoCloseable {
   }
 
   @Override
-  public String remedy() {
+  public String remedy(long neededBytes) {
     return "ask an admin to raise skew.limits.sandbox-memory";
   }
 

@@ -23,6 +23,7 @@ public final class Terminal {
   private final SimulationRunner runner;
   private boolean isInteractive;
   private Path directory = Path.of("");
+  private Optional<Path> cacheDirectory = Optional.empty();
   private InputStream stdin = InputStream.nullInputStream();
 
   public Terminal(SimulationRunner runner) {
@@ -46,6 +47,12 @@ public final class Terminal {
     return this;
   }
 
+  /** Gives the user a cache directory. */
+  public Terminal cachingIn(Path root) {
+    cacheDirectory = Optional.of(root.resolve("runs"));
+    return this;
+  }
+
   /** Sets standard input. */
   public Terminal piped(String text) {
     stdin = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
@@ -63,7 +70,7 @@ public final class Terminal {
             "./skew",
             () -> clockNanos.addAndGet(1_000_000_000L),
             directory,
-            Optional.empty());
+            cacheDirectory);
 
     Console console =
         new Console(

@@ -7,6 +7,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -29,23 +30,33 @@ public record DecodedText(String text, boolean isEncodingGuessed) {
 
   /** Decodes UTF-8, UTF-16 or, as spreadsheets on Windows write it, Windows-1252. */
   public static DecodedText of(String name, byte[] bytes) throws BadFileException {
-    String head =
-        new String(bytes, 0, Math.min(bytes.length, HEAD_BYTES), StandardCharsets.ISO_8859_1);
-    DecodedText file;
-    if (UTF_16_MARKS.stream().anyMatch(head::startsWith)) {
-      file = new DecodedText(new String(bytes, StandardCharsets.UTF_16), false);
-    } else if (UNMARKED_UTF_16.matcher(head).matches()) {
-      Charset order = bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
-      file = new DecodedText(new String(bytes, order), false);
-    } else {
-      file = decodeBytes(bytes);
-    }
+    String head = head(bytes);
+    DecodedText file =
+        utf16Of(bytes)
+            .map(charset -> new DecodedText(new String(bytes, charset), false))
+            .orElseGet(() -> decodeBytes(bytes));
     if (BINARY_SIGNATURES.stream().anyMatch(head::startsWith) || file.text().indexOf(0) >= 0) {
       throw refusal(
           name,
           "is neither text nor a Slack export; save a spreadsheet as CSV or a document as HTML or text, and unpack any other archive");
     }
     return file;
+  }
+
+  /** The form of UTF-16 that the first bytes of a file show, if any. */
+  public static Optional<Charset> utf16Of(byte[] bytes) {
+    String head = head(bytes);
+    if (UTF_16_MARKS.stream().anyMatch(head::startsWith)) {
+      return Optional.of(StandardCharsets.UTF_16);
+    }
+    if (UNMARKED_UTF_16.matcher(head).matches()) {
+      return Optional.of(bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
+    }
+    return Optional.empty();
+  }
+
+  private static String head(byte[] bytes) {
+    return new String(bytes, 0, Math.min(bytes.length, HEAD_BYTES), StandardCharsets.ISO_8859_1);
   }
 
   /** An error in a file as a whole. */

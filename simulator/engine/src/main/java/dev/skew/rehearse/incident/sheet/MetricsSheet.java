@@ -27,7 +27,6 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the series of services from a CSV file of Grafana or a spreadsheet. */
@@ -37,6 +36,10 @@ public final class MetricsSheet {
 
   /** How much of a file {@link #isSheet} and {@link #isTable} examine. */
   public static final int HEAD_BYTES = 1 << 17;
+
+  static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
+  static final String EXPECTED =
+      "expected a header, and rows with a time such as 2024-03-05 14:32:00 and numbers";
 
   private static final int MAX_SERIES = 10_000;
   private static final int MAX_NAME = 1000;
@@ -92,7 +95,10 @@ public final class MetricsSheet {
   }
 
   private static String decode(String file, byte[] content) throws BadFileException {
-    String text = DecodedText.of(file, content).text();
+    return normalize(DecodedText.of(file, content).text());
+  }
+
+  static String normalize(String text) {
     return text.replace("\ufeff", "")
         .replace('\u00a0', ' ')
         .replace('\u202f', ' ')
@@ -103,7 +109,7 @@ public final class MetricsSheet {
   private static Optional<Character> separator(String text) {
     ToIntFunction<Character> columns =
         each -> first(text, each).map(table -> table.headers().size()).orElse(0);
-    return Stream.of(',', ';', '\t', '|')
+    return SEPARATORS.stream()
         .max(Comparator.comparingInt(columns))
         .filter(each -> columns.applyAsInt(each) > 0);
   }
@@ -134,10 +140,9 @@ public final class MetricsSheet {
       TimeSeriesStore target)
       throws BadFileException {
     String text = decode(file, content);
-    String expected =
-        "expected a header, and rows with a time such as 2024-03-05 14:32:00 and numbers";
-    char separator = separator(text).orElseThrow(() -> DecodedText.refusal(file, expected));
-    MetricsSheet sheet = new MetricsSheet(file, separator, new SheetTimes(zone, date));
+    char separator = separator(text).orElseThrow(() -> DecodedText.refusal(file, EXPECTED));
+    MetricsSheet sheet =
+        new MetricsSheet(file, separator, new SheetTimes(zone, date, "give the date with --date"));
     CsvSource source = CsvSource.parse(text, separator);
     if (source.unterminated().isPresent()) {
       throw sheet.error(source.unterminated().get(), "unterminated quote; add the closing quote");
@@ -274,7 +279,7 @@ public final class MetricsSheet {
     return Listing.of(names, MAX_LISTED);
   }
 
-  private static String quoted(String text) {
+  static String quoted(String text) {
     return "'" + (text.length() > 60 ? text.substring(0, 57) + "..." : text) + "'";
   }
 

@@ -39,6 +39,18 @@ final class SheetNumbers {
     return cell.length() <= MAX_LENGTH && parts.matches() && parts.group(2).matches("[\\p{L}%/ ]*");
   }
 
+  /** Whether {@link Double#parseDouble} reads a cell correctly, which is much faster. */
+  boolean isPlain(String cell) {
+    int point = decimalMark == '.' ? cell.indexOf('.', 1) : -1;
+    int first = cell.startsWith("-") ? 1 : 0;
+    for (int i = first; i < cell.length(); i++) {
+      if (i != point && (cell.charAt(i) < '0' || cell.charAt(i) > '9')) {
+        return false;
+      }
+    }
+    return cell.length() > first && !cell.endsWith(".");
+  }
+
   /** Takes the decimal mark from the first cell that shows it. */
   void learn(String cell) {
     if (decimalMark == 0 && isNumber(cell)) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param roles by column
  */
 record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows) {
-  private static final int MAX_TITLE_ROWS = 30;
+  static final int MAX_TITLE_ROWS = 30;
   private static final int SAMPLED_ROWS = 1000;
 
   /** What the cells of a column are. */
@@ -51,14 +51,14 @@ record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows)
     return tables;
   }
 
-  private static boolean isHeader(List<Cell> row, List<Cell> next) {
+  static boolean isHeader(List<Cell> row, List<Cell> next) {
     return (hasNames(row) || (row.size() > 1 && namesTime(text(row, 0))))
         && row.stream().noneMatch(cell -> isTime(cell.text()))
         && IntStream.range(0, row.size())
             .anyMatch(i -> isTimeColumn(i, text(row, i), text(next, i)));
   }
 
-  private static boolean repeatsTime(List<Cell> header, List<Cell> row) {
+  static boolean repeatsTime(List<Cell> header, List<Cell> row) {
     return IntStream.range(0, Math.min(3, header.size()))
         .anyMatch(i -> text(row, i).equals(text(header, i)) && namesTime(text(row, i)));
   }
@@ -119,7 +119,7 @@ record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows)
         && (isIncomplete || isLevel);
   }
 
-  private static SheetTable of(List<String> headers, List<List<Cell>> rows) {
+  static SheetTable of(List<String> headers, List<List<Cell>> rows) {
     List<Role> roles = new ArrayList<>();
     for (int i = 0; i < headers.size(); i++) {
       int column = i;

@@ -13,12 +13,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the time cells of one file. */
 final class SheetTimes {
   private final @Nullable ZoneId zone;
   private final @Nullable LocalDate date;
+  private final String dateRemedy;
   private @Nullable Boolean isDayFirst;
 
   /** The last time without a date of each sequence. It is never iterated. */
@@ -27,7 +29,8 @@ final class SheetTimes {
   private @Nullable LocalDateTime first;
   private LocalDateTime latest = LocalDateTime.MIN;
 
-  SheetTimes(@Nullable ZoneId zone, @Nullable LocalDate date) {
+  SheetTimes(@Nullable ZoneId zone, @Nullable LocalDate date, String dateRemedy) {
+    this.dateRemedy = dateRemedy;
     this.zone = zone;
     this.date = date;
   }
@@ -54,8 +57,7 @@ final class SheetTimes {
    */
   long millis(Timestamp written, String header, List<Object> sequence) {
     LocalTime time = Objects.requireNonNullElse(written.time(), LocalTime.MIN);
-    String name = written.zone().isEmpty() ? TimeZones.find(header) : written.zone();
-    ZoneId known = name.isEmpty() ? zone : TimeZones.of(name).orElse(zone);
+    ZoneId known = statedZone(written, header).orElse(zone);
     if (known == null) {
       throw new DateTimeException(
           "has no unique time zone; give it with --zone. Grafana exports the time of its dashboard");
@@ -68,10 +70,15 @@ final class SheetTimes {
     }
   }
 
+  static Optional<ZoneId> statedZone(Timestamp written, String header) {
+    String name = written.zone().isEmpty() ? TimeZones.find(header) : written.zone();
+    return name.isEmpty() ? Optional.empty() : TimeZones.of(name);
+  }
+
   private LocalDate day(@Nullable WrittenDate written, LocalTime time, List<Object> sequence) {
     if (written == null || written.year() == 0) {
       if (date == null) {
-        throw new DateTimeException("has no complete date; give it with --date");
+        throw new DateTimeException("has no complete date; " + dateRemedy);
       }
       if (written != null) {
         return day(written.inYear(date.getYear()), time, sequence);
@@ -83,8 +90,7 @@ final class SheetTimes {
       return at.toLocalDate();
     }
     if (written.isAmbiguous() && isDayFirst == null) {
-      throw new DateTimeException(
-          "does not tell the month from the day; give the date with --date");
+      throw new DateTimeException("does not tell the month from the day; " + dateRemedy);
     }
     return written
         .resolve(Boolean.TRUE.equals(isDayFirst))

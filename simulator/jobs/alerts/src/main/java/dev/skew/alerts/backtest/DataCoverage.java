@@ -93,14 +93,15 @@ final class DataCoverage {
 
   private Inputs of(Expr expression, TimeRange range) {
     if (expression instanceof Expr.VectorSelector selector) {
-      return shifted(selector.shift(), 0, range, read -> ofSelector(selector, read));
+      return shifted(
+          selector.shift(), 0, range, read -> ofSelector(selector, read, this::visibility));
     }
     if (expression instanceof Expr.MatrixSelector matrix) {
       return shifted(
           matrix.vector().shift(),
           matrix.rangeMillis(),
           range,
-          read -> ofSelector(matrix.vector(), read));
+          read -> ofSelector(matrix.vector(), read, this::sampled));
     }
     if (expression instanceof Expr.Subquery subquery) {
       return shifted(
@@ -137,12 +138,13 @@ final class DataCoverage {
         times -> times.shift(shift.offsetMillis(), shift.offsetMillis() + windowMillis));
   }
 
-  private Inputs ofSelector(Expr.VectorSelector selector, TimeRange range) {
+  private Inputs ofSelector(
+      Expr.VectorSelector selector, TimeRange range, Function<List<Series>, TimeRanges> presence) {
     List<LabelMatcher> matchers = selector.allMatchers();
     List<String> refusals = history.missing().refusalsOf(matchers);
     TimeRanges stored =
         refusals.isEmpty()
-            ? visibility(history.series().select(matchers, Long.MIN_VALUE, range.toMillis()))
+            ? presence.apply(history.series().select(matchers, Long.MIN_VALUE, range.toMillis()))
             : TimeRanges.NONE;
     Inputs inputs =
         new Inputs(
@@ -171,6 +173,14 @@ final class DataCoverage {
     TimeRanges stored = visibility(RuleOutputs.stored(rule, history)).intersect(history.range());
     return (double) of(rule).times.intersect(history.range()).millis()
         < MIN_INPUT_RATIO * (double) stored.millis();
+  }
+
+  /** A long lookback bridges the time between coarse points, but not for a range selector. */
+  private TimeRanges sampled(List<Series> series) {
+    long usual = EvaluationSettings.DEFAULT.lookbackMillis();
+    return history.settings().lookbackMillis() > usual
+        ? Sampling.presence(series, usual)
+        : visibility(series);
   }
 
   private TimeRanges visibility(List<Series> series) {

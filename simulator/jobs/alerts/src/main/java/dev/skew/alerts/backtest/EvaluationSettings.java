@@ -21,6 +21,11 @@ public record EvaluationSettings(
   public static final EvaluationSettings DEFAULT =
       new EvaluationSettings(Mode.V3, 60_000, 300_000, Labels.EMPTY, true);
 
+  EvaluationSettings withLookback(long millis) {
+    return new EvaluationSettings(
+        mode, intervalMillis, millis, externalLabels, evaluatesRecordingRules);
+  }
+
   PromqlEngine engine(MemoryLimit memory) {
     PromqlOptions.Limits limits =
         new PromqlOptions.Limits(PromqlOptions.Limits.DEFAULT.points(), memory.querySamples());

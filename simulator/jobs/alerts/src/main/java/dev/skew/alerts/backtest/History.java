@@ -1,9 +1,9 @@
 package dev.skew.alerts.backtest;
 
-import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Recorded samples of a real system.
@@ -37,25 +37,37 @@ public record History(
       TimeRange range,
       EvaluationSettings settings,
       MemoryLimit memory) {
-    List<Series> all = store.select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE);
-    long interval = Sampling.shortestInterval(all).orElse(settings.intervalMillis());
-    Gaps gaps =
-        Gaps.of(
-            Sampling.presence(all, Gaps.thresholdMillis(interval)),
-            interval,
-            range,
-            all.stream().anyMatch(each -> each.labels().metric().equals("up")));
+    MemoryLimit remaining = memory.using(store.estimatedBytes());
+    FileSampling sampling =
+        new FileSampling(store, settings, bytes -> remaining.require(bytes, source));
+    Gaps gaps = sampling.gaps(range);
     return new History(
         source,
-        StaleMarkers.infer(store, interval),
+        sampling.series(),
         range,
-        settings,
+        settings.withLookback(sampling.lookbackMillis()),
         gaps.certain(),
         gaps.ambiguous(),
         MissingData.NONE,
         IncidentList.NONE,
-        gaps.warnings(range),
-        memory.using(store.estimatedBytes()));
+        Stream.concat(sampling.warnings().stream(), gaps.warnings(range).stream()).toList(),
+        remaining.using(sampling.series().estimatedBytes()));
+  }
+
+  /** Adds warnings, and times at which samples may be missing. */
+  public History withDoubts(List<String> reasons, TimeRanges times) {
+    List<String> all = Stream.concat(reasons.stream(), warnings.stream()).toList();
+    return new History(
+        source,
+        series,
+        range,
+        settings,
+        gaps,
+        incomplete.union(times),
+        missing,
+        incidents,
+        all,
+        memory);
   }
 
   /** The times of all incidents, whatever their scope. */

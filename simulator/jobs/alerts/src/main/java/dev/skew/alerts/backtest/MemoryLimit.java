@@ -8,11 +8,12 @@ public record MemoryLimit(long limitBytes, long usedBytes, Pool pool) {
 
     /** The whole heap, for a process that runs one job. */
     Pool HEAP =
-        () ->
-            "enlarge the Java heap, half of which is the limit, for example with SKEW_JAVA_OPTS=-Xmx8g";
+        neededBytes ->
+            "enlarge the Java heap, half of which is the limit, for example with SKEW_JAVA_OPTS=-Xmx%dg"
+                .formatted(((2 * neededBytes) >> 30) + 1);
 
-    /** How a user gets a higher limit, as an instruction. */
-    String remedy();
+    /** How a user gets a limit of at least the given size, as an instruction. */
+    String remedy(long neededBytes);
 
     /** Learns the bytes in use. A shared pool throws a {@link HistoryException} if it is full. */
     default void reserve(long totalBytes) {}
@@ -36,7 +37,7 @@ public record MemoryLimit(long limitBytes, long usedBytes, Pool pool) {
     if (usedBytes + bytes > limitBytes) {
       throw new HistoryException(
           "%s: history exceeds the memory limit of %d MiB; use a shorter range or fewer rules, or %s"
-              .formatted(subject, limitBytes >> 20, pool.remedy()));
+              .formatted(subject, limitBytes >> 20, pool.remedy(2 * limitBytes)));
     }
     pool.reserve(usedBytes + bytes);
   }

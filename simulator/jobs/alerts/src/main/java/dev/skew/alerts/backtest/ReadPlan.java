@@ -35,6 +35,10 @@ public final class ReadPlan {
    */
   public record Read(
       String selector, List<LabelMatcher> matchers, TimeRange range, boolean needsStaleness) {
+    public boolean selects(Labels series) {
+      return matchers.stream().allMatch(each -> each.matches(series));
+    }
+
     private Read merge(Read other) {
       long from = Math.min(range.fromMillis(), other.range.fromMillis());
       return new Read(

@@ -11,6 +11,9 @@ import java.util.OptionalLong;
 public final class Sampling {
   private static final int NEIGHBORS = 5;
 
+  /** A median is taken from at most this many evenly spread intervals. */
+  private static final int MAX_INTERVALS = 1_001;
+
   private Sampling() {}
 
   static Samples readAll(Series series) {
@@ -23,8 +26,13 @@ public final class Sampling {
   public static OptionalLong shortestInterval(List<Series> series) {
     return series.stream()
         .map(Sampling::readAll)
-        .flatMapToLong(samples -> medianInterval(samples, 0, samples.size() - 1).stream())
+        .flatMapToLong(samples -> interval(samples).stream())
         .min();
+  }
+
+  /** The median interval; empty without two samples. */
+  static OptionalLong interval(Samples samples) {
+    return medianInterval(samples, 0, samples.size() - 1);
   }
 
   /** The median interval around a sample, which follows changes of the scrape interval. */
@@ -39,8 +47,11 @@ public final class Sampling {
     if (last <= first) {
       return OptionalLong.empty();
     }
-    long[] intervals = new long[last - first];
-    Arrays.setAll(intervals, i -> samples.millisAt(first + i + 1) - samples.millisAt(first + i));
+    long[] intervals = new long[Math.min(last - first, MAX_INTERVALS)];
+    for (int i = 0; i < intervals.length; i++) {
+      int index = first + (int) ((long) i * (last - first) / intervals.length);
+      intervals[i] = samples.millisAt(index + 1) - samples.millisAt(index);
+    }
     Arrays.sort(intervals);
     return OptionalLong.of(intervals[(intervals.length - 1) / 2]);
   }

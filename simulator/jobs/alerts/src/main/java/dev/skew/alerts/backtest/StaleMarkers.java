@@ -24,52 +24,6 @@ public final class StaleMarkers implements SeriesSource {
     this.raw = raw;
   }
 
-  /**
-   * Ends each regularly scraped series at its first missing scrape, as {@code scrape/scrape.go}
-   * does. Irregular timestamps come from the exporter, and Prometheus does not mark such series.
-   */
-  static StaleMarkers infer(SeriesSource raw, long defaultIntervalMillis) {
-    StaleMarkers result = new StaleMarkers(raw);
-    for (Series series : raw.select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE)) {
-      Samples samples = Sampling.readAll(series);
-      missedScrapes(samples, defaultIntervalMillis).forEach(at -> result.add(series.labels(), at));
-      dumpedMarkers(samples).forEach(at -> result.add(series.labels(), at));
-    }
-    return result;
-  }
-
-  private static List<Long> missedScrapes(Samples samples, long defaultIntervalMillis) {
-    List<Long> missed = new ArrayList<>();
-    int irregular = 0;
-    for (int i = 0; i < samples.size(); i++) {
-      long interval = Sampling.intervalAt(samples, i).orElse(defaultIntervalMillis);
-      long at = samples.millisAt(i);
-      double scrapes =
-          i + 1 < samples.size() ? (double) (samples.millisAt(i + 1) - at) / interval : 2;
-      if (scrapes > 1.5) {
-        missed.add(at + interval);
-      }
-      if (Math.abs(scrapes - Math.rint(scrapes)) > 0.1) {
-        irregular++;
-      }
-    }
-    return irregular > samples.size() / 4 ? List.of() : missed;
-  }
-
-  /** promtool dumps a marker as NaN. Unlike a NaN value, a marker always follows a number. */
-  private static List<Long> dumpedMarkers(Samples samples) {
-    List<Long> found = new ArrayList<>();
-    for (int i = 1; i < samples.size(); i++) {
-      if (Double.isNaN(samples.valueAt(i))) {
-        if (Double.isNaN(samples.valueAt(i - 1))) {
-          return List.of();
-        }
-        found.add(samples.millisAt(i));
-      }
-    }
-    return found;
-  }
-
   /** Adds a marker, which replaces a sample with the same timestamp. */
   public void add(Labels series, long atMillis) {
     markers.computeIfAbsent(series, key -> new TreeSet<>()).add(atMillis);

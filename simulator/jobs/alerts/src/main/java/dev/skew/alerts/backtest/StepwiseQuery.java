@@ -4,6 +4,7 @@ import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlResult;
+import dev.skew.observe.promql.ShardedQuery;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.SeriesSource;
 import java.util.stream.Stream;
@@ -20,8 +21,8 @@ public record StepwiseQuery(
   /** The values between two inclusive times. One series can come in several parts. */
   public Stream<Samples> between(long fromMillis, long toMillis) {
     try {
-      return engine.range(expression, source, fromMillis, toMillis, stepMillis).series().stream()
-          .map(PromqlResult.Points::samples);
+      return new ShardedQuery(engine, source, expression, stepMillis)
+          .between(fromMillis, toMillis).stream().map(PromqlResult.Points::samples);
     } catch (PromqlException e) {
       long steps = (toMillis - fromMillis) / stepMillis;
       if (steps < 1) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.exposition.PartialResponse;
 import dev.skew.observe.telemetry.Labels;
@@ -50,6 +51,31 @@ public final class ApiResponse {
     } catch (IOException | IllegalArgumentException e) {
       return Optional.empty();
     }
+  }
+
+  /** A complete response with these series. */
+  static ApiResponse of(Map<Labels, Samples> series) {
+    ApiResponse response = new ApiResponse();
+    response.series.putAll(series);
+    return response;
+  }
+
+  /** The samples in a closed range, of the series that have any, sorted by labels. */
+  Map<Labels, Samples> within(TimeRange range) {
+    Map<Labels, Samples> found = new TreeMap<>();
+    series.forEach(
+        (labels, samples) -> {
+          int first = samples.countUpTo(range.fromMillis() - 1);
+          int end = samples.countUpTo(range.toMillis());
+          if (first < end) {
+            Samples part = new Samples(end - first);
+            for (int i = first; i < end; i++) {
+              part.add(samples.millisAt(i), samples.valueAt(i));
+            }
+            found.put(labels, part);
+          }
+        });
+    return found;
   }
 
   private void readData(JsonParser json) throws IOException {

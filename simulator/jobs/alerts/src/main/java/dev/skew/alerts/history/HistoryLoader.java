@@ -3,6 +3,7 @@ package dev.skew.alerts.history;
 import dev.skew.alerts.backtest.EvaluationSettings;
 import dev.skew.alerts.backtest.Gaps;
 import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.backtest.HistoryException;
 import dev.skew.alerts.backtest.IncidentList;
 import dev.skew.alerts.backtest.MemoryLimit;
 import dev.skew.alerts.backtest.MissingData;
@@ -12,12 +13,17 @@ import dev.skew.alerts.backtest.StaleMarkers;
 import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.promql.Durations;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.TimeSeriesStore;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -26,7 +32,11 @@ public final class HistoryLoader {
   private static final long UP_STEP_MILLIS = 15_000;
   private static final long HOUR_MILLIS = 3_600_000;
 
-  private final String source;
+  private static final long MINUTE_MILLIS = 60_000;
+  private static final int MAX_EXAMPLE_SERIES = 1_000;
+  private static final long EXAMPLE_MILLIS = 3 * MINUTE_MILLIS;
+
+  private final PrometheusClient client;
   private final QuerySplitter queries;
   private final EvaluationSettings settings;
   private final MemoryLimit memory;
@@ -37,12 +47,13 @@ public final class HistoryLoader {
 
   /** Creates a loader for one call of {@link #load}. */
   public HistoryLoader(
-      PrometheusClient client,
+      HistorySource.Server server,
       EvaluationSettings settings,
       MemoryLimit memory,
+      Instant now,
       Consumer<String> progress) {
-    this.source = client.endpoint().toString();
-    this.queries = new QuerySplitter(client);
+    this.client = server.client();
+    this.queries = new QuerySplitter(server, now);
     this.settings = settings;
     this.memory = memory;
     this.progress = progress;
@@ -76,8 +87,9 @@ public final class HistoryLoader {
     }
     progress.accept("looking for gaps");
     Gaps gaps = findGaps(plan.evaluatedRange());
+    loadExamples(reads, range.toMillis());
     return new History(
-        source,
+        client.endpoint().toString(),
         markers,
         range,
         settings,
@@ -92,6 +104,7 @@ public final class HistoryLoader {
   }
 
   private void download(ReadPlan.Read read, long interval, String position) {
+    long earlierChunkBytes = store.chunkBytes();
     queries.samples(
         read.selector(),
         read.range(),
@@ -99,6 +112,7 @@ public final class HistoryLoader {
           // Selectors may overlap. The earliest read comes first, so a later one only repeats
           // samples.
           response.addTo(store, part.fromMillis());
+          requireRoom(read, part.toMillis(), store.chunkBytes() - earlierChunkBytes);
           report("loading " + position, read, part.toMillis());
         });
     List<Series> series = store.select(read.matchers(), Long.MIN_VALUE, Long.MAX_VALUE);
@@ -109,6 +123,60 @@ public final class HistoryLoader {
               Math.min(interval, Sampling.shortestInterval(series).orElse(interval)));
       new StalenessProbe(queries, markers, read, settings.lookbackMillis(), step)
           .run(at -> report("checking staleness of " + position, read, at));
+    }
+  }
+
+  private void requireRoom(ReadPlan.Read read, long reachedMillis, long chunkBytes) {
+    long millis = Math.max(1, read.range().millis());
+    double share = (double) (reachedMillis - read.range().fromMillis()) / millis;
+    new MemoryForecast(memory, usedBytes(), chunkBytes, share)
+        .require(
+            read.selector(),
+            fitting ->
+                "use a range of at most "
+                    + rounded((long) (fitting * millis))
+                    + ", select fewer series");
+  }
+
+  private static String rounded(long millis) {
+    long unit = millis < HOUR_MILLIS ? MINUTE_MILLIS : HOUR_MILLIS;
+    return Durations.format(Math.max(1, millis / unit) * unit);
+  }
+
+  /** Where label matchers select nothing, other series of the metric show which values exist. */
+  private void loadExamples(List<ReadPlan.Read> reads, long endMillis) {
+    List<LabelMatcher> metrics =
+        reads.stream()
+            .filter(read -> read.matchers().size() > 1)
+            .filter(read -> store.select(read.matchers(), Long.MIN_VALUE, Long.MAX_VALUE).isEmpty())
+            .flatMap(read -> read.matchers().stream())
+            .filter(
+                each -> each.name().equals(Labels.NAME) && each.kind() == LabelMatcher.Kind.EQUAL)
+            .filter(each -> !each.value().equals("ALERTS"))
+            .distinct()
+            .toList();
+    for (LabelMatcher metric : metrics) {
+      progress.accept("looking for other series of " + metric.value());
+      ApiResponse examples = examplesOf(metric, endMillis);
+      // No rule must see these few samples.
+      examples
+          .series()
+          .keySet()
+          .removeIf(series -> reads.stream().anyMatch(read -> read.selects(series)));
+      if (memory.usedBytes() + usedBytes() < memory.limitBytes() / 10 * 9) {
+        examples.addTo(store, Long.MIN_VALUE);
+      }
+    }
+  }
+
+  private ApiResponse examplesOf(LabelMatcher metric, long endMillis) {
+    try {
+      return client.range(
+          "topk(%d, {%s})".formatted(MAX_EXAMPLE_SERIES, metric),
+          new TimeRange(endMillis - EXAMPLE_MILLIS, endMillis),
+          MINUTE_MILLIS);
+    } catch (HistoryException e) {
+      return ApiResponse.of(Map.of());
     }
   }
 

@@ -2,6 +2,7 @@ package dev.skew.alerts.history;
 
 import dev.skew.alerts.backtest.EvaluationSettings;
 import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.backtest.ReadPlan;
 import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.alerts.context.JobContext;
@@ -12,7 +13,6 @@ import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.runs.input.BadInputException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Reads the history of a request in two steps. The settings of the source come first, because they
@@ -56,10 +56,12 @@ public record HistoryReader(
 
   /** Loads what the rules read, and passes the warnings about it to the observer. */
   public History read(List<RuleGroup> groups) {
+    request.incidents().warnings().forEach(context.observer()::warn);
+    request.incidents().notes().forEach(context.observer()::note);
     History history =
         request.source() instanceof HistorySource.Server server
-            ? download(server.client(), groups)
-            : readDump((OpenMetricsDump) request.source());
+            ? download(server, groups)
+            : readFiles((HistoryFiles) request.source(), groups);
     history.warnings().forEach(context.observer()::warn);
     for (TimeRange each : history.excluded().list()) {
       if (TimeRanges.of(each).intersect(history.range()).isEmpty()) {
@@ -69,21 +71,21 @@ public record HistoryReader(
     return history;
   }
 
-  private History download(PrometheusClient client, List<RuleGroup> groups) {
-    Consumer<String> progress =
-        text -> {
-          context.observer().stopIfCanceled();
-          context.observer().onActivity(text);
-        };
-    return new HistoryLoader(client, settings, context.memory(), progress)
+  private void report(String progress) {
+    context.observer().stopIfCanceled();
+    context.observer().onLoading(progress);
+  }
+
+  private History download(HistorySource.Server server, List<RuleGroup> groups) {
+    return new HistoryLoader(server, settings, context.memory(), context.now(), this::report)
         .load(groups, request.serverRange(context.now()))
         .with(request.incidentsAt(HistoryRequest.wholeSecondMillis(context.now())));
   }
 
-  private History readDump(OpenMetricsDump dump) {
-    String name = dump.name();
-    context.observer().onActivity("reading " + name);
-    TimeSeriesStore store = dump.read(context.memory());
+  private History readFiles(HistoryFiles files, List<RuleGroup> groups) {
+    String name = files.name();
+    FileLoader loader = new FileLoader(files, request.localZone(), context.memory(), this::report);
+    TimeSeriesStore store = loader.load();
     TimeRange sampled =
         new TimeRange(store.oldestMillis().orElse(0), store.newestMillis().orElse(0));
     if (sampled.millis() == 0) {
@@ -101,7 +103,9 @@ public record HistoryReader(
           "%s: no samples from %s; choose %s and %s within %s"
               .formatted(name, range, style.name("from"), style.name("to"), sampled));
     }
+    List<String> warnings = loader.warnings(request, new ReadPlan(groups, range, settings).reads());
     return History.ofDump(name, store, range, settings, context.memory())
+        .withDoubts(warnings, loader.isPartial() ? TimeRanges.of(range) : TimeRanges.NONE)
         .with(request.incidentsAt(sampled.toMillis()));
   }
 }

@@ -7,6 +7,9 @@ import dev.skew.alerts.context.OptionStyle;
 import dev.skew.runs.input.BadInputException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,13 +19,15 @@ import java.util.Optional;
  *
  * @param from by default, one day before the end on a server, and the start of a dump
  * @param to by default, the present or the last sample
+ * @param zone that of times without one; UTC by default
  * @param usesRecorded whether the stored output of recording rules is read instead of recomputed
  */
 public record HistoryRequest(
     HistorySource source,
     Optional<String> from,
     Optional<String> to,
-    List<KnownIncident> incidents,
+    Optional<ZoneId> zone,
+    Incidents incidents,
     boolean usesRecorded,
     OptionStyle style) {
 
@@ -32,12 +37,46 @@ public record HistoryRequest(
    * A time in which alerts are not false positives.
    *
    * @param location the option or line that states it
-   * @param window {@code FROM..TO}
+   * @param line in the syntax of {@link IncidentLines}
    */
-  public record KnownIncident(String location, String window) {}
+  public record KnownIncident(String location, String line) {}
 
-  public HistoryRequest {
-    incidents = List.copyOf(incidents);
+  /**
+   * The known incidents.
+   *
+   * @param documented those that were read from documents
+   * @param notes tell the user which times were read
+   * @param warnings about the documents
+   */
+  public record Incidents(
+      List<KnownIncident> lines,
+      List<ListedIncident> documented,
+      List<String> notes,
+      List<String> warnings) {
+    public Incidents {
+      lines = List.copyOf(lines);
+      documented = List.copyOf(documented);
+      notes = List.copyOf(notes);
+      warnings = List.copyOf(warnings);
+    }
+  }
+
+  /** A request in UTC, without documents. */
+  public HistoryRequest(
+      HistorySource source,
+      Optional<String> from,
+      Optional<String> to,
+      List<KnownIncident> incidents,
+      boolean usesRecorded,
+      OptionStyle style) {
+    this(
+        source,
+        from,
+        to,
+        Optional.empty(),
+        new Incidents(incidents, List.of(), List.of(), List.of()),
+        usesRecorded,
+        style);
   }
 
   /** Rejects the times that are known to be invalid without reading the source. */
@@ -82,14 +121,16 @@ public record HistoryRequest(
   }
 
   IncidentList incidentsAt(long nowMillis) {
-    return IncidentList.of(
-        incidents.stream()
-            .map(each -> HistoryTime.range(each.location(), each.window(), nowMillis))
-            .map(ListedIncident::of)
-            .toList());
+    List<ListedIncident> all = new ArrayList<>(incidents.documented());
+    incidents.lines().forEach(each -> all.add(IncidentLines.parse(each, nowMillis, localZone())));
+    return IncidentList.of(all);
+  }
+
+  ZoneId localZone() {
+    return zone.orElse(ZoneOffset.UTC);
   }
 
   private Optional<Long> millis(String option, Optional<String> time, long nowMillis) {
-    return time.map(text -> HistoryTime.parse(style.name(option), text, nowMillis));
+    return time.map(text -> HistoryTime.parse(style.name(option), text, nowMillis, localZone()));
   }
 }

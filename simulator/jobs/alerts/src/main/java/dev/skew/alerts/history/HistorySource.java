@@ -1,8 +1,18 @@
 package dev.skew.alerts.history;
 
-/** Where recorded history comes from. */
-public sealed interface HistorySource permits HistorySource.Server, OpenMetricsDump {
+import dev.skew.alerts.trial.RunCache;
 
-  /** A server with the query API of Prometheus. */
-  record Server(PrometheusClient client) implements HistorySource {}
+/** Where recorded history comes from. */
+public sealed interface HistorySource permits HistorySource.Server, HistoryFiles {
+
+  /**
+   * A server with the query API of Prometheus.
+   *
+   * @param cache keeps downloads between jobs
+   */
+  record Server(PrometheusClient client, RunCache cache) implements HistorySource {
+    public Server(PrometheusClient client) {
+      this(client, RunCache.NONE);
+    }
+  }
 }

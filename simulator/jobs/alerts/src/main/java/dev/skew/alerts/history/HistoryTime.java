@@ -7,7 +7,11 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 
 /** Reads the absolute and relative times of the history options. */
 public final class HistoryTime {
@@ -20,8 +24,12 @@ public final class HistoryTime {
 
   /** Reads a time; one without a zone is UTC. */
   public static long parse(String location, String text, long nowMillis) {
+    return parse(location, text, nowMillis, ZoneOffset.UTC);
+  }
+
+  static long parse(String location, String text, long nowMillis, ZoneId zone) {
     try {
-      long millis = millis(text.strip(), nowMillis);
+      long millis = millis(text.strip(), nowMillis, zone);
       if (Math.abs(millis) < YEAR_10000_MILLIS) {
         return millis;
       }
@@ -37,7 +45,7 @@ public final class HistoryTime {
     }
   }
 
-  private static long millis(String text, long nowMillis) {
+  private static long millis(String text, long nowMillis, ZoneId zone) {
     if (text.equals("now")) {
       return nowMillis;
     }
@@ -49,9 +57,11 @@ public final class HistoryTime {
           text.length() == 10
               ? text + "T00:00"
               : text.replaceFirst(" ?UTC$", "Z").replace(' ', 'T');
-      return OffsetDateTime.parse(time.matches(".{11}[\\d:.]+") ? time + "Z" : time)
-          .toInstant()
-          .toEpochMilli();
+      Instant instant =
+          time.matches(".{11}[\\d:.]+")
+              ? LocalDateTime.parse(time).atZone(zone).toInstant()
+              : OffsetDateTime.parse(time).toInstant();
+      return instant.toEpochMilli();
     }
     return text.matches("[\\d.]+")
         ? new BigDecimal(text).movePointRight(3).setScale(0, RoundingMode.HALF_UP).longValueExact()
@@ -59,7 +69,7 @@ public final class HistoryTime {
   }
 
   /** Reads {@code FROM..TO}. */
-  public static TimeRange range(String location, String text, long nowMillis) {
+  static TimeRange range(String location, String text, long nowMillis, ZoneId zone) {
     String[] ends = text.split("\\.\\.", -1);
     if (ends.length != 2) {
       throw new BadInputException(
@@ -67,7 +77,8 @@ public final class HistoryTime {
               .formatted(location, text));
     }
     TimeRange range =
-        new TimeRange(parse(location, ends[0], nowMillis), parse(location, ends[1], nowMillis));
+        new TimeRange(
+            parse(location, ends[0], nowMillis, zone), parse(location, ends[1], nowMillis, zone));
     if (range.millis() <= 0) {
       throw new BadInputException(location + ": the start must be before the end, got " + range);
     }

@@ -4,7 +4,8 @@ import dev.skew.alerts.backtest.HistoryException;
 import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.alerts.history.QueryLimitException.Limit;
-import dev.skew.observe.promql.Durations;
+import dev.skew.alerts.history.SelectorQuery.Kind;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -12,9 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -31,74 +32,64 @@ final class QuerySplitter {
   }
 
   private final PrometheusClient client;
+  private final DownloadCache cache;
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Set<String> partial = new LinkedHashSet<>();
   private final Map<String, List<TimeRange>> incomplete = new LinkedHashMap<>();
   private final Map<String, Shards> shardsBySelector = new HashMap<>();
 
+  /** Creates a splitter without a cache. */
   QuerySplitter(PrometheusClient client) {
-    this.client = client;
+    this(new HistorySource.Server(client), Instant.EPOCH);
+  }
+
+  QuerySplitter(HistorySource.Server server, Instant now) {
+    this.client = server.client();
+    this.cache = new DownloadCache(server, now);
   }
 
   void samples(String selector, TimeRange range, PartHandler handler) {
-    split(selector, range, RequestSize.forRawSamples(), client::samples, handler);
+    split(new SelectorQuery(selector, Kind.RAW_SAMPLES, 1), range, handler);
   }
 
   /** The values of a selector at each step. */
   void range(String selector, TimeRange range, long step, PartHandler handler) {
-    evaluate(selector, shard -> shard, range, step, handler);
+    split(new SelectorQuery(selector, Kind.VALUES, step), range, handler);
   }
 
   /** The number of a selector's series at each step. */
   void count(String selector, TimeRange range, long step, PartHandler handler) {
-    evaluate(selector, shard -> "count(" + shard + ")", range, step, handler);
+    split(new SelectorQuery(selector, Kind.COUNT, step), range, handler);
   }
 
   /** The number of a selector's series that have a sample within each step. */
   void countSampled(String selector, TimeRange range, long step, PartHandler handler) {
-    String window = Durations.format(step);
-    evaluate(
-        selector,
-        shard -> "count(count_over_time(%s[%s]))".formatted(shard, window),
-        range,
-        step,
-        handler);
+    split(new SelectorQuery(selector, Kind.SAMPLED_COUNT, step), range, handler);
   }
 
-  /** Evaluates at multiples of the step, because query frontends may align requests to them. */
-  private void evaluate(
-      String selector,
-      UnaryOperator<String> query,
-      TimeRange range,
-      long step,
-      PartHandler handler) {
-    TimeRange aligned =
-        new TimeRange(
-            range.fromMillis() + Math.floorMod(-range.fromMillis(), step),
-            range.toMillis() - Math.floorMod(range.toMillis(), step));
-    split(
-        selector,
-        aligned,
-        RequestSize.forSteps(step),
-        (shard, part) -> client.range(query.apply(shard), part, step),
-        handler);
-  }
-
-  private void split(
-      String selector,
-      TimeRange range,
-      RequestSize size,
-      BiFunction<String, TimeRange, ApiResponse> request,
-      PartHandler handler) {
+  private void split(SelectorQuery query, TimeRange wanted, PartHandler handler) {
+    String selector = query.selector();
+    TimeRange range = query.align(wanted);
+    RequestSize size =
+        query.isRaw() ? RequestSize.forRawSamples() : RequestSize.forSteps(query.stepMillis());
     long from = range.fromMillis();
     int timeoutsInARow = 0;
     // At these limits, a selector is divided by label before the time is divided.
     Set<Limit> shardedLimits = EnumSet.of(Limit.SERIES);
+    Function<TimeRange, ApiResponse> request = part -> requestShards(query, part, shardedLimits);
     while (from <= range.toMillis()) {
+      Optional<DownloadCache.Part> cached =
+          cache.read(query, new TimeRange(from, range.toMillis()), request);
+      if (cached.isPresent()) {
+        handler.accept(cached.get().range(), cached.get().response());
+        from = size.startAfter(cached.get().range());
+        continue;
+      }
+
       TimeRange part = size.nextPart(from, range.toMillis());
       ApiResponse response;
       try {
-        response = requestShards(selector, part, request, shardedLimits);
+        response = request.apply(part);
       } catch (QueryLimitException e) {
         if (e.limit() == Limit.TIME && ++timeoutsInARow > client.retries()) {
           throw new HistoryException(explain(e, selector));
@@ -109,6 +100,7 @@ final class QuerySplitter {
       timeoutsInARow = 0;
       from = size.startAfter(part);
       note(selector, new TimeRange(part.fromMillis(), from), response);
+      cache.write(query, part, response);
       handler.accept(part, response);
       size.onSuccess(response.sampleCount());
     }
@@ -128,17 +120,15 @@ final class QuerySplitter {
   }
 
   /** Requests one part of the time from each shard of a selector, and merges the responses. */
-  private ApiResponse requestShards(
-      String selector,
-      TimeRange part,
-      BiFunction<String, TimeRange, ApiResponse> request,
-      Set<Limit> shardedLimits) {
-    Shards shards = shardsBySelector.computeIfAbsent(selector, any -> new Shards(client, selector));
+  private ApiResponse requestShards(SelectorQuery query, TimeRange part, Set<Limit> shardedLimits) {
+    Shards shards =
+        shardsBySelector.computeIfAbsent(
+            query.selector(), selector -> new Shards(client, selector));
     List<ApiResponse> responses = new ArrayList<>();
     while (responses.size() < shards.count()) {
       int next = responses.size();
       try {
-        responses.add(request.apply(shards.selector(next), part));
+        responses.add(query.send(client, shards.selector(next), part));
       } catch (QueryLimitException e) {
         if (!shardedLimits.contains(e.limit()) || !shards.split(next, part)) {
           throw e;

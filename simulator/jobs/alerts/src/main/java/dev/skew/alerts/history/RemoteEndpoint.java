@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A server's base URL and the headers to send to it. Its text form has no credentials. */
@@ -151,6 +152,14 @@ public final class RemoteEndpoint {
 
   public boolean hasCredentials() {
     return headers.containsKey(AUTHORIZATION);
+  }
+
+  /** Tells servers and tenants apart. It must be stored only as a digest, and never be shown. */
+  String cacheKey() {
+    return headers.entrySet().stream()
+        .filter(each -> !each.getKey().equalsIgnoreCase(AUTHORIZATION))
+        .map(each -> each.getKey().toLowerCase(Locale.ROOT) + ": " + each.getValue())
+        .collect(Collectors.joining("\n", page() + "\n", ""));
   }
 
   Map<String, String> headers() {

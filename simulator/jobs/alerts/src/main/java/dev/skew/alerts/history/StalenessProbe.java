@@ -43,11 +43,13 @@ record StalenessProbe(
   }
 
   private void compare(TimeRange part, Samples serverCounts) {
-    for (long from = part.fromMillis();
-        from <= part.toMillis();
-        from += DETAIL_STEPS * stepMillis) {
+    // Pages start at fixed times, so that a later job finds their queries in the cache.
+    long pageMillis = DETAIL_STEPS * stepMillis;
+    long firstPage = part.fromMillis() - Math.floorMod(part.fromMillis(), pageMillis);
+    for (long start = firstPage; start <= part.toMillis(); start += pageMillis) {
+      long from = Math.max(start, part.fromMillis());
       TimeRange page =
-          new TimeRange(from, Math.min(part.toMillis(), from + (DETAIL_STEPS - 1) * stepMillis));
+          new TimeRange(from, Math.min(part.toMillis(), start + pageMillis - stepMillis));
       int[] local = localCounts(page);
       long first = Long.MAX_VALUE;
       long last = Long.MIN_VALUE;

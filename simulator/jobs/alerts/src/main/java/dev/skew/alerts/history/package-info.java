@@ -1,4 +1,4 @@
-/** Loads history for backtests through the HTTP query API of Prometheus or a compatible server. */
+/** Loads history for backtests from files, or through the query API of Prometheus. */
 @NullMarked
 package dev.skew.alerts.history;
 

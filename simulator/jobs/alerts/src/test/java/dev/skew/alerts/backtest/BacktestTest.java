@@ -85,6 +85,34 @@ class BacktestTest {
   }
 
   @Test
+  void withoutUpAShortHoleInterruptsNothing() throws Exception {
+    series("x", "0-119=0 120-129=1 134-149=1 150-300=0");
+
+    assertThat(firings("alert: A, expr: x > 0, for: 20m")).containsExactly("140-150");
+    assertThat(firings("alert: A, expr: absent(x)")).isEmpty();
+    assertThat(run("alert: A, expr: x > 0").history().warnings()).isEmpty();
+  }
+
+  @Test
+  void aCoarsePointStandsForItsStepButFillsNoWindow() throws Exception {
+    series("x", "0-0=0 60-60=0 120-120=1 180-180=0 240-240=0 300-300=0");
+
+    assertThat(firings("alert: A, expr: x > 0, for: 10m")).containsExactly("130-180");
+    assertThat(result("alert: A, expr: x > 5").status()).isEqualTo(RuleResult.Status.DID_NOT_FIRE);
+    assertThat(result("alert: A, expr: 'max_over_time(x[5m]) > 0', for: 10m").status())
+        .isEqualTo(RuleResult.Status.NOT_TESTED);
+    assertThat(run("alert: A, expr: x > 0").history().warnings())
+        .singleElement()
+        .asString()
+        .contains("x: points are up to 1h apart");
+
+    series("y", "110-119=1");
+
+    assertThat(firings("alert: A, expr: x > 0 or y > 0")).containsExactly("110-180");
+    assertThat(firings("alert: A, expr: y > 0")).containsExactly("110-120");
+  }
+
+  @Test
   void aRecordingRuleReplacesItsStoredOutput() throws Exception {
     series("x", "0-119=0 120-129=1 130-300=0");
     series("r", "0-300=9", "replica", "a");

@@ -14,6 +14,7 @@ import dev.skew.alerts.backtest.History;
 import dev.skew.alerts.backtest.MemoryLimit;
 import dev.skew.alerts.backtest.RuleResult;
 import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.trial.RunCache;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
@@ -30,10 +31,15 @@ import dev.skew.observe.telemetry.TimeSeriesStore;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,13 +49,39 @@ class HistoryLoaderTest {
   private static final long MINUTE = 60_000;
   private static final List<String> PODS = List.of("[::1]:80", "a", "a|\"b", "b", "c", "d");
 
-  private final TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
+  private TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
   private final PromqlEngine engine = new PromqlEngine(PromqlOptions.of(Mode.V3));
   private MemoryLimit memory = MemoryLimit.ofHeap();
   private int maxSeries = Integer.MAX_VALUE;
   private String refusal = "the query exceeded the maximum number of series (limit: 2 series)";
   private boolean listsLabels = true;
   private long partialBeforeMillis = Long.MIN_VALUE;
+  private final MapCache cache = new MapCache(new HashMap<>());
+  private final ScriptedServer server;
+  private final AtomicInteger sentSamples = new AtomicInteger();
+  private Instant now = Instant.EPOCH;
+  private String tenant = "a";
+
+  private record MapCache(Map<String, byte[]> entries) implements RunCache {
+    @Override
+    public Optional<byte[]> read(String key) {
+      return Optional.ofNullable(entries.get(key));
+    }
+
+    @Override
+    public void write(String key, byte[] entry) {
+      entries.put(key, entry);
+    }
+  }
+
+  HistoryLoaderTest() throws IOException {
+    server = new ScriptedServer(this::handle);
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
 
   @Test
   void aSeriesEndsEarlyOnlyWhereTheServerHasAMarker() throws Exception {
@@ -142,6 +174,75 @@ class HistoryLoaderTest {
         .containsExactly(RuleResult.Status.DID_NOT_FIRE, RuleResult.Status.NOT_TESTED);
   }
 
+  @Test
+  void aSecondJobDownloadsOnlyWhatHadNotSettled() throws Exception {
+    now = Instant.ofEpochMilli((280 + 180) * MINUTE);
+    add("x", 0, 199, 1);
+    add("x", 200, 200, Samples.STALE);
+    add("x", 210, 289, 0);
+    assertThat(firings("x > 0")).containsExactly("100-200");
+    int first = sentSamples.getAndSet(0);
+    add("x", 290, 300, 1);
+
+    assertThat(firings("x > 0")).containsExactly("100-200", "290-300");
+    assertThat(sentSamples.getAndSet(0)).isLessThan(first / 5);
+    assertThat(cache.entries().keySet()).noneMatch(key -> key.contains("s3cret"));
+
+    tenant = "b";
+    firings("x > 0");
+    assertThat(sentSamples.get()).isGreaterThan(first);
+  }
+
+  @Test
+  void anotherServerAtTheSameAddressIsNotReadFromTheCache() throws Exception {
+    now = Instant.ofEpochMilli(1_000 * MINUTE);
+    add("x", 0, 199, 1);
+    add("x", 200, 200, Samples.STALE);
+    assertThat(firings("x > 1")).isEmpty();
+
+    store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
+    add("x", 0, 300, 2);
+
+    assertThat(firings("x > 1")).containsExactly("100-300");
+  }
+
+  @Test
+  void aPartialResponseIsNotKept() throws Exception {
+    now = Instant.ofEpochMilli(1_000 * MINUTE);
+    partialBeforeMillis = Long.MAX_VALUE;
+    add("x", 0, 199, 0);
+    assertThat(firings("x > 0")).isEmpty();
+
+    partialBeforeMillis = Long.MIN_VALUE;
+    add("x", 200, 300, 1);
+
+    assertThat(firings("x > 0")).containsExactly("200-300");
+  }
+
+  @Test
+  void whatCannotFitIsRefusedEarly() {
+    for (int minute = -43_200; minute <= 300; minute++) {
+      add("x", minute, minute, Math.sin(minute));
+    }
+    memory = new MemoryLimit(60_000, 0);
+
+    assertThatThrownBy(() -> firings("x offset 30d > 0"))
+        .hasMessageContainingAll("use a range of at most ", "-Xmx1g");
+    assertThat(sentSamples.get()).isLessThan(2_000);
+  }
+
+  @Test
+  void aSelectorWithoutSeriesLoadsOthersOfItsMetric() throws Exception {
+    addPods();
+
+    Backtest backtest = run("x{pod=\"typo\"} > 0");
+
+    assertThat(backtest.history().series().select(List.of(), 0, 300 * MINUTE))
+        .extracting(each -> each.labels().get("pod"))
+        .containsExactlyElementsOf(PODS);
+    assertThat(backtest.results().get(0).status()).isEqualTo(RuleResult.Status.NOT_TESTED);
+  }
+
   private void addPods() {
     for (String pod : PODS) {
       for (int minute = 0; minute <= 300; minute++) {
@@ -163,21 +264,25 @@ class HistoryLoaderTest {
   }
 
   private List<RuleResult> backtest(String... expressions) throws Exception {
+    return run(expressions).results();
+  }
+
+  private Backtest run(String... expressions) throws Exception {
     String rules =
         Stream.of(expressions)
             .map(each -> "{alert: A, expr: '" + each + "'}")
             .collect(Collectors.joining(", ", "groups: [{name: g, rules: [", "]}]"));
     List<RuleGroup> groups = RuleFile.read("rules.yml", rules, RuleFile.Dialect.DEFAULT).groups();
-    try (ScriptedServer server = new ScriptedServer(this::handle)) {
-      HttpTransport transport =
-          new HttpTransport(
-              new RemoteEndpoint("http://" + server.address()), Duration.ofMinutes(1), null);
-      PrometheusClient client = new PrometheusClient(transport, 0, (millis, reason) -> {});
-      History history =
-          new HistoryLoader(client, EvaluationSettings.DEFAULT, memory, text -> {})
-              .load(groups, new TimeRange(100 * MINUTE, 300 * MINUTE));
-      return Backtest.run(history, groups, rule -> List.of(), rule -> {}).results();
-    }
+    RemoteEndpoint endpoint = new RemoteEndpoint("http://" + server.address());
+    endpoint.header("X-Scope-OrgID", tenant);
+    endpoint.bearerToken("s3cret");
+    HttpTransport transport = new HttpTransport(endpoint, Duration.ofMinutes(1), null);
+    HistorySource.Server source =
+        new HistorySource.Server(new PrometheusClient(transport, 0, (millis, reason) -> {}), cache);
+    History history =
+        new HistoryLoader(source, EvaluationSettings.DEFAULT, memory, now, text -> {})
+            .load(groups, new TimeRange(100 * MINUTE, 300 * MINUTE));
+    return Backtest.run(history, groups, rule -> List.of(), rule -> {});
   }
 
   private void handle(HttpExchange exchange) throws IOException {
@@ -224,6 +329,7 @@ class HistoryLoaderTest {
     body.put("isPartial", values.size() == 2 && millis(values.get(1)) < partialBeforeMillis);
     ArrayNode result = body.putObject("data").put("resultType", "matrix").putArray("result");
     for (PromqlResult.Points series : matrix.series()) {
+      sentSamples.addAndGet(series.samples().size());
       ArrayNode points =
           result.addObject().putPOJO("metric", series.labels().toMap()).putArray("values");
       for (int i = 0; i < series.samples().size(); i++) {

@@ -29,7 +29,10 @@ final class Columns {
   /**
    * A column with the end of each event, which becomes part of the message as that of a range does.
    */
-  private static final String END = "end";
+  static final String END = "end";
+
+  /** The message of a row with an {@link #END}, without that addition. */
+  static final String SUBJECT = "subject";
 
   private static final List<String> FIELDS =
       List.of(
@@ -216,6 +219,7 @@ final class Columns {
     String end = row.text(END);
     row.byName().remove(END);
     if (end.chars().anyMatch(Character::isLetterOrDigit)) {
+      row.put(END, end).put(SUBJECT, row.text(MESSAGE));
       row.put(MESSAGE, row.text(MESSAGE).replaceFirst("\\.$", "") + " (until " + end + ")");
     }
     return row;

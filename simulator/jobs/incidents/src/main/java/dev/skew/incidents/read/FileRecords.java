@@ -20,6 +20,7 @@ final class FileRecords {
   final List<SourceRecord> all = new ArrayList<>();
   final List<Passage> prose = new ArrayList<>();
   final List<PagerDuty.Page> pages = new ArrayList<>();
+  final List<Period> periods = new ArrayList<>();
   final Problems problems;
   final Problems warnings;
 
@@ -42,6 +43,9 @@ final class FileRecords {
 
   /** Whether it belongs to a Slack export or has messages, even if none of them is a row. */
   boolean isSlack;
+
+  /** Whether it has annotations of Grafana that cover a time range. */
+  boolean hasRegions;
 
   FileRecords(String file, String channel, int limit) {
     this.channel = channel;
@@ -74,6 +78,13 @@ final class FileRecords {
     isHandwritten = true;
     this.lines = lines;
     header = Header.of(file, lines);
+  }
+
+  /**
+   * Whether the file is a list of periods, rather than a timeline in which a few rows have an end.
+   */
+  boolean listsPeriods() {
+    return hasRegions || (prose.isEmpty() && 2 * periods.size() >= all.size());
   }
 
   boolean isHandwritten() {

@@ -31,6 +31,14 @@ final class GrafanaAnnotations {
     long end = millis(annotation.value("timeEnd").asLong());
     records.add(row(annotation, start, message).put("timestamp_desc", String.join(",", tags)));
     if (end > start) {
+      records.hasRegions = true;
+      records.periods.add(
+          new Period(
+              records.file,
+              annotation.line(),
+              Instant.ofEpochMilli(start),
+              Instant.ofEpochMilli(end),
+              message));
       records.add(row(annotation, end, "End of: " + message).put("timestamp_desc", "end"));
     }
   }

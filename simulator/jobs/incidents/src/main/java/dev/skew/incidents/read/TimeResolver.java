@@ -2,6 +2,7 @@ package dev.skew.incidents.read;
 
 import static dev.skew.incidents.read.Columns.DATETIME;
 
+import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.kernel.text.WrittenDate;
 import dev.skew.kernel.text.YamlNodes;
@@ -11,6 +12,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -142,6 +145,7 @@ final class TimeResolver {
           throw new DateTimeException("is in the future; check the date and time zone");
         }
         instants.put(entry.index(), instant);
+        addPeriod(entry, instant, zones, defaults.isDayFirst());
         if (zone == null) {
           zone = zones.of(entry, instant.atOffset(ZoneOffset.UTC).toLocalDateTime());
         }
@@ -153,6 +157,35 @@ final class TimeResolver {
             new DateTimeException(entry.fields().text(DATETIME) + " " + e.getMessage()));
       }
     }
+  }
+
+  /** Notes a row with a usable end, which takes a missing date or zone from the start. */
+  private void addPeriod(
+      Entry entry, Instant start, ZoneResolver zones, @Nullable Boolean isDayFirst) {
+    SourceRecord fields = entry.fields();
+    Timestamp end =
+        fields.get(Columns.END) == null
+            ? Timestamp.NONE
+            : Timestamp.parse(fields.text(Columns.END)).orElse(Timestamp.NONE);
+    LocalTime time = end.time();
+    WrittenDate date = end.date();
+    if (time == null
+        || entry.written().time() == null
+        || (date != null && date.isAmbiguous() && isDayFirst == null)) {
+      return;
+    }
+    ZoneId ofStart = zones.of(entry, start.atOffset(ZoneOffset.UTC).toLocalDateTime());
+    ZonedDateTime from = start.atZone(TimeZones.of(end.zone(), ofStart).orElse(ofStart));
+    Optional<LocalDate> day =
+        date == null
+            ? Optional.of(from.toLocalDate().plusDays(time.isBefore(from.toLocalTime()) ? 1 : 0))
+            : (date.year() == 0 ? date.inYear(from.getYear()) : date)
+                .resolve(Boolean.TRUE.equals(isDayFirst));
+    String title = (fields.text("incident") + " " + fields.text(Columns.SUBJECT)).strip();
+    day.map(each -> each.atTime(time).atZone(from.getZone()).toInstant())
+        .filter(start::isBefore)
+        .ifPresent(
+            to -> records.periods.add(new Period(records.file, fields.line(), start, to, title)));
   }
 
   /** Warns if the rows are on the day of the title, but all in another year. */

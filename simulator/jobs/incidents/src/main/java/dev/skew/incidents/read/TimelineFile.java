@@ -36,6 +36,11 @@ public record TimelineFile(String name, String text, boolean isEncodingGuessed, 
     return files.isEmpty() ? List.of(decode(name, bytes)) : files;
   }
 
+  /** Whether it must be read together with the other files of a Slack export. */
+  public boolean isFromSlackExport() {
+    return !channel.isEmpty() || SlackExport.isNameList(name);
+  }
+
   /** Decodes one text file. */
   public static TimelineFile decode(String name, byte[] bytes) throws BadFileException {
     DecodedText decoded = DecodedText.of(name, bytes);

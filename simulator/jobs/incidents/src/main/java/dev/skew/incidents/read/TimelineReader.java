@@ -44,8 +44,9 @@ public final class TimelineReader {
    *
    * @param incidents in order of first appearance
    * @param warnings warnings, such as about ignored content
+   * @param periods the records of the files that are lists of periods
    */
-  public record Result(List<Timeline> incidents, List<Problem> warnings) {}
+  public record Result(List<Timeline> incidents, List<Problem> warnings, List<Period> periods) {}
 
   private TimelineReader() {}
 
@@ -96,7 +97,12 @@ public final class TimelineReader {
     PagerDuty.checkComplete(all.stream().flatMap(each -> each.pages.stream()).toList());
     List<Timeline> incidents = new TimelineMerger(parts, withRows).merge();
     return new Result(
-        incidents, all.stream().flatMap(each -> each.warnings.inOrder().stream()).toList());
+        incidents,
+        all.stream().flatMap(each -> each.warnings.inOrder().stream()).toList(),
+        all.stream()
+            .filter(FileRecords::listsPeriods)
+            .flatMap(each -> each.periods.stream())
+            .toList());
   }
 
   /** Rejects files whose text exceeds the limit. Archives can expand, so call it after each one. */

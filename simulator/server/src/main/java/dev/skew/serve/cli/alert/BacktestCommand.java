@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Show when alert rules would have fired on your recorded metrics.",
       "",
-      "Reads history from a Prometheus-compatible server or an OpenMetrics file. A rule whose"
+      "Reads history from a Prometheus-compatible server or exported files. A rule whose"
           + " selectors have no data is reported as not tested. Exits with code 1 if no rule"
           + " could be tested."
     })
@@ -70,6 +70,9 @@ public final class BacktestCommand extends CliCommand {
       description = "List every label set, interval and notification in text output.")
   private boolean showsAll;
 
+  @Option(names = "--no-cache", description = "Download all history, and keep none.")
+  private boolean skipsCache;
+
   @Mixin private HistoryOptions source = new HistoryOptions();
   @Mixin private TextOrJson format = new TextOrJson();
 
@@ -92,14 +95,13 @@ public final class BacktestCommand extends CliCommand {
 
   private BacktestRequest request() {
     if (!source.isGiven()) {
-      throw new BadInputException(
-          "no history to test on; add --prometheus URL or --openmetrics FILE");
+      throw new BadInputException("no history to test on; add --prometheus URL or --history FILE");
     }
     Optional<Routing> routing = Optional.ofNullable(routingFile).map(RuleFiles::routing);
     routing.ifPresent(each -> each.notes().forEach(console::warn));
     return new BacktestRequest(
         dialect -> RuleFiles.read(rules, Model.DEFAULT, dialect).merged(),
-        source.request(console).orElseThrow(),
+        source.request(console, services, skipsCache).orElseThrow(),
         routing,
         Optional.ofNullable(profile).map(InputFiles::profile),
         Optional.ofNullable(interval).map(text -> HistoryTime.duration("--interval", text)));

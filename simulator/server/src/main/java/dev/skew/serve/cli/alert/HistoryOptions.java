@@ -1,14 +1,25 @@
 package dev.skew.serve.cli.alert;
 
 import dev.skew.alerts.context.OptionStyle;
+import dev.skew.alerts.history.HistoryFiles;
 import dev.skew.alerts.history.HistoryRequest;
 import dev.skew.alerts.history.HistorySource;
-import dev.skew.alerts.history.OpenMetricsDump;
+import dev.skew.alerts.history.IncidentLines;
+import dev.skew.alerts.trial.RunCache;
+import dev.skew.incidents.source.IncidentTimes;
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
+import dev.skew.serve.cache.CacheSpace;
+import dev.skew.serve.cache.DiskCache;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.input.HistoryConnection;
+import dev.skew.serve.cli.input.TimelineFiles;
+import dev.skew.serve.cli.input.ZoneConverter;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +29,9 @@ import picocli.CommandLine.Option;
 
 /** Options that select recorded history, shared by {@code backtest} and {@code tune}. */
 final class HistoryOptions {
+
+  private static final long MAX_CACHE_BYTES = 2L << 30;
+
   @Option(
       names = "--prometheus",
       paramLabel = "URL",
@@ -26,10 +40,12 @@ final class HistoryOptions {
   private @Nullable String url;
 
   @Option(
-      names = "--openmetrics",
+      names = {"--history", "--openmetrics"},
       paramLabel = "FILE",
-      description = "Read history from an OpenMetrics file with timestamps, optionally gzipped.")
-  private @Nullable Path file;
+      description =
+          "Read history from OpenMetrics, Grafana CSV, query JSON, a promtool dump or a"
+              + " VictoriaMetrics export, optionally gzipped. Repeatable.")
+  private List<Path> files = new ArrayList<>();
 
   @Option(
       names = "--from",
@@ -46,15 +62,32 @@ final class HistoryOptions {
   private @Nullable String to;
 
   @Option(
-      names = "--exclude",
+      names = "--zone",
+      paramLabel = "ZONE",
+      converter = ZoneConverter.class,
+      description = "Time zone of times that have none, such as Europe/Paris (default: UTC).")
+  private @Nullable ZoneId zone;
+
+  @Option(
+      names = {"--incident", "--exclude"},
       paramLabel = "FROM..TO",
-      description = "A known incident, whose alerts are not false positives. Repeatable.")
+      description =
+          "A known incident, whose alerts are not false positives:"
+              + " FROM..TO [{matchers}] [maintenance] [# title]. Repeatable.")
   private List<String> exclude = new ArrayList<>();
+
+  @Option(
+      names = "--incidents",
+      paramLabel = "FILE",
+      description =
+          "Known incidents: a list with one per line, a postmortem or export that skew import"
+              + " reads, or a directory of them. Repeatable.")
+  private List<Path> incidentFiles = new ArrayList<>();
 
   @Option(
       names = "--exclude-file",
       paramLabel = "FILE",
-      description = "Known incidents, one FROM..TO per line.")
+      description = "Like --incidents, but only for a list.")
   private @Nullable Path excludeFile;
 
   @Option(
@@ -65,33 +98,41 @@ final class HistoryOptions {
   @Mixin private HistoryConnection connection = new HistoryConnection();
 
   boolean isGiven() {
-    return url != null || file != null;
+    return url != null || !files.isEmpty();
   }
 
   /** Empty if no history was requested. */
-  Optional<HistoryRequest> request(Console console) {
+  Optional<HistoryRequest> request(Console console, Services services, boolean skipsCache) {
     validate();
-    return source(console)
+    return source(console, services.cacheDirectory().filter(each -> !skipsCache))
         .map(
             source ->
                 new HistoryRequest(
                     source,
                     Optional.ofNullable(from),
                     Optional.ofNullable(to),
+                    Optional.ofNullable(zone),
                     incidents(),
                     usesRecorded,
                     OptionStyle.FLAGS));
   }
 
-  private Optional<HistorySource> source(Console console) {
-    return url == null
-        ? Optional.ofNullable(file).map(OpenMetricsDump::ofFile)
-        : Optional.of(new HistorySource.Server(connection.client(url, System.getenv(), console)));
+  private Optional<HistorySource> source(Console console, Optional<Path> cacheOfRuns) {
+    if (url == null) {
+      return files.isEmpty() ? Optional.empty() : Optional.of(HistoryFiles.of(files));
+    }
+    RunCache cache =
+        cacheOfRuns
+            .map(runs -> new CacheSpace(runs.resolveSibling("history"), MAX_CACHE_BYTES))
+            .map(space -> DiskCache.in(space).get())
+            .orElse(RunCache.NONE);
+    return Optional.of(
+        new HistorySource.Server(connection.client(url, System.getenv(), console), cache));
   }
 
   private void validate() {
-    if (url != null && file != null) {
-      throw new BadInputException("--prometheus and --openmetrics cannot be combined; use one");
+    if (url != null && !files.isEmpty()) {
+      throw new BadInputException("--prometheus and --history cannot be combined; use one");
     }
     if (url == null && connection.isGiven()) {
       throw new BadInputException("authentication and connection options require --prometheus URL");
@@ -101,26 +142,28 @@ final class HistoryOptions {
             || to != null
             || !exclude.isEmpty()
             || excludeFile != null
+            || !incidentFiles.isEmpty()
+            || zone != null
             || usesRecorded)) {
       throw new BadInputException(
-          "--from, --to, --exclude and --use-recorded require --prometheus URL or --openmetrics FILE");
+          "--from, --to, --zone, --use-recorded and incidents require --prometheus URL or --history FILE");
     }
   }
 
-  private List<HistoryRequest.KnownIncident> incidents() {
-    List<HistoryRequest.KnownIncident> windows = new ArrayList<>();
-    for (String each : exclude) {
-      windows.add(new HistoryRequest.KnownIncident("--exclude", each));
-    }
+  private HistoryRequest.Incidents incidents() {
+    IncidentTimes times = new IncidentTimes(zone, Instant.now());
+    exclude.forEach(each -> times.addLine(new HistoryRequest.KnownIncident("--incident", each)));
     if (excludeFile != null) {
-      List<String> lines = InputFiles.text(excludeFile, "a list of incidents").lines().toList();
-      for (int i = 0; i < lines.size(); i++) {
-        String line = lines.get(i).replaceAll("\uFEFF|#.*", "").strip();
-        if (!line.isEmpty()) {
-          windows.add(new HistoryRequest.KnownIncident(excludeFile + ":" + (i + 1), line));
-        }
-      }
+      String text = InputFiles.text(excludeFile, "a list of incidents");
+      IncidentLines.of(excludeFile.toString(), text).forEach(times::addLine);
     }
-    return windows;
+    try {
+      for (Path each : incidentFiles) {
+        times.addFiles(TimelineFiles.read(List.of(each), null));
+      }
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems());
+    }
+    return times.incidents();
   }
 }

@@ -167,7 +167,9 @@ public final class TuneCommand extends CliCommand {
           "Directory that keeps simulated runs for later tunings (default: skew/runs in your cache directory).")
   private @Nullable Path cacheDirectory;
 
-  @Option(names = "--no-cache", description = "Simulate every run, and keep none.")
+  @Option(
+      names = "--no-cache",
+      description = "Simulate every run, download all history, and keep neither.")
   private boolean skipsCache;
 
   @Option(
@@ -255,7 +257,9 @@ public final class TuneCommand extends CliCommand {
         new TuneRequest.NoiseSources(
             rates(),
             Optional.ofNullable(quietSeeds).map(each -> Seeds.of(each.first(), each.last())),
-            scenarios.isDryRun() ? Optional.empty() : history.request(console)),
+            scenarios.isDryRun()
+                ? Optional.empty()
+                : history.request(console, services, skipsCache)),
         gate(),
         OptionStyle.FLAGS);
   }

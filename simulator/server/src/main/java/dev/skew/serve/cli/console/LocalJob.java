@@ -5,6 +5,7 @@ import dev.skew.alerts.context.JobContext;
 import dev.skew.alerts.context.JobObserver;
 import dev.skew.alerts.text.Printer;
 import java.time.Instant;
+import java.util.OptionalLong;
 
 /** Lends the threads, the heap and the console of this process to a job, until it is closed. */
 public final class LocalJob implements JobObserver, AutoCloseable {
@@ -12,9 +13,12 @@ public final class LocalJob implements JobObserver, AutoCloseable {
   /** A longer progress line could wrap, and would then not be overwritten. */
   private static final int ACTIVITY_COLUMNS = 79;
 
+  private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
+
   private final Services services;
   private final Console console;
   private final Threads threads;
+  private OptionalLong loggedNanos = OptionalLong.empty();
 
   public LocalJob(Services services, Console console, int threadCount) {
     this.services = services;
@@ -49,6 +53,18 @@ public final class LocalJob implements JobObserver, AutoCloseable {
     String line = Console.printable(text);
     console.live(
         line.length() <= ACTIVITY_COLUMNS ? line : line.substring(0, ACTIVITY_COLUMNS - 1) + "…");
+  }
+
+  @Override
+  public synchronized void onLoading(String text) {
+    onActivity(text);
+    long now = services.wallNanos().getAsLong();
+    if (loggedNanos.isEmpty()) {
+      loggedNanos = OptionalLong.of(now);
+    } else if (!console.isLive() && now - loggedNanos.getAsLong() >= LOG_INTERVAL_NANOS) {
+      loggedNanos = OptionalLong.of(now);
+      console.err().println(Console.printable(text));
+    }
   }
 
   @Override

@@ -4,13 +4,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.alerts.context.OptionStyle;
+import dev.skew.alerts.history.HistoryFiles;
 import dev.skew.alerts.history.HistoryRequest;
 import dev.skew.alerts.history.HistorySource;
-import dev.skew.alerts.history.OpenMetricsDump;
+import dev.skew.incidents.read.TimelineFile;
+import dev.skew.incidents.read.TimelineReader;
+import dev.skew.incidents.source.IncidentTimes;
+import dev.skew.incidents.source.NamedFile;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.TimeZones;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.history.HistorySources;
 import dev.skew.serve.http.routing.HttpProblem;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -20,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class HistoryField {
 
   private static final List<String> KEYS =
-      List.of("source", "upload", "from", "to", "exclude", "useRecorded");
+      List.of("source", "upload", "from", "to", "zone", "exclude", "incidents", "useRecorded");
 
   /** The keys under which a user of the command line might send a URL or a path. */
   private static final Set<String> LOCATION_KEYS =
@@ -56,6 +66,7 @@ final class HistoryField {
             source(sources),
             text("from"),
             text("to"),
+            zone(),
             incidents(),
             usesRecorded.asBoolean(),
             OptionStyle.FIELDS);
@@ -63,11 +74,15 @@ final class HistoryField {
     return request;
   }
 
-  /** The value to store with a job, which has only the name of an upload. */
+  /** The value to store with a job, which has only the names of uploaded files. */
   JsonNode stored() {
     ObjectNode copy = fields.deepCopy();
-    if (copy.get("upload") instanceof ObjectNode upload) {
-      upload.retain("name");
+    for (String key : List.of("upload", "incidents")) {
+      for (JsonNode each : oneOrMany(copy, key)) {
+        if (each instanceof ObjectNode file) {
+          file.retain("name");
+        }
+      }
     }
     return copy;
   }
@@ -85,23 +100,72 @@ final class HistoryField {
 
   private HistorySource source(HistorySources sources) {
     Optional<String> name = text("source");
-    if (name.isPresent() == fields.hasNonNull("upload")) {
+    List<NamedFile> uploads = files("upload");
+    if (name.isEmpty() == uploads.isEmpty()) {
       throw HttpProblem.badRequest(
-          "history needs either source, the name of a configured server, or upload, an OpenMetrics file");
+          "history needs either source, the name of a configured server, or upload, a file with samples");
     }
     if (name.isPresent()) {
       return new HistorySource.Server(sources.client("history.source", name.get()));
     }
-    JsonNode upload = fields.path("upload");
-    if (!upload.path("name").asText().matches("\\P{Cc}{1,500}")
-        || !upload.path("text").isTextual()) {
-      throw HttpProblem.badRequest(
-          "history.upload must be an object with the name and the text of an OpenMetrics file; a server reads no path");
-    }
-    return OpenMetricsDump.ofText(upload.path("name").asText(), upload.path("text").asText());
+    return HistoryFiles.ofUploads(
+        uploads.stream().map(each -> Map.entry(each.label(), each.bytes())).toList());
   }
 
-  private List<HistoryRequest.KnownIncident> incidents() {
+  private List<NamedFile> files(String key) {
+    List<NamedFile> files = new ArrayList<>();
+    for (JsonNode each : oneOrMany(fields, key)) {
+      NamedFile file =
+          new NamedFile(
+              each.path("name").asText(),
+              each.path("text").textValue(),
+              each.path("base64").textValue());
+      if (!file.label().matches("\\P{Cc}{1,500}")
+          || (file.text() == null) == (file.base64() == null)) {
+        throw HttpProblem.badRequest(
+            "history.%s must be an object with the name and the text or base64 of a file, or a list of these; a server reads no path"
+                .formatted(key));
+      }
+      files.add(file);
+    }
+    return files;
+  }
+
+  private static Iterable<JsonNode> oneOrMany(ObjectNode parent, String key) {
+    if (!parent.hasNonNull(key)) {
+      return List.of();
+    }
+    JsonNode value = parent.get(key);
+    return value.isArray() ? value : List.of(value);
+  }
+
+  private Optional<ZoneId> zone() {
+    Optional<String> name = text("zone");
+    Optional<ZoneId> zone = name.flatMap(TimeZones::of);
+    if (name.isPresent() && zone.isEmpty()) {
+      throw HttpProblem.badRequest(
+          "history.zone must be a unique time zone, such as UTC, +01:00 or Europe/Paris");
+    }
+    return zone;
+  }
+
+  private HistoryRequest.Incidents incidents() {
+    IncidentTimes times = new IncidentTimes(zone().orElse(null), Instant.now());
+    excluded().forEach(times::addLine);
+    List<TimelineFile> documents = new ArrayList<>();
+    try {
+      for (NamedFile each : files("incidents")) {
+        documents.addAll(TimelineFile.decodeAll(each.label(), each.bytes(), null));
+        TimelineReader.checkSize(documents);
+      }
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems());
+    }
+    times.addFiles(documents);
+    return times.incidents();
+  }
+
+  private List<HistoryRequest.KnownIncident> excluded() {
     JsonNode windows = fields.path("exclude");
     if (fields.hasNonNull("exclude") && !windows.isArray()) {
       throw HttpProblem.badRequest("history.exclude must be a list of FROM..TO strings");

@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.alerts.backtest.MemoryLimit;
-import dev.skew.alerts.history.OpenMetricsDump;
+import dev.skew.alerts.history.HistoryFiles;
 import dev.skew.alerts.history.ScriptedServer;
 import dev.skew.serve.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -161,7 +162,7 @@ class BacktestCommandTest {
 
   @Test
   void readingAFileStopsAtTheMemoryLimit() {
-    assertThatThrownBy(() -> OpenMetricsDump.ofFile(Path.of(dump)).read(new MemoryLimit(100, 0)))
+    assertThatThrownBy(() -> HistoryFiles.of(List.of(Path.of(dump))).read(new MemoryLimit(100, 0)))
         .hasMessageContaining("memory limit");
   }
 

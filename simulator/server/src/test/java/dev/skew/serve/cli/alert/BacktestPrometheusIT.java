@@ -103,8 +103,8 @@ class BacktestPrometheusIT {
         "groups: [{name: g, rules: [{alert: Deep, expr: depth > 5, for: 2m}]}]");
     String to = String.valueOf(start + 1800);
 
-    Terminal.Answer answer =
-        backtest("http://ann:s3cret@" + address + "/prom", "--from=" + start, "--to=" + to);
+    String url = "http://ann:s3cret@" + address + "/prom";
+    Terminal.Answer answer = backtest(url, "--from=" + start, "--to=" + to, "--no-cache");
 
     assertThat(query("depth[30m]", to).path("error").asText()).contains("too many samples");
     assertThat(answer.exitCode()).as(answer.err()).isZero();
@@ -113,6 +113,11 @@ class BacktestPrometheusIT {
     assertThat(firings.at("/0/labels/queue").asText()).isEqualTo("1");
     assertThat(millis(firings.at("/0/from"))).isEqualTo(1000 * (start + 13 * 60));
     assertThat(millis(firings.at("/0/to"))).isEqualTo(1000 * (start + 21 * 60));
+    assertThat(directory.resolve("cache")).doesNotExist();
+    for (int run = 0; run < 2; run++) {
+      assertThat(backtest(url, "--from=" + start, "--to=" + to).out()).isEqualTo(answer.out());
+      assertThat(directory.resolve("cache/history")).isNotEmptyDirectory();
+    }
     assertAConfiguredSourceGives((ObjectNode) JSON.readTree(answer.out()));
   }
 
@@ -307,7 +312,9 @@ class BacktestPrometheusIT {
             "--format=json",
             "--prometheus",
             url);
-    return Terminal.real().type(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+    return Terminal.real()
+        .cachingIn(directory.resolve("cache"))
+        .type(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
   }
 
   private void start(String config, String webConfig) throws Exception {

@@ -1,16 +1,19 @@
 package dev.skew.serve.http.job;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.alerts.report.Gate;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.http.Contract;
 import dev.skew.serve.http.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -163,6 +166,37 @@ class TuningEndpointsIT {
         .contains("needs no plan");
     assertThat(server.post("/api/tuning-plans", "{\"require\": \"recall>=1\"}").toString())
         .contains("remove require");
+  }
+
+  @Test
+  void aBacktestTakesSeveralUploadsAndIncidentDocuments() {
+    String csv = "Time,up\n2024-06-03 02:00,1\n2024-06-03 02:01,0\n";
+    Map<String, ?> history =
+        Map.of(
+            "zone",
+            "+02:00",
+            "upload",
+            List.of(
+                Map.of(
+                    "name", "a", "base64", Base64.getEncoder().encodeToString(csv.getBytes(UTF_8))),
+                Map.of("name", "b", "text", "{__name__=\"up\"} 1 1717372920000")),
+            "incidents",
+            List.of(Map.of("name", "c", "text", "Title,Start,End\nJam,2024-06-03 02:00,02:05")));
+    String body =
+        JsonText.of(
+            Map.of(
+                "rules",
+                "groups: [{name: g, rules: [{alert: A, expr: up == 0}]}]",
+                "history",
+                history));
+
+    JsonNode status =
+        server.awaitJob("/api/backtests/" + server.post("/api/backtests", body).get("id").asText());
+
+    assertThat(status.at("/result/rules/0/firings/0/to").asText())
+        .isEqualTo("2024-06-03T00:02:00Z");
+    assertThat(status.at("/result/rules/0/firings/0/excluded").asBoolean()).isTrue();
+    assertThat(status.toString()).contains("# Jam").doesNotContain("Title,Start", "base64");
   }
 
   @Test
