@@ -168,7 +168,9 @@ public final class TuneCommand extends CliCommand {
           "Directory that keeps simulated runs for later tunings (default: skew/runs in your cache directory).")
   private @Nullable Path cacheDirectory;
 
-  @Option(names = "--no-cache", description = "Simulate every run, and keep none.")
+  @Option(
+      names = "--no-cache",
+      description = "Simulate every run, download all history, and keep neither.")
   private boolean skipsCache;
 
   @Option(
@@ -258,8 +260,7 @@ public final class TuneCommand extends CliCommand {
         new TuneRequest.NoiseSources(
             rates(),
             Optional.ofNullable(quietSeeds).map(each -> Seeds.of(each.first(), each.last())),
-            scenarios.isDryRun() ? Optional.empty() : history.request(console),
-            scenarios.isDryRun() ? SearchPolicy.DEFAULT : policy.read()),
+scenarios.isDryRun() ? Optional.empty() : history.request(console, services, skipsCache), scenarios.isDryRun() ? SearchPolicy.DEFAULT : policy.read()),
         gate(),
         OptionStyle.FLAGS);
   }
