@@ -42,7 +42,7 @@ final class AlertChecks {
     this.identity = rule.identity(series);
     this.versions = versions;
     this.isComputed =
-        RuleInputs.ofNamesakes(rule)
+        AlertInputs.ofNamesakes(rule)
             .parts(Expr.class)
             .anyMatch(each -> each instanceof Expr.Call || each instanceof Expr.Aggregate);
   }

@@ -83,7 +83,7 @@ public record HistoryExport(
 
   private Result tests(TestedRule tested, List<String> ruleFiles) throws NoTestException {
     if (moments.isEmpty()) {
-      throw new NoTestException("the history has no incident that it catches, and no near miss");
+      throw new NoTestException("the tuning found no deciding incident, fault or near miss");
     }
     StringBuilder text = new StringBuilder(header(tested, ruleFiles));
     List<String> omissions = new ArrayList<>();

@@ -39,7 +39,7 @@ final class MomentWriter {
   /** An item of {@code tests}. */
   static String test(TestedRule rule, Moment moment) throws NoTestException {
     TestClock.requireMovable(
-        RuleInputs.of(rule, moment.range(), 0, each -> each instanceof Rule.Alerting));
+        AlertInputs.of(rule, moment.range(), 0, each -> each instanceof Rule.Alerting));
     try {
       return new MomentWriter(rule, moment, RecordedOutcome.of(rule, moment)).test();
     } catch (PromqlException | HistoryException e) {
@@ -49,7 +49,7 @@ final class MomentWriter {
 
   /** Tests the recording rules too if it can, and otherwise takes their output as the input. */
   private String test() throws NoTestException {
-    RuleInputs raw =
+    AlertInputs raw =
         inputs(
             each ->
                 settings.evaluatesRecordingRules()
@@ -61,30 +61,30 @@ final class MomentWriter {
       if (raw.rules().noneMatch(Rule.Recording.class::isInstance)) {
         throw e;
       }
-      RuleInputs direct = inputs(each -> false);
+      AlertInputs direct = inputs(each -> false);
       return YamlText.comment(
               "This test starts from the output of the recording rules, and does not cover them.")
           + test(direct, choice(direct, choice.withRuleOutput()));
     }
   }
 
-  private RuleInputs inputs(Predicate<Rule> isRecomputed) {
-    return RuleInputs.of(
+  private AlertInputs inputs(Predicate<Rule> isRecomputed) {
+    return AlertInputs.of(
         rule,
         outcome.checked(),
         settings.lookbackMillis(),
         each -> each instanceof Rule.Alerting || isRecomputed.test(each));
   }
 
-  private SeriesChoice choice(RuleInputs inputs, SeriesSource source) throws NoTestException {
-    Excerpt all = inputs.from(source);
+  private SeriesChoice choice(AlertInputs inputs, SeriesSource source) throws NoTestException {
+    Excerpt all = inputs.from(source, outcome.series());
     if (all.size() == 0) {
       throw new NoTestException("the rule selects no recorded series then");
     }
     return new SeriesChoice(rule, inputs, outcome, settings.engine(moment.history().memory()), all);
   }
 
-  private String test(RuleInputs inputs, SeriesChoice choice) throws NoTestException {
+  private String test(AlertInputs inputs, SeriesChoice choice) throws NoTestException {
     TestClock.requireMovable(inputs);
     if (inputs.times().millis() > MAX_READ_MILLIS) {
       throw new NoTestException(

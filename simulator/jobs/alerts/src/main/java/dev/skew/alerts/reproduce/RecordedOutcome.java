@@ -73,8 +73,8 @@ record RecordedOutcome(
     long from = Math.max(whole.range().fromMillis(), moment.range().fromMillis() - LEAD_MILLIS);
     TimeRange range = new TimeRange(from, moment.range().toMillis());
     TimeRange warmedUp = new TimeRange(from - LEAD_MILLIS, range.toMillis());
-    RuleInputs inputs =
-        RuleInputs.of(rule, warmedUp, whole.settings().lookbackMillis(), each -> true);
+    AlertInputs inputs =
+        AlertInputs.of(rule, warmedUp, whole.settings().lookbackMillis(), each -> true);
     TimeRanges times = inputs.times().union(TimeRanges.of(warmedUp));
     SeriesSource clipped =
         (matchers, fromMillis, toMillis) ->

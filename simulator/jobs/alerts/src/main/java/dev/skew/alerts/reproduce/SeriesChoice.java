@@ -20,7 +20,7 @@ final class SeriesChoice {
   private static final int MAX_PASSES = 24;
 
   private final TestedRule rule;
-  private final RuleInputs inputs;
+  private final AlertInputs inputs;
   private final RecordedOutcome outcome;
   private final PromqlEngine engine;
   private final Excerpt all;
@@ -28,7 +28,7 @@ final class SeriesChoice {
 
   SeriesChoice(
       TestedRule rule,
-      RuleInputs inputs,
+      AlertInputs inputs,
       RecordedOutcome outcome,
       PromqlEngine engine,
       Excerpt all) {

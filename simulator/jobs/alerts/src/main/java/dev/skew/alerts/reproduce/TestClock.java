@@ -35,7 +35,7 @@ record TestClock(long originMillis, boolean shiftsTimestamps) {
       Set.of("day_of_month", "day_of_year", "days_in_month", "month", "year");
 
   /** Rejects rules whose result depends on a time that a test cannot have. */
-  static void requireMovable(RuleInputs inputs) throws NoTestException {
+  static void requireMovable(AlertInputs inputs) throws NoTestException {
     Optional<String> date = functions(inputs).filter(DATE_FUNCTIONS::contains).findFirst();
     if (date.isPresent()) {
       throw new NoTestException(
@@ -60,7 +60,7 @@ record TestClock(long originMillis, boolean shiftsTimestamps) {
    *
    * @param needed from the first sample to the last evaluation
    */
-  static TestClock of(RuleInputs inputs, TimeRange needed, long intervalMillis) {
+  static TestClock of(AlertInputs inputs, TimeRange needed, long intervalMillis) {
     long period =
         LongStream.concat(
                 functions(inputs)
@@ -74,7 +74,7 @@ record TestClock(long originMillis, boolean shiftsTimestamps) {
         functions(inputs).anyMatch(name -> name.equals("time") || name.equals("timestamp")));
   }
 
-  private static Stream<String> functions(RuleInputs inputs) {
+  private static Stream<String> functions(AlertInputs inputs) {
     return inputs.parts(Expr.Call.class).map(call -> call.function().name());
   }
 

@@ -64,7 +64,7 @@ record TestedRule(Rule.Alerting alert, RuleGroup group, List<RuleGroup> groups) 
 
   /** The groups that decide the alerts of its name, which promtool must evaluate in this order. */
   List<String> groupOrder() throws NoTestException {
-    RuleInputs inputs = RuleInputs.ofNamesakes(this);
+    AlertInputs inputs = AlertInputs.ofNamesakes(this);
     List<String> names = inputs.groups().stream().map(RuleGroup::name).toList();
     boolean readsRules = !inputs.rules().allMatch(rule -> rule.name().equals(alert.name()));
     if (!readsRules || names.size() == 1) {

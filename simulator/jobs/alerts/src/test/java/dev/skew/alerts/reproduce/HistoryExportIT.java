@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HistoryExportIT {
   private static final String RULE_FILE = "rules [1].yml";
 
-  @TempDir Path directory;
+  private Path directory;
+
+  @BeforeEach
+  void useDirectory(@TempDir Path temporary) {
+    directory = temporary;
+  }
 
   @BeforeAll
   static void requirePromtool() throws InterruptedException {
@@ -69,6 +75,19 @@ class HistoryExportIT {
     RecordedCase recorded = ofAlert("x > 100 + scalar(avg(x))").withPods(10).concerning("pod", "7");
 
     assertThat(passing(recorded).lines().filter(line -> line.contains("- series:"))).hasSize(20);
+  }
+
+  @Test
+  void theNearMissOfAnExcludedSeriesFailsWithoutTheExclusion() throws Exception {
+    RecordedCase recorded = ofAlert("x{pod!=\"7\"} > 50").withPods(10).concerning("pod", "7");
+    Files.writeString(
+        directory.resolve("tests.yml"), recorded.export(RULE_FILE).text().orElseThrow());
+    Files.writeString(directory.resolve(RULE_FILE), recorded.rules());
+    promtool();
+
+    Files.writeString(directory.resolve(RULE_FILE), ofAlert("x > 50").rules());
+
+    assertThatThrownBy(this::promtool).hasMessageContaining("got:");
   }
 
   @Test

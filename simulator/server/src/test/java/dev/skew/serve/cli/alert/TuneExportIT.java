@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +20,12 @@ class TuneExportIT {
       "groups: [{name: press, rules: [{alert: Queue, expr: sheets > 100, for: 1m, labels: {severity: page}}]}]";
   private static final int DAY_MINUTES = 1440;
 
-  @TempDir Path directory;
+  private Path directory;
+
+  @BeforeEach
+  void useDirectory(@TempDir Path temporary) {
+    directory = temporary;
+  }
 
   @Test
   void testsOfWrittenRulesFailOnTheOldOnes() throws IOException {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * The rules and samples that decide the state of an alert in a range. Unlike a plan for a download,
  * it leaves out the time that an {@code offset} skips.
  */
-final class RuleInputs {
+final class AlertInputs {
   private record Read(List<LabelMatcher> matchers, TimeRange range) {}
 
   private final List<RuleGroup> all;
@@ -38,7 +38,7 @@ final class RuleInputs {
   private final List<Read> reads = new ArrayList<>();
   private final List<Expr> expressions = new ArrayList<>();
 
-  private RuleInputs(List<RuleGroup> all, long lookbackMillis, Predicate<Rule> isEvaluated) {
+  private AlertInputs(List<RuleGroup> all, long lookbackMillis, Predicate<Rule> isEvaluated) {
     this.all = all;
     this.lookbackMillis = lookbackMillis;
     this.isEvaluated = isEvaluated;
@@ -49,16 +49,16 @@ final class RuleInputs {
    *
    * @param isEvaluated false for a rule whose output is itself an input
    */
-  static RuleInputs of(
+  static AlertInputs of(
       TestedRule rule, TimeRange range, long lookbackMillis, Predicate<Rule> isEvaluated) {
-    RuleInputs inputs = new RuleInputs(rule.groups(), lookbackMillis, isEvaluated);
+    AlertInputs inputs = new AlertInputs(rule.groups(), lookbackMillis, isEvaluated);
     inputs.addRule(rule.group(), rule.alert(), range);
     return inputs;
   }
 
   /** The inputs of all rules that have the name of a rule, for a single evaluation. */
-  static RuleInputs ofNamesakes(TestedRule rule) {
-    RuleInputs inputs = new RuleInputs(rule.groups(), 0, each -> true);
+  static AlertInputs ofNamesakes(TestedRule rule) {
+    AlertInputs inputs = new AlertInputs(rule.groups(), 0, each -> true);
     for (RuleGroup group : rule.groups()) {
       group.rules().stream()
           .filter(each -> each.name().equals(rule.alert().name()))
@@ -132,13 +132,20 @@ final class RuleInputs {
     return new TimeRanges(reads.stream().map(Read::range).toList());
   }
 
-  /** The selected series that have samples, without the stored output of evaluated rules. */
-  Excerpt from(SeriesSource history) {
+  /**
+   * The selected series that have samples, without the stored output of evaluated rules.
+   *
+   * @param concerned series with these labels count even if a selector excludes them, so that a
+   *     test can show the exclusion
+   */
+  Excerpt from(SeriesSource history, Labels concerned) {
     SeriesSource source = new RecomputedSeries(history, Excerpt.EMPTY, rules().toList());
     Map<Labels, Excerpt.Clipped> selected = new TreeMap<>();
     for (Read read : reads) {
       TimeRange range = read.range();
-      for (Series each : source.select(read.matchers(), range.fromMillis(), range.toMillis())) {
+      List<LabelMatcher> matchers =
+          read.matchers().stream().filter(each -> !excludes(each, concerned)).toList();
+      for (Series each : source.select(matchers, range.fromMillis(), range.toMillis())) {
         selected.merge(
             each.labels(), new Excerpt.Clipped(each, TimeRanges.of(range)), Excerpt.Clipped::union);
       }
@@ -146,5 +153,10 @@ final class RuleInputs {
     List<Series> series = new ArrayList<>(selected.values());
     series.removeIf(each -> Excerpt.samplesOf(each).withoutStale().isEmpty());
     return new Excerpt(series);
+  }
+
+  private static boolean excludes(LabelMatcher matcher, Labels labels) {
+    boolean isExclusion = matcher.matches("");
+    return isExclusion && !matcher.matches(labels.withoutName().get(matcher.name()));
   }
 }
