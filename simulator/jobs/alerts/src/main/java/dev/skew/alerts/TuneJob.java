@@ -10,6 +10,7 @@ import dev.skew.alerts.context.JobContext;
 import dev.skew.alerts.context.JobObserver;
 import dev.skew.alerts.history.HistoryReader;
 import dev.skew.alerts.history.HistoryRequest;
+import dev.skew.alerts.overlay.Overlays;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.WiringReport;
 import dev.skew.alerts.trial.RoutineRates;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Evaluates alert rules against simulated faults. Planning is a step of its own, so that a caller
@@ -228,6 +230,8 @@ public final class TuneJob {
   private History load(HistoryRequest history, JobContext context) {
     List<RuleGroup> groups = new ArrayList<>(rules.groups());
     against.ifPresent(old -> groups.addAll(old.groups()));
+    Stream.concat(Stream.of(rules), against.stream())
+        .forEach(each -> groups.addAll(Overlays.extraReads(each, setup.adoption())));
     setup.experiments().stream()
         .findFirst()
         .ifPresent(first -> groups.addAll(first.scenario().builtInRules()));

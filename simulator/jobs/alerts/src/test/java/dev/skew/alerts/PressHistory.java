@@ -1,8 +1,8 @@
 package dev.skew.alerts;
 
 import dev.skew.alerts.context.OptionStyle;
-import dev.skew.alerts.history.HistoryRequest;
 import dev.skew.alerts.history.HistoryFiles;
+import dev.skew.alerts.history.HistoryRequest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

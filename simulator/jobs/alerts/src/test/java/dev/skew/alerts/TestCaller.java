@@ -18,7 +18,7 @@ public final class TestCaller implements JobObserver {
   final AtomicInteger simulations = new AtomicInteger();
   volatile boolean cancels;
 
-  JobContext context() {
+  public JobContext context() {
     return context(Workers.CALLER);
   }
 

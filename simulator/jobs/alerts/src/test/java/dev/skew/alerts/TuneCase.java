@@ -59,8 +59,8 @@ final class TuneCase {
   private boolean allowsAssumed;
   private boolean adopts = true;
   private boolean isDetailed;
-  private Optional<HistoryRequest> history = Optional.empty();
   private SearchPolicy policy = SearchPolicy.DEFAULT;
+  private Optional<HistoryRequest> history = Optional.empty();
 
   /** A report in one format, and whether its gate passes. */
   record Printed(String text, boolean isMet) {}
@@ -151,12 +151,12 @@ final class TuneCase {
   }
 
   TuneCase history(PressHistory recorded, List<String> incidents) {
-    history = Optional.of(recorded.request(incidents));
-    return this;
+    return history(recorded.request(incidents), SearchPolicy.DEFAULT);
   }
 
-  TuneCase policy(SearchPolicy other) {
-    policy = other;
+  TuneCase history(HistoryRequest request, SearchPolicy terms) {
+    history = Optional.of(request);
+    policy = terms;
     return this;
   }
 

@@ -24,8 +24,16 @@ final class HistoryAdvice {
         .toList();
   }
 
-  /** Why a rule that is noisy on the history has no proposal. */
+  /** What to do about a defect for which the history has no proposal. */
   static Optional<String> obstacle(RuleHistory history) {
+    if (history.verdict().kind() == Verdict.Kind.MISSED && history.proposals().isEmpty()) {
+      return history
+          .response()
+          .map(
+              each ->
+                  each.reason()
+                      + "; lower the threshold or its guard, or add a rule that needs no minimum of traffic, such as a ratio or a probe");
+    }
     if (history.verdict().kind() != Verdict.Kind.NOISY
         || !history.proposals().isEmpty()
         || history.search().isEmpty()) {

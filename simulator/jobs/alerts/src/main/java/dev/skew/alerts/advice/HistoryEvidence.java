@@ -104,6 +104,7 @@ final class HistoryEvidence {
             HistoryStudy.of(
                 evidence.backtest,
                 evidence.rules.ruleSet(),
+                setup.adoption(),
                 recorded.policy(),
                 recorded.observer()));
       }

@@ -1,6 +1,7 @@
 package dev.skew.alerts.advice;
 
 import dev.skew.alerts.advice.AlertJudging.Judgment;
+import dev.skew.alerts.overlay.RuleResponse;
 import dev.skew.alerts.threshold.RuleHistory;
 import dev.skew.alerts.trial.RuleRuns;
 import dev.skew.alerts.trial.TrialOutcome;
@@ -38,8 +39,11 @@ record HistoryJudging(RuleRuns runs, RuleShape shape, RuleHistory history) {
     if (!runs.isSimulated()) {
       return new Judgment(simulated.facts().measured(), recorded);
     }
-    if (isContradicted(own)) {
-      return new Judgment(simulated.facts().measured(), recorded.with(RuleRuns.Credit.NONE));
+    if (isContradicted(own) || isOverruled(simulated)) {
+      boolean isAssumed = history.response().filter(RuleResponse::isAssumed).isPresent();
+      return new Judgment(
+          isAssumed ? simulated.facts() : simulated.facts().measured(),
+          recorded.with(RuleRuns.Credit.NONE));
     }
     return new Judgment(simulated.facts(), worseOf(own, recorded));
   }
@@ -63,6 +67,22 @@ record HistoryJudging(RuleRuns runs, RuleShape shape, RuleHistory history) {
         runs.score().isAlwaysFiring() && history.verdict().kind() != Kind.ALWAYS_FIRES;
     return firesOnlyThere
         || (!simulated.isLogicError() && shape.dependsOnSize() && hasOtherLevel());
+  }
+
+  /**
+   * Whether faults on the recorded traffic replace the simulated ones. A team's own system stands
+   * for its usual traffic, so it is overruled only if the rule is blind for most of the time.
+   */
+  private boolean isOverruled(Judgment simulated) {
+    if (history.response().isEmpty() || simulated.verdict().isLogicError()) {
+      return false;
+    }
+    double firedShare = history.response().get().firedShare();
+    if (simulated.facts().isOnOwnSystem() || !simulated.facts().isPlanned()) {
+      return firedShare < 0.5
+          || (shape.dependsOnSize() && simulated.verdict().detected().isEmpty());
+    }
+    return firedShare < 1 || shape.dependsOnSize();
   }
 
   private boolean hasOtherLevel() {

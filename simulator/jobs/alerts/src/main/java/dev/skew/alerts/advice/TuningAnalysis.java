@@ -205,7 +205,12 @@ final class TuningAnalysis {
         advisor.note(
             "not changed: a better setting would merge or swap severity tiers with " + tiersOf(i));
       }
-      collect(i, Observation::notes).forEach(advisor::note);
+      if (judged
+          .history(i)
+          .filter(each -> !each.isExercised() && each.verdict().kind().isProblem())
+          .isEmpty()) {
+        collect(i, Observation::notes).forEach(advisor::note);
+      }
       Optional<Advice> advice =
           repaired.get(i).isPresent() ? advisor.writable(repaired.get(i).get()) : chosen.get(i);
       results.add(advisor.result(names.get(i), advice, delivery(i, advisor)));

@@ -90,7 +90,7 @@ public record UntestedRule(
       RuleTuning rule = each.cause == Cause.SKIPPED ? null : studied.get(each.rule);
       if (rule == null) {
         untested.add(each);
-      } else if (rule.history().orElseThrow().search().isEmpty()) {
+      } else if (!rule.history().orElseThrow().isExercised()) {
         untested.add(new UntestedRule(each.rule, each.cause, rule.verdict().reason()));
       }
     }

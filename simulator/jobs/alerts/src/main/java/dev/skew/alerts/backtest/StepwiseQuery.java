@@ -26,7 +26,8 @@ public record StepwiseQuery(
   /** The same with the labels of each part. */
   public Stream<PromqlResult.Points> seriesBetween(long fromMillis, long toMillis) {
     try {
-return new ShardedQuery(engine, source, expression, stepMillis).between(fromMillis, toMillis).stream();
+      return new ShardedQuery(engine, source, expression, stepMillis)
+          .between(fromMillis, toMillis).stream();
     } catch (PromqlException e) {
       long steps = (toMillis - fromMillis) / stepMillis;
       if (steps < 1) {

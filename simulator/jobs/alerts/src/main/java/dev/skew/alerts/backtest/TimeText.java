@@ -22,7 +22,7 @@ public final class TimeText {
 
   /** A range as it is written in a list of incidents, widened to whole minutes. */
   public static String window(TimeRange range) {
-    return (minute(range.fromMillis()) + ".." + minute(range.toMillis() + MINUTE_MILLIS - 1))
+    return (minute(range.fromMillis()) + "Z.." + minute(range.toMillis() + MINUTE_MILLIS - 1) + "Z")
         .replace(' ', 'T');
   }
 

@@ -8,6 +8,7 @@ import dev.skew.alerts.advice.UntestedRule;
 import dev.skew.alerts.report.Requirement.RequirementResult;
 import dev.skew.alerts.report.Requirement.Status;
 import dev.skew.alerts.threshold.HistoryStudy;
+import dev.skew.alerts.threshold.RuleHistory;
 import dev.skew.alerts.trial.NamedFault;
 import dev.skew.alerts.trial.Score;
 import dev.skew.observe.lint.DeliveryCheck;
@@ -54,7 +55,11 @@ public record Gate(
       return List.of();
     }
     List<RuleTuning> evaluated = FaultResponse.evaluated(tuning.rules(), untested);
-    List<RuleTuning> assumed = evaluated.stream().filter(each -> !counts(each)).toList();
+    List<RuleTuning> assumed =
+        tuning.rules().stream()
+            .filter(each -> evaluated.contains(each) || each.isTestedOnHistory())
+            .filter(each -> !counts(each))
+            .toList();
     List<RequirementResult> results = new ArrayList<>();
     List<GroupResult> tested =
         tuning.groups().stream().filter(each -> isTested(each, untested)).toList();
@@ -66,7 +71,7 @@ public record Gate(
       List<RequirementResult> recorded =
           tuning
               .history()
-              .map(study -> new HistoryGate(study, isRouted).evaluate(each))
+              .map(study -> new HistoryGate(study, this).evaluate(each))
               .orElse(List.of());
       results.addAll(recorded);
       if (tested.isEmpty() && recorded.isEmpty()) {
@@ -117,7 +122,7 @@ public record Gate(
         untested.stream().map(each -> each.rule() + ": " + each.reason()).toList();
     List<String> bindings =
         assumed.stream()
-            .filter(each -> !each.isTestedOnHistory())
+            .filter(each -> each.history().filter(RuleHistory::isTestedWithoutAssumption).isEmpty())
             .map(each -> each.name() + ": " + String.join(", ", each.facts().assumedMetrics()))
             .toList();
     return Stream.concat(

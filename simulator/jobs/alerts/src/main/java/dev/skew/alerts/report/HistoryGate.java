@@ -1,5 +1,6 @@
 package dev.skew.alerts.report;
 
+import dev.skew.alerts.overlay.Overlay;
 import dev.skew.alerts.threshold.HistoryStudy;
 import dev.skew.alerts.threshold.Tally;
 import dev.skew.alerts.trial.Score;
@@ -7,19 +8,43 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * Checks requirements on the recorded history.
- *
- * @param isRouted whether notifications count instead of firing alerts
- */
-record HistoryGate(HistoryStudy study, boolean isRouted) {
+/** Checks requirements on the recorded history. */
+record HistoryGate(HistoryStudy study, Gate gate) {
 
   /** Empty if the history says nothing about the requirement. */
   List<Requirement.RequirementResult> evaluate(Requirement requirement) {
+    List<Requirement.RequirementResult> results = new ArrayList<>(asRecorded(requirement));
+    if (requirement.isPerFault()) {
+      study.overlays().stream()
+          .filter(each -> gate.allowsAssumed() || !each.isAssumed())
+          .forEach(each -> results.add(withFault(requirement, each)));
+    }
+    return results;
+  }
+
+  private Requirement.RequirementResult withFault(Requirement requirement, Overlay overlay) {
+    int detected = counted(requirement, overlay.fired(), overlay.notified(), overlay.paged());
+    Requirement.RequirementResult result =
+        requirement.evaluate(
+            overlay.name(),
+            detection(overlay.delaySeconds().subList(0, detected), overlay.trials()));
+    if (detected == overlay.trials()) {
+      return result;
+    }
+    return result.isMet() || overlay.isComplete()
+        ? result.explainedBy(List.of(overlay.summary()))
+        : new Requirement.RequirementResult(
+            result.subject(),
+            Requirement.Status.NOT_TESTED,
+            result.measured(),
+            List.of(overlay.summary()));
+  }
+
+  private List<Requirement.RequirementResult> asRecorded(Requirement requirement) {
     if (!study.hasTestedRule()) {
       return List.of();
     }
-    Tally tally = counted(requirement);
+    Tally tally = counted(requirement, study.fired(), study.notified(), study.paged());
     if (requirement.measure() == Requirement.Measure.FALSE_PAGES) {
       return List.of(
           requirement.result(
@@ -46,11 +71,11 @@ record HistoryGate(HistoryStudy study, boolean isRouted) {
             .explainedBy(missed));
   }
 
-  private Tally counted(Requirement requirement) {
+  private <T> T counted(Requirement requirement, T fired, T notified, T paged) {
     if (requirement.measure() == Requirement.Measure.PAGE_RECALL) {
-      return study.paged();
+      return paged;
     }
-    return isRouted ? study.notified() : study.fired();
+    return gate.isRouted() ? notified : fired;
   }
 
   private static Score.Detection detection(List<Double> sortedDelays, int total) {

@@ -22,6 +22,7 @@ final class HistoryJson {
         .putRounded("pageBudgetPerWeek", study.policy().pagesPerWeek());
     tally(json.putObject("all"), study.fired());
     tally(json.putObject("paged"), study.paged());
+    json.putObjects("overlays", study.overlays(), (fields, each) -> each.writeTo(fields));
     json.putObjects(
         "incidents",
         study.incidents(),

@@ -5,6 +5,7 @@ import dev.skew.alerts.advice.Tuning.RuleTuning;
 import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.alerts.backtest.TimeText;
+import dev.skew.alerts.overlay.Overlay;
 import dev.skew.alerts.threshold.HistoryStudy;
 import dev.skew.alerts.threshold.ProbableIncident;
 import dev.skew.alerts.threshold.RuleHistory;
@@ -41,7 +42,27 @@ record HistorySections(Tuning tuning, HistoryStudy study, TuneVerdicts verdicts)
   }
 
   List<TuneSection> all() {
-    return List.of(settings(), probableIncidents(), incidents(), recorded());
+    List<TuneSection> all =
+        new ArrayList<>(List.of(settings(), probableIncidents(), incidents(), recorded()));
+    TuneSection faults = TuneSection.of("Faults on the recorded traffic");
+    all.add(faults);
+    for (Overlay each : study.overlays()) {
+      faults.addParagraph(each.summary());
+      if (verdicts.isDetailed() || (each.paged() > 0 && each.paged() < each.trials())) {
+        all.add(byHour(each));
+      }
+    }
+    return all;
+  }
+
+  /** The name of the service is the user's text, and so stays out of the title. */
+  private static TuneSection byHour(Overlay overlay) {
+    return new TuneSection(
+        "The smallest failure that pages",
+        overlay.columns(),
+        overlay.rows(),
+        List.of("For " + overlay.name() + ". A dash marks an hour that was not tried."),
+        List.of());
   }
 
   /** The trade-off of each rule that has one. */

@@ -19,6 +19,7 @@ record DataDefects(RuleContext context) {
     return context
         .result()
         .failure()
+        .filter(error -> context.result().tested().isEmpty())
         .map(error -> Verdict.of(Verdict.Kind.FAILS_TO_EVALUATE, "on the history: " + error))
         .or(
             () ->

@@ -15,6 +15,10 @@ record Form(Optional<Baseline> baseline, Optional<LabelMatcher> exclusion) {
 
   static final Form AS_WRITTEN = new Form(Optional.empty(), Optional.empty());
 
+  private static final double EXCLUSION_COST = 0.5;
+  private static final double BASELINE_COST = 0.7;
+  private static final double LESS_PREFERRED_COST = 0.05;
+
   static Form comparingWith(Baseline baseline) {
     return new Form(Optional.of(baseline), Optional.empty());
   }
@@ -40,7 +44,7 @@ record Form(Optional<Baseline> baseline, Optional<LabelMatcher> exclusion) {
   /** How many false pages it must save to be worth the larger change. */
   double cost() {
     return baseline
-        .map(each -> 1 + 0.1 * Baseline.ALL.indexOf(each))
-        .orElse(exclusion.isPresent() ? 0.7 : 0);
+        .map(each -> BASELINE_COST + LESS_PREFERRED_COST * Baseline.ALL.indexOf(each))
+        .orElse(exclusion.isPresent() ? EXCLUSION_COST : 0);
   }
 }

@@ -7,7 +7,11 @@ import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.RuleResult;
 import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.alerts.context.JobObserver;
+import dev.skew.alerts.overlay.Overlay;
+import dev.skew.alerts.overlay.Overlays;
+import dev.skew.alerts.overlay.RuleResponse;
 import dev.skew.alerts.verdict.Verdict;
+import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.time.Duration;
@@ -30,6 +34,7 @@ public record HistoryStudy(
     Periods periods,
     List<ListedIncident> incidents,
     List<RuleHistory> rules,
+    List<Overlay> overlays,
     Tally fired,
     Tally notified,
     Tally paged) {
@@ -43,7 +48,11 @@ public record HistoryStudy(
    * @param backtest of these rules, with {@link #INCIDENT_MARGIN_MILLIS} around its incidents
    */
   public static HistoryStudy of(
-      Backtest backtest, RuleSet ruleSet, SearchPolicy policy, JobObserver observer) {
+      Backtest backtest,
+      RuleSet ruleSet,
+      Adoption adoption,
+      SearchPolicy policy,
+      JobObserver observer) {
     History history = backtest.history();
     Periods periods = Periods.of(history.range(), policy.holdout());
     List<RuleContext> contexts =
@@ -58,7 +67,9 @@ public record HistoryStudy(
             contexts.stream()
                 .filter(each -> !ruleSet.unsent().containsKey(each.rule().name()))
                 .toList());
-    List<RuleHistory> rules = contexts.stream().map(each -> study(each, peers)).toList();
+    observer.onActivity("laying faults over the recorded traffic");
+    Overlays overlays = Overlays.of(backtest, ruleSet, adoption, observer::stopIfCanceled);
+    List<RuleHistory> rules = contexts.stream().map(each -> study(each, peers, overlays)).toList();
     JointScore joint = new JointScore(backtest, ruleSet);
     return new HistoryStudy(
         history,
@@ -66,12 +77,13 @@ public record HistoryStudy(
         periods,
         joint.incidents(),
         rules,
+        overlays.list(),
         joint.fired(),
         joint.notified(),
         joint.paged());
   }
 
-  private static RuleHistory study(RuleContext context, Peers peers) {
+  private static RuleHistory study(RuleContext context, Peers peers, Overlays overlays) {
     context.observer().onActivity("trying settings on the history: " + context.rule().name());
     RuleResult result = context.result();
     TimeRanges running = TimeRanges.of(context.history().range()).minus(context.history().gaps());
@@ -80,17 +92,19 @@ public record HistoryStudy(
             .filter(each -> !each.isEmpty())
             .map(each -> context.tally(running, each));
     Optional<Verdict> settled = withoutSearch(context, recorded);
-    if (settled.isPresent()) {
-      return new RuleHistory(
-          result,
-          settled.get(),
-          context.tally(result.tested(), result.firings()),
-          recorded,
-          Optional.empty());
-    }
-    RuleStudy study = new RuleStudy(context, peers);
+    Optional<RuleStudy> study =
+        settled.isEmpty() ? Optional.of(new RuleStudy(context, peers, overlays)) : Optional.empty();
+    Verdict verdict = settled.orElseGet(() -> study.orElseThrow().verdict());
+    Optional<RuleResponse> response = overlays.responseOf(context.rule());
     return new RuleHistory(
-        result, study.verdict(), study.tally(), recorded, Optional.of(study.result()));
+        result,
+        response.map(each -> OverlayVerdict.of(verdict, each)).orElse(verdict),
+        study
+            .map(RuleStudy::tally)
+            .orElseGet(() -> context.tally(result.tested(), result.firings())),
+        recorded,
+        response,
+        study.map(RuleStudy::result));
   }
 
   /** The verdict on a rule for which no other setting needs to be tried. */
@@ -118,7 +132,7 @@ public record HistoryStudy(
   }
 
   public boolean hasTestedRule() {
-    return fired.weeks() > 0;
+    return fired.weeks() > 0 || !overlays.isEmpty();
   }
 
   /** In order of time. Of those that overlap, the first stands for the others. */

@@ -4,7 +4,9 @@ import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.alerts.backtest.TimeText;
+import dev.skew.alerts.overlay.Overlays;
 import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,13 +15,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the incident that a setting only just catches, and the noise that it only just ignores. */
-record Moments(RuleContext context, Trial trial) {
+record Moments(RuleContext context, Trial trial, Overlays overlays) {
 
   private static final int MARGIN_STEPS = 3;
   private static final int MAX_SCANS = 4;
 
   List<Moment> all() {
-    return Stream.of(decidingIncident(), nearMiss()).flatMap(Optional::stream).toList();
+    return Stream.of(decidingIncident(), fault(), nearMiss()).flatMap(Optional::stream).toList();
   }
 
   private Optional<Moment> decidingIncident() {
@@ -57,6 +59,19 @@ record Moments(RuleContext context, Trial trial) {
                     context.history(),
                     around(each.range().fromMillis() - trial.rule().forMillis()),
                     each.labels().without(added)));
+  }
+
+  private Optional<Moment> fault() {
+    return overlays
+        .exampleOf(context.rule(), trial.rule())
+        .map(
+            each ->
+                new Moment(
+                    Moment.Kind.FAULT,
+                    each.description(),
+                    each.history(),
+                    each.range(),
+                    Labels.EMPTY));
   }
 
   /** The first false alert that a lower threshold, or else a shorter duration, would add. */

@@ -14,7 +14,12 @@ import java.util.stream.Stream;
  */
 record Plateau(List<Sweep.Setting> settings, Tally tally) {
 
-  static List<Plateau> in(Sweep sweep, int duration, TimeRange period) {
+  private static final double CLEAR_SPAN = 3;
+
+  /** A series without noise must not draw the middle toward its usual value. */
+  private static final double MAX_SPAN = 10;
+
+  private static List<Plateau> in(Sweep sweep, int duration, TimeRange period) {
     List<Sweep.Setting> settings = sweep.withDuration(duration);
     List<Tally> tallies = settings.stream().map(each -> each.card().in(period)).toList();
     List<Plateau> plateaus = new ArrayList<>();
@@ -50,10 +55,15 @@ record Plateau(List<Sweep.Setting> settings, Tally tally) {
     return settings.size() == 1 ? 1 : Math.max(1, last().distance() / first().distance());
   }
 
+  /** Whether the incidents go several times further than the noise. */
+  boolean isClear() {
+    return span() >= CLEAR_SPAN;
+  }
+
   /** The threshold that leaves room both for more noise and for a smaller incident. */
   Sweep.Setting middle() {
-    double near = Math.max(first().distance(), last().distance() / 10);
-    double wanted = near * StrictMath.pow(last().distance() / near, 0.5);
+    double near = Math.max(first().distance(), last().distance() / MAX_SPAN);
+    double wanted = Math.sqrt(near * last().distance());
     return Collections.min(
         settings, Comparator.comparingDouble(each -> Math.abs(each.distance() - wanted)));
   }

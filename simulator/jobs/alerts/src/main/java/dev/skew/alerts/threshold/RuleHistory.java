@@ -1,6 +1,7 @@
 package dev.skew.alerts.threshold;
 
 import dev.skew.alerts.backtest.RuleResult;
+import dev.skew.alerts.overlay.RuleResponse;
 import dev.skew.alerts.verdict.Verdict;
 import dev.skew.observe.alert.Rule;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Optional;
  *
  * @param verdict from the history alone
  * @param recorded what really fired, if the history has the alert's {@code ALERTS} series
+ * @param response to faults that were laid over the recorded traffic
  * @param search empty if the rule has no data or cannot be varied
  */
 public record RuleHistory(
@@ -18,6 +20,7 @@ public record RuleHistory(
     Verdict verdict,
     Tally whole,
     Optional<Tally> recorded,
+    Optional<RuleResponse> response,
     Optional<SearchResult> search) {
 
   /**
@@ -39,7 +42,16 @@ public record RuleHistory(
       List<Moment> moments) {}
 
   public boolean isTested() {
-    return !result.tested().isEmpty();
+    return !result.tested().isEmpty() || response.isPresent();
+  }
+
+  /** Whether its threshold was put to the test, which a dead or failing rule does not allow. */
+  public boolean isExercised() {
+    return search.isPresent() || response.isPresent();
+  }
+
+  public boolean isTestedWithoutAssumption() {
+    return isExercised() && response.filter(RuleResponse::isAssumed).isEmpty();
   }
 
   public List<RuleOption> options() {

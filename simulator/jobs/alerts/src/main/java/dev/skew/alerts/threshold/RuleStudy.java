@@ -4,6 +4,8 @@ import dev.skew.alerts.backtest.Firing;
 import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.RuleResult;
 import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.overlay.Overlays;
+import dev.skew.alerts.overlay.RuleResponse;
 import dev.skew.alerts.trial.RuleRuns;
 import dev.skew.alerts.verdict.Verdict;
 import dev.skew.observe.alert.RuleDocument;
@@ -29,6 +31,7 @@ final class RuleStudy {
 
   private final RuleContext context;
   private final Peers peers;
+  private final Overlays overlays;
   private final Ladders ladders;
   private final Trial current;
   private final Tally tally;
@@ -40,9 +43,10 @@ final class RuleStudy {
   /** The best setting that catches incidents, if it is better than the current one. */
   private final Optional<SettingSearch.Choice> better;
 
-  RuleStudy(RuleContext context, Peers peers) {
+  RuleStudy(RuleContext context, Peers peers, Overlays overlays) {
     this.context = context;
     this.peers = peers;
+    this.overlays = overlays;
     this.ladders = new Ladders(context);
     RuleResult result = context.result();
     Scoring scoring =
@@ -72,10 +76,10 @@ final class RuleStudy {
         each ->
             sweeps.add(new Sweep(context, ladders.of(Form.excluding(each.matcher())), scoring)));
     boolean isSolved =
-        Plateau.in(sweeps.get(0), context.periods().whole())
-            .anyMatch(
-                each ->
-                    each.tally().caught() == tally.incidents() && each.tally().falsePages() == 0);
+        new Preference(context.rule(), context.periods().whole())
+            .flawlessIn(sweeps.get(0))
+            .findAny()
+            .isPresent();
     if (tally.incidents() > 0 && !isSolved) {
       ladders
           .baselines()
@@ -115,6 +119,11 @@ final class RuleStudy {
             / Math.max(1, result.evidenceMillis());
     String summary =
         Stream.concat(Stream.of(tally.text()), patterns.stream()).collect(Collectors.joining("; "));
+    if (result.failure().isPresent()) {
+      return verdict(
+          Verdict.Kind.FAILS_TO_EVALUATE,
+          "at times: " + result.failure().get() + "; otherwise " + summary);
+    }
     if (search.isNoisy()) {
       return firingShare > ALWAYS_SHARE
           ? verdict(
@@ -203,14 +212,29 @@ final class RuleStudy {
                 current.setting(),
                 choice.map(each -> each.trial().setting()))
             .all(),
-        new Moments(context, current).all());
+        new Moments(context, current, overlays).all());
   }
 
-  /** Silence alone is no evidence for a setting, so it takes the user's word. */
+  /**
+   * Silence alone is no evidence for a setting. It takes the user's word, or a fault that fires it.
+   */
   private Optional<SettingSearch.Choice> withoutIncident() {
-    return search.isNoisy() && context.policy().statedBudget().isPresent()
-        ? search.byBudget()
-        : Optional.empty();
+    boolean isStated = context.policy().statedBudget().isPresent();
+    if (!search.isNoisy() || (!isStated && overlays.responseOf(context.rule()).isEmpty())) {
+      return Optional.empty();
+    }
+    return search
+        .byBudget()
+        .filter(
+            choice ->
+                isStated
+                    || responseOf(choice.trial())
+                        .filter(each -> each.reach() == RuleResponse.Reach.ALWAYS)
+                        .isPresent());
+  }
+
+  private Optional<RuleResponse> responseOf(Trial trial) {
+    return overlays.responseOf(context.rule(), trial.rule());
   }
 
   private List<Proposal> proposals(SettingSearch.Choice choice) {
@@ -230,8 +254,9 @@ final class RuleStudy {
   private Proposal proposal(Trial trial, SettingSearch.Choice choice) {
     List<String> caveats = new Caveats(context, current).of(trial);
     if (better.isEmpty()) {
-      caveats.add("it keeps your budget, but no incident shows that it still fires when it should");
+      caveats.add("it keeps the budget, but no incident shows that it still fires when it should");
     }
+    responseOf(trial).map(RuleResponse::reason).ifPresent(caveats::add);
     choice
         .rejected()
         .map(options::of)
@@ -247,7 +272,7 @@ final class RuleStudy {
         options.of(trial),
         choice.isHeldOut(),
         List.copyOf(caveats),
-        new Moments(context, trial).all());
+        new Moments(context, trial, overlays).all());
   }
 
   private List<RuleOption> tradeOff(

@@ -6,6 +6,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** Chooses a better setting for one rule on the earlier period, and checks it on the later one. */
@@ -17,8 +18,11 @@ final class SettingSearch {
   /** For a rule that is too noisy to stay as it is. */
   private static final double MAX_CHANCE_IF_NOISY = 0.02;
 
-  /** A value that goes this many times further than ever otherwise is no chance, even once. */
-  private static final double CLEAR_SPAN = 3;
+  /** How much further than the noise a setting goes if no incident bounds it. */
+  private static final double NOISE_MARGIN = 1.5;
+
+  /** The share of what hindsight would catch, below which a choice has failed. */
+  private static final double MIN_ATTAINED = 0.75;
 
   /** Bounds the evaluations for settings whose sweep promised too much. */
   private static final int MAX_TRIALS = 3;
@@ -86,7 +90,7 @@ final class SettingSearch {
                 .map(each -> each.tally().caught())
                 .orElse(0);
     return later.falsePages() <= Math.ceil(budget * later.weeks())
-        && card.whole().caught() >= Math.min(attainable - 1, 0.75 * attainable);
+        && card.whole().caught() >= Math.min(attainable - 1, MIN_ATTAINED * attainable);
   }
 
   private Optional<Trial> improvement(Plateau plateau, Preference preference) {
@@ -94,7 +98,9 @@ final class SettingSearch {
         .filter(setting -> improves(setting.card().whole(), plateau))
         .map(this::evaluate)
         .filter(
-            trial -> trial.result().failure().isEmpty() && improves(trial.card().whole(), plateau));
+            trial ->
+                trial.result().tested().equals(current.result().tested())
+                    && improves(trial.card().whole(), plateau));
   }
 
   private boolean improves(Tally after, Plateau plateau) {
@@ -103,18 +109,16 @@ final class SettingSearch {
       return false;
     }
     Sweep.Setting setting = plateau.first();
+    // A value that goes far beyond all others is no chance, even once.
     boolean isClear =
-        setting.form().baseline().isEmpty()
-            && after.falsePages() == 0
-            && plateau.span() >= CLEAR_SPAN;
+        setting.form().baseline().isEmpty() && after.falsePages() == 0 && plateau.isClear();
     double chance = setting.sweep().scoring().chanceOf(after);
     if (isNoisy()) {
       return isClear || chance < MAX_CHANCE_IF_NOISY;
     }
     return (isClear || chance < MAX_CHANCE)
         && after.caught() > before.caught()
-        && Preference.benefit(after)
-            > Preference.benefit(before) + setting.form().cost();
+        && Preference.benefit(after) > Preference.benefit(before) + setting.form().cost();
   }
 
   /** The smallest change that keeps the budget, when no incident shows what the rule must catch. */
@@ -135,16 +139,30 @@ final class SettingSearch {
                     first.filter(each -> confirmed.isEmpty())));
   }
 
-  /** One step beyond the first setting within the budget, so that slightly more noise fits too. */
+  /** A higher threshold or, failing that, a longer duration. */
   private Optional<Sweep.Setting> quieter(TimeRange period) {
     Sweep.Setting own = current.setting();
-    Stream<Sweep.Setting> higher =
-        own.sweep().withDuration(own.duration()).stream().skip(own.rung());
-    Stream<Sweep.Setting> longer = own.sweep().withRung(own.rung()).stream().skip(own.duration());
-    return Stream.of(higher, longer)
-        .flatMap(
-            settings -> settings.filter(each -> each.card().in(period).isWithin(budget)).skip(1))
-        .findFirst();
+    return withMargin(
+            own.sweep().withDuration(own.duration()).stream().skip(own.rung()),
+            period,
+            Sweep.Setting::distance)
+        .or(
+            () ->
+                withMargin(
+                    own.sweep().withRung(own.rung()).stream().skip(own.duration()),
+                    period,
+                    Sweep.Setting::forMillis));
+  }
+
+  /** The first setting that is clearly beyond the first one within the budget, or else the last. */
+  private Optional<Sweep.Setting> withMargin(
+      Stream<Sweep.Setting> settings, TimeRange period, ToDoubleFunction<Sweep.Setting> size) {
+    List<Sweep.Setting> quiet =
+        settings.filter(each -> each.card().in(period).isWithin(budget)).toList();
+    return quiet.stream()
+        .filter(each -> size.applyAsDouble(each) >= NOISE_MARGIN * size.applyAsDouble(quiet.get(0)))
+        .findFirst()
+        .or(() -> quiet.stream().reduce((one, next) -> next));
   }
 
   Trial evaluate(Sweep.Setting setting) {

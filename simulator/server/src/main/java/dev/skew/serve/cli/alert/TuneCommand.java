@@ -260,7 +260,10 @@ public final class TuneCommand extends CliCommand {
         new TuneRequest.NoiseSources(
             rates(),
             Optional.ofNullable(quietSeeds).map(each -> Seeds.of(each.first(), each.last())),
-scenarios.isDryRun() ? Optional.empty() : history.request(console, services, skipsCache), scenarios.isDryRun() ? SearchPolicy.DEFAULT : policy.read()),
+            scenarios.isDryRun()
+                ? Optional.empty()
+                : history.request(console, services, skipsCache),
+            scenarios.isDryRun() ? SearchPolicy.DEFAULT : policy.read()),
         gate(),
         OptionStyle.FLAGS);
   }

@@ -30,6 +30,9 @@ final class TuneProgress implements TuneListener {
 
   @Override
   public void onStart(TuneListener.Progress progress) {
+    if (progress.runs() == 0) {
+      return;
+    }
     if (progress.version() == TuneListener.Version.EARLIER) {
       console.clearLive();
       console.err().println("running the baseline system");

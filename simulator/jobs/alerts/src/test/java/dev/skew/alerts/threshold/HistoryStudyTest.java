@@ -1,0 +1,192 @@
+package dev.skew.alerts.threshold;
+
+import static dev.skew.alerts.PressHistory.DAY;
+import static dev.skew.alerts.PressHistory.INCIDENTS;
+import static dev.skew.alerts.PressHistory.blips;
+import static dev.skew.alerts.PressHistory.isIn;
+import static dev.skew.alerts.PressHistory.isIncident;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.skew.alerts.PressHistory;
+import dev.skew.alerts.verdict.Verdict;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.promql.PromqlEngine;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntToDoubleFunction;
+import org.junit.jupiter.api.Test;
+
+class HistoryStudyTest {
+
+  private List<String> incidents = INCIDENTS;
+  private SearchPolicy policy = SearchPolicy.DEFAULT;
+
+  private RuleHistory study(String expression, IntToDoubleFunction values) throws BadFileException {
+    return study(
+        new PressHistory().with("x{team=\"a\"}", values),
+        "alert: A, for: 1m, expr: '" + expression + "'");
+  }
+
+  private RuleHistory study(PressHistory history, String... rules) throws BadFileException {
+    return Studies.study(Studies.rules(rules), history.request(incidents), policy).get(0);
+  }
+
+  private static RuleOption proposed(RuleHistory rule) {
+    return rule.proposals().get(0).option();
+  }
+
+  @Test
+  void aRuleIsNotBlamedForIncidentsThatItsValueIgnores() throws BadFileException {
+    Random random = new Random(1);
+
+    RuleHistory rule = study("x > 90", m -> 50 + 3 * random.nextGaussian());
+
+    assertThat(rule.verdict().kind()).isEqualTo(Verdict.Kind.NOT_REACHED);
+    assertThat(rule.proposals()).isEmpty();
+  }
+
+  @Test
+  void aRuleIsNotStretchedOverIncidentsThatAnotherCatches() throws BadFileException {
+    RuleHistory rule =
+        study(
+            new PressHistory().with("x", m -> isIncident(m) ? 60 : 20),
+            "alert: A, expr: x > 90",
+            "alert: B, expr: x > 40");
+
+    assertThat(rule.verdict().reason()).endsWith("which other rules catch");
+    assertThat(rule.proposals()).isEmpty();
+  }
+
+  @Test
+  void anIncidentConcernsOnlyTheAlertsInItsScope() throws BadFileException {
+    incidents = List.of(INCIDENTS.get(0) + " {team=\"a\"}", INCIDENTS.get(1) + " {team=\"b\"}");
+
+    RuleHistory rule = study("sum(x{team=\"a\"}) > 100", m -> isIncident(m) ? 900 : 20);
+
+    assertThat(rule.whole().text())
+        .isEqualTo("1 of 1 incident after 1m, 1 false page (1.2 a week)");
+  }
+
+  @Test
+  void maintenanceExcusesAlertsAndExpectsNone() throws BadFileException {
+    incidents = INCIDENTS.stream().map(each -> each + " maintenance").toList();
+
+    assertThat(study("x > 100", m -> isIncident(m) ? 900 : 20).whole().text())
+        .isEqualTo("no false page");
+  }
+
+  @Test
+  void anAlertThatNeverResolvesPagesEveryFourHoursAndCatchesNothing() throws BadFileException {
+    RuleHistory rule = study("x > 10", m -> 20);
+
+    assertThat(rule.verdict().kind()).isEqualTo(Verdict.Kind.ALWAYS_FIRES);
+    assertThat(rule.whole().text()).startsWith("0 of 2 incidents, 36 false pages");
+  }
+
+  @Test
+  void theLaterPeriodDoesNotMoveAChoiceThatHolds() throws BadFileException {
+    RuleHistory same = study("x > 100", m -> isIncident(m) ? 900 : blips(m));
+    RuleHistory other =
+        study("x > 100", m -> (m < 4 * DAY ? 1 : 1.5) * (isIncident(m) ? 900 : blips(m)));
+
+    assertThat(proposed(other).label()).isEqualTo(proposed(same).label());
+  }
+
+  @Test
+  void aChoiceThatFailsLaterIsReportedAndReplaced() throws BadFileException {
+    RuleHistory rule =
+        study("x > 100", m -> isIncident(m) ? 900 : blips(m) + (m < 4 * DAY ? 0 : 400));
+
+    Proposal proposal = rule.proposals().get(0);
+    assertThat(proposal.isHeldOut()).isFalse();
+    assertThat(proposal.caveats()).anyMatch(each -> each.contains("fell short in the later one"));
+    assertThat(proposal.option().whole().falsePages()).isZero();
+    assertThat(rule.notes()).anyMatch(each -> each.contains("shifted from 20 to 420"));
+  }
+
+  @Test
+  void aComparisonWithTheRecentLevelStatesItsCostAndKeepsTheOldCondition() throws BadFileException {
+    RuleHistory rule =
+        study("x > 900", m -> 500 + 200 * Math.sin(m / 370.0) + (isIncident(m) ? 60 : 0));
+
+    assertThat(PromqlEngine.format(proposed(rule).rule().expression()))
+        .startsWith("x > 900 or x > ")
+        .contains("avg_over_time");
+    assertThat(rule.proposals().get(0).caveats())
+        .anyMatch(each -> each.matches(".*goes quiet.*it fires for \\d+m of 45m"));
+  }
+
+  @Test
+  void aTestForAStateGetsALongerFor() throws BadFileException {
+    RuleHistory rule = study("x == 0", m -> isIncident(m) || blips(m) > 100 ? 0 : 1);
+
+    assertThat(proposed(rule).rule().forMillis()).isBetween(300_000L, 600_000L);
+  }
+
+  @Test
+  void aStatedBudgetLoosensARuleWithoutAnIncident() throws BadFileException {
+    policy = policy.withBudget("0/week");
+
+    RuleHistory rule = study("x > 100", PressHistory::blips);
+
+    assertThat(proposed(rule).whole().falsePages()).isZero();
+    assertThat(rule.proposals().get(0).caveats())
+        .anyMatch(each -> each.contains("no incident shows"));
+  }
+
+  @Test
+  void aLargeBudgetAcceptsTheNoise() throws BadFileException {
+    policy = policy.withBudget("5/day");
+
+    assertThat(study("x > 100", m -> isIncident(m) ? 900 : blips(m)).verdict().kind())
+        .isEqualTo(Verdict.Kind.DETECTS);
+  }
+
+  @Test
+  void aFaultOnTheRecordedTrafficStandsInForAnIncident() throws BadFileException {
+    incidents = List.of();
+    PressHistory history =
+        new PressHistory()
+            .counting("http_requests_total{status=\"200\"}", m -> 600)
+            .counting("http_requests_total{status=\"500\"}", m -> blips(m) > 100 ? 20 : 0);
+
+    RuleHistory rule =
+        study(
+            history,
+            "alert: A, expr: 'sum(rate(http_requests_total{status=\"500\"}[5m])) / sum(rate(http_requests_total[5m])) > 0.01'");
+
+    assertThat(proposed(rule).whole().falsePages()).isZero();
+    assertThat(rule.proposals().get(0).caveats())
+        .anyMatch(each -> each.startsWith("a total outage fires it at every time"));
+    assertThat(rule.proposals().get(0).moments())
+        .extracting(Moment::kind)
+        .containsExactly(Moment.Kind.FAULT, Moment.Kind.NEAR_MISS);
+  }
+
+  @Test
+  void aValueThatNeverOccurredDoesNotMakeARuleDead() throws BadFileException {
+    assertThat(study("x{team=\"b\"} > 100", m -> 20).verdict().kind())
+        .isEqualTo(Verdict.Kind.NOT_TESTED);
+  }
+
+  @Test
+  void aRuleThatFailsAtTimesIsStillTuned() throws BadFileException {
+    PressHistory history =
+        new PressHistory()
+            .with("x", m -> isIncident(m) ? 900 : blips(m))
+            .with("owner{at=\"a\"}", m -> 1)
+            .with("owner{at=\"b\"}", m -> isIn(m, 10, 20) ? 1 : Double.NaN);
+
+    RuleHistory rule = study(history, "alert: A, expr: x * on () owner > 100");
+
+    assertThat(rule.verdict().kind()).isEqualTo(Verdict.Kind.FAILS_TO_EVALUATE);
+    assertThat(proposed(rule).whole().caught()).isEqualTo(2);
+  }
+
+  @Test
+  void anInvalidPolicyIsRefusedWithAnExample() {
+    assertThatThrownBy(() -> policy.withBudget("2")).hasMessageContaining("2/week");
+    assertThatThrownBy(() -> policy.withHoldout("95%")).hasMessageContaining("0% to 90%");
+  }
+}

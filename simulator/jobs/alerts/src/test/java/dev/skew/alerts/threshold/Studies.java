@@ -1,0 +1,51 @@
+package dev.skew.alerts.threshold;
+
+import dev.skew.alerts.TestCaller;
+import dev.skew.alerts.backtest.Backtest;
+import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.history.HistoryReader;
+import dev.skew.alerts.history.HistoryRequest;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import java.util.List;
+import java.util.Optional;
+
+/** Studies rules on a history without planning a simulation. */
+final class Studies {
+
+  private Studies() {}
+
+  /** Each rule is the inside of a YAML flow mapping. */
+  static RuleSet rules(String... rules) throws BadFileException {
+    String text =
+        "groups:\n- name: g\n  interval: 1m\n  rules:\n  - {"
+            + String.join("}\n  - {", rules)
+            + "}\n";
+    return RuleSet.of(RuleFile.read("rules.yml", text, RuleFile.Dialect.DEFAULT), Routing.usual());
+  }
+
+  static Backtest backtest(RuleSet rules, HistoryRequest request) {
+    History history =
+        HistoryReader.open(request, Optional.empty(), Optional.empty(), new TestCaller().context())
+            .read(rules.groups());
+    return Backtest.run(
+        history.with(history.incidents().withMargin(HistoryStudy.INCIDENT_MARGIN_MILLIS)),
+        rules.groups(),
+        rule -> List.of(),
+        rule -> {});
+  }
+
+  static List<RuleHistory> study(RuleSet rules, HistoryRequest request, SearchPolicy policy) {
+    return HistoryStudy.of(
+            backtest(rules, request),
+            rules,
+            Adoption.asWritten(rules.groups(), MonitoringProfile.DEFAULT),
+            policy,
+            new TestCaller())
+        .rules();
+  }
+}
