@@ -1,6 +1,5 @@
 package dev.skew.observe.promql;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.skew.observe.promql.PromqlResult.Points;
 import dev.skew.observe.telemetry.Labels;
@@ -83,7 +82,7 @@ public record ShardedQuery(
     CRC32 hash = new CRC32();
     for (String name : series.names()) {
       if (!name.equals(Labels.NAME) && !name.equals("le") && keeps(expression, name)) {
-        hash.update(series.get(name).getBytes(UTF_8));
+        series.get(name).chars().forEach(hash::update);
       }
     }
     return hash.getValue();

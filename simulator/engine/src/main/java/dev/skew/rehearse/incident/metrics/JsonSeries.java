@@ -191,7 +191,7 @@ final class JsonSeries {
     if (millis.length != values.length) {
       throw error(
           json,
-          "%s has %d values and %d timestamps; export the file again"
+          "%s has %d values and %d timestamps; expected [seconds, \"value\"] as each sample, or a timestamp for each value"
               .formatted(fields.labels.metric(), values.length, millis.length));
     }
     SampleCollector.Appender series = target.series(fields.labels);

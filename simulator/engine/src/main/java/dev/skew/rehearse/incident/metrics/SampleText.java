@@ -1,5 +1,7 @@
 package dev.skew.rehearse.incident.metrics;
 
+import com.fasterxml.jackson.core.io.NumberInput;
+
 /** Reads the values and the times of samples in dumps. */
 final class SampleText {
   /** As seconds, this is in the year 5138, and as milliseconds in 1973. */
@@ -9,7 +11,8 @@ final class SampleText {
 
   /** Reads a number as Go prints it, or throws a {@link NumberFormatException}. */
   static double value(String text) {
-    return Double.parseDouble(text.endsWith("Inf") ? text + "inity" : text);
+    return NumberInput.parseDouble(
+        text.endsWith("Inf") ? text + "inity" : text, /* useFastParser= */ true);
   }
 
   static boolean isSeconds(double time) {

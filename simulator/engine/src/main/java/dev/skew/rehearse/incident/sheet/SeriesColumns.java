@@ -99,7 +99,7 @@ final class SeriesColumns {
   /** Grafana calls a result without labels "Value". */
   private static Labels requireSeries(String name) {
     Optional<Labels> labels = SeriesText.parse(name);
-    if (labels.isEmpty() || name.equals("Value")) {
+    if (labels.isEmpty() || name.equals("Value") || name.equals("Time")) {
       throw new IllegalArgumentException(
           MetricsSheet.quoted(name) + " is not the name of a series; " + SeriesSheet.LEGEND_REMEDY);
     }

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.incident.sheet;
 
+import com.fasterxml.jackson.core.io.NumberInput;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.CsvSource;
 import dev.skew.kernel.text.CsvSource.Cell;
@@ -199,7 +200,7 @@ public final class SeriesSheet {
   /** NaN for a cell without a value. */
   private double valueOf(String cell) {
     if (numbers.isPlain(cell)) {
-      return Double.parseDouble(cell);
+      return NumberInput.parseDouble(cell, /* useFastParser= */ true);
     }
     if (INFINITY.matcher(cell).matches()) {
       return cell.startsWith("-") ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;

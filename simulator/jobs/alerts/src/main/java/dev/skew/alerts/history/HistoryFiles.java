@@ -94,7 +94,7 @@ public record HistoryFiles(List<Input> inputs) implements HistorySource {
   private record Upload(String name, ByteBuffer content, long maxChars) implements Input {
     @Override
     public InputStream open() {
-      return new ByteArrayInputStream(content.array());
+      return new ByteArrayInputStream(content.array(), content.arrayOffset(), content.limit());
     }
 
     @Override

@@ -161,6 +161,18 @@ class BacktestCommandTest {
   }
 
   @Test
+  void aLongDownloadShowsProgressInALog() throws IOException {
+    try (ScriptedServer server =
+        new ScriptedServer(ScriptedServer.reply(200, ScriptedServer.EMPTY))) {
+      Terminal.Answer answer =
+          Terminal.real()
+              .type("backtest", rules, "--prometheus=http://" + server.address(), "--from=3d");
+
+      assertThat(answer.err().lines()).anyMatch(line -> line.startsWith("loading selector"));
+    }
+  }
+
+  @Test
   void readingAFileStopsAtTheMemoryLimit() {
     assertThatThrownBy(() -> HistoryFiles.of(List.of(Path.of(dump))).read(new MemoryLimit(100, 0)))
         .hasMessageContaining("memory limit");
