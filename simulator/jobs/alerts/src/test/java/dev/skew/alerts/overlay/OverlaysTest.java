@@ -130,8 +130,7 @@ class OverlaysTest {
         "rate(" + OK + "[5m]) > 100",
         "absent(http_requests_total)",
         ERRORS + " > 0 and on () up == 0",
-        ERRORS + " > 0 and " + P99 + " > 2",
-        MEAN + " > 60"
+        ERRORS + " > 0 and " + P99 + " > 2"
       })
   void doesNotJudgeARuleForAnotherFault(String expression) throws Exception {
     web.histogram("http_request_duration_seconds", 1)
@@ -204,6 +203,35 @@ class OverlaysTest {
 
     assertThat(IntStream.range(0, 6).filter(hour -> overlay.smallestIn(hour).isPresent()))
         .containsExactly(0, 4);
+  }
+
+  @Test
+  void aRuleForALargerSlowdownIsNotBlind() throws Exception {
+    Tried tried = web.histogram("http_request_duration_seconds", 1).overlay(alert(MEAN + " > 60"));
+
+    assertThat(tried.overlay().fired()).isZero();
+    assertThat(tried.response(0)).isEmpty();
+  }
+
+  @Test
+  void readsTheStatusesOfPresets() throws Exception {
+    Tried tried =
+        new Traffic(120)
+            .counter("grpc_server_handled_total{job='a',grpc_code='OK'}", minute -> 60)
+            .counter(
+                "http_server_requests_seconds_count{job='b',status='200',outcome='SUCCESS'}",
+                minute -> 60)
+            .counter(
+                "haproxy_backend_http_responses_total{job='c',proxy='web',code='2xx'}",
+                minute -> 60)
+            .overlay(
+                alert("rate(grpc_server_handled_total{grpc_code!='OK'}[5m]) > 0.5"),
+                alert("rate(http_server_requests_seconds_count{outcome='SERVER_ERROR'}[5m]) > 0.5"),
+                alert("rate(haproxy_backend_http_responses_total{code='5xx'}[5m]) > 0.5"));
+
+    assertThat(tried.overlays().list())
+        .hasSize(3)
+        .allMatch(each -> each.paged() == 3 && !each.isAssumed());
   }
 
   @Test
