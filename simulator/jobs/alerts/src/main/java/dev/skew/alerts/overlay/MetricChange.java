@@ -20,8 +20,7 @@ import java.util.stream.Stream;
 /** Applies the effect of a fault to the series of one metric. */
 final class MetricChange {
 
-  private static final DoubleUnaryOperator NOTHING = growth -> 0;
-  private static final DoubleUnaryOperator EVERYTHING = growth -> growth;
+  private static final DoubleUnaryOperator EVERYTHING = DoubleUnaryOperator.identity();
   private static final List<String> NAME_AND_BOUND = List.of(Labels.NAME, RequestMetric.BOUND);
 
   private final RecordedRequests requests;
@@ -61,7 +60,7 @@ final class MetricChange {
         failed = failed.has(status.name()) ? failed.with(status.name(), status.failure()) : failed;
       }
       if (failed.equals(each.labels())) {
-        lose(each, NOTHING);
+        keep(each);
       } else {
         DoubleUnaryOperator failing = share(fault.size(), each);
         lose(each, failing);
@@ -103,7 +102,7 @@ final class MetricChange {
   private void delay(List<LabelMatcher> matchers) {
     double delay = metric.inUnit(fault.size());
     if (metric.part() == RequestMetric.Part.SUM) {
-      select(metric.name(), matchers).forEach(each -> lose(each, NOTHING));
+      select(metric.name(), matchers).forEach(this::keep);
       for (Series count : select(metric.countName(), matchers)) {
         ChangedCounter sum = changed.get(count.labels().with(Labels.NAME, metric.name()));
         if (sum != null) {
@@ -180,6 +179,10 @@ final class MetricChange {
         name,
         Stream.concat(fault.service().matchers().stream(), matchers.stream()).toList(),
         queried);
+  }
+
+  private void keep(Series recorded) {
+    lose(recorded, growth -> 0);
   }
 
   private void lose(Series recorded, DoubleUnaryOperator loss) {
