@@ -5214,6 +5214,144 @@ components:
         exclude: { type: array, items: { type: string }, description: "Known incidents as `FROM..TO`, whose alerts are not false positives." }
         useRecorded: { type: boolean, description: Reads the stored output of recording rules instead of recomputing it. }
 
+    TuningHistory:
+      type: object
+      description: The history on which the rules were tested; absent without one.
+      required: [source, from, to, laterFrom, pageBudgetPerWeek, incidents, probableIncidents]
+      properties:
+        source: { type: string }
+        from: { type: string, format: date-time }
+        to: { type: string, format: date-time }
+        laterFrom: { type: [string, "null"], description: The start of the period that took no part in choosing settings. }
+        pageBudgetPerWeek: { type: number }
+        incidents:
+          type: array
+          items:
+            type: object
+            required: [from, to, title, caughtBy]
+            properties:
+              from: { type: string, format: date-time }
+              to: { type: string, format: date-time }
+              title: { type: string }
+              caughtBy: { type: array, items: { type: string } }
+        probableIncidents:
+          type: array
+          description: Periods that look like incidents, and are not listed.
+          items:
+            type: object
+            required: [from, to, rule, line]
+            properties:
+              from: { type: string, format: date-time }
+              to: { type: string, format: date-time }
+              rule: { type: string }
+              line: { type: string, description: The entry of `history.exclude` that confirms it. }
+        overlays: { type: array, items: { $ref: "#/components/schemas/FaultOverlay" } }
+
+    FaultOverlay:
+      type: object
+      description: A failure that was laid over the recorded traffic.
+      required: [name, summary, sizes, smallestByHour]
+      properties:
+        name: { type: string }
+        summary: { type: string }
+        sizes: { type: array, items: { type: string }, description: From the smallest. }
+        smallestByHour:
+          type: array
+          description: For 168 hours from Monday 00:00 UTC, the index of the smallest size that pages; -1 if none does, and null if not tried.
+          items: { type: [integer, "null"] }
+
+    RuleHistory:
+      type: object
+      description: The results of a rule on the history; absent without one.
+      required: [tested, reasons, notes, whole, recorded, options, charts]
+      properties:
+        tested: { type: boolean }
+        reasons: { type: array, items: { type: string } }
+        notes: { type: array, items: { type: string } }
+        whole: { $ref: "#/components/schemas/HistoryTally" }
+        recorded:
+          description: What really fired, according to the `ALERTS` series.
+          oneOf: [{ $ref: "#/components/schemas/HistoryTally" }, { type: "null" }]
+        options:
+          type: array
+          items:
+            type: object
+            required: [expr, for, label, current, recommended, earlier, later]
+            properties:
+              expr: { type: string }
+              for: { type: string }
+              label: { type: string }
+              current: { type: boolean }
+              recommended: { type: boolean }
+              earlier: { $ref: "#/components/schemas/HistoryTally" }
+              later:
+                oneOf: [{ $ref: "#/components/schemas/HistoryTally" }, { type: "null" }]
+        charts: { type: array, items: { $ref: "#/components/schemas/ThresholdChart" } }
+
+    HistoryTally:
+      type: object
+      required: [incidents, caught, medianSeconds, falsePages, falsePagesPerWeek]
+      properties:
+        incidents: { type: integer }
+        caught: { type: integer }
+        medianSeconds: { type: [number, "null"], description: The time to detect the incidents that were caught. }
+        falsePages: { type: integer }
+        falsePagesPerWeek: { type: number }
+
+    ThresholdChart:
+      type: object
+      description: The recorded values of a rule, and the result of every threshold and `for` that was tried on them.
+      required:
+        [title, upper, fromMillis, bucketMillis, laterFromMillis, series, low, high, incidents, thresholds, expressions, forSeconds, current, recommended, outcomes, outcomeOf]
+      properties:
+        title: { type: string }
+        upper: { type: boolean, description: Whether the rule fires above its threshold. }
+        fromMillis: { type: integer }
+        bucketMillis: { type: integer }
+        laterFromMillis: { type: [integer, "null"] }
+        series: { type: integer, description: The number of series behind `low` and `high`. }
+        low: { type: array, items: { type: [number, "null"] }, description: The lowest value in each bucket of time. }
+        high: { type: array, items: { type: [number, "null"] } }
+        incidents:
+          type: array
+          items:
+            type: object
+            required: [fromMillis, toMillis, title]
+            properties:
+              fromMillis: { type: integer }
+              toMillis: { type: integer }
+              title: { type: string }
+        thresholds: { type: array, items: { type: number }, description: From the most to the least sensitive. A rule without a threshold has one entry. }
+        expressions: { type: array, items: { type: string }, description: The expression with each threshold. }
+        forSeconds: { type: array, items: { type: number } }
+        current:
+          oneOf: [{ $ref: "#/components/schemas/ChartPosition" }, { type: "null" }]
+        recommended:
+          oneOf: [{ $ref: "#/components/schemas/ChartPosition" }, { type: "null" }]
+        outcomes:
+          type: array
+          items:
+            type: object
+            required: [caught, medianSeconds, falsePages, falsePagesPerWeek, pageBuckets]
+            properties:
+              caught: { type: array, items: { type: integer }, description: Indexes of `incidents`. }
+              medianSeconds: { type: [number, "null"] }
+              falsePages: { type: integer }
+              falsePagesPerWeek: { type: number }
+              pageBuckets: { type: array, items: { type: integer }, description: "The buckets with a false page, thinned if they are many." }
+        outcomeOf:
+          type: array
+          description: By threshold and then by `for`, an index of `outcomes`.
+          items: { type: array, items: { type: integer } }
+
+    ChartPosition:
+      type: object
+      description: Indexes of `thresholds` and `forSeconds`.
+      required: [threshold, duration]
+      properties:
+        threshold: { type: integer }
+        duration: { type: integer }
+
     BacktestOrder:
       type: object
       required: [rules, history]
@@ -5357,6 +5495,8 @@ components:
         perEntry: { type: boolean, description: "Treats each timeline entry of a `scenario` as a fault of its own, and runs all of them with every seed (4 by default)." }
         adopt: { type: boolean, description: Whether the names that the rules select are adopted. The default is `true`. }
         history: { $ref: "#/components/schemas/RecordedHistory" }
+        pageBudget: { type: string, description: "With `history`, the false pages that a recommended setting may cause, such as `2/week`." }
+        holdout: { type: string, description: "The last part of the `history`, such as `33%`, which takes no part in choosing a setting." }
         firstQuietSeed: { type: integer, description: "With `lastQuietSeed`, up to 1,000 additional seeds that run with no fault." }
         lastQuietSeed: { type: integer }
         cache: { type: boolean, description: Whether the server's cache of runs is used. The default is `true`. }
@@ -5478,6 +5618,7 @@ components:
         misses: { type: array, items: { type: string }, description: The aimed faults that it does not detect. }
         duplicates: { type: array, items: { type: string }, description: Earlier rules whose alerts have the same labels. }
         score: { $ref: "#/components/schemas/AlertScore" }
+        history: { $ref: "#/components/schemas/RuleHistory" }
         heartbeat: { type: boolean, description: Whether the alert is meant to fire at all times. }
         notes: { type: array, items: { type: string }, description: "Caveats, and why the rule was left alone." }
         undelivered: { type: array, items: { type: string }, description: Why the alert reaches no receiver. }
@@ -5665,6 +5806,7 @@ components:
         assumptions: { type: array, items: { type: string }, description: The unconfirmed assumptions of the scenario; absent if there are none. }
         changes: { type: string, description: The changes to make as YAML; those to make by hand are comments. }
         audit: { $ref: "#/components/schemas/Audit" }
+        history: { $ref: "#/components/schemas/TuningHistory" }
         confirmingProfile: { type: string, description: A profile that confirms all assumed bindings; empty if there are none. }
         assumed:
           type: array
