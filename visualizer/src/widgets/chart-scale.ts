@@ -26,7 +26,8 @@ export function valueTicks(values: readonly number[], unit: string): number[] {
   return Array.from({ length: last - first + 1 }, (_, i) => (first + i) * step);
 }
 
-function roundStep(least: number, unit: string): number {
+/** The smallest round step that is at least `least`. */
+export function roundStep(least: number, unit: string): number {
   const power = 10 ** Math.floor(Math.log10(least));
   const steps = [
     ...(unit.endsWith("seconds") && least > 1 ? STEPS : []),

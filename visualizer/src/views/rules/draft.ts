@@ -1,6 +1,7 @@
 import { useState } from "react";
 import type { Schema } from "../../api/client";
 import { filesOf, type Monitoring, monitoringOf, type NamedFile } from "../../state/monitoring";
+import { type HistoryDraft, historyDraftOf, NO_HISTORY } from "./history-draft";
 
 /** The form state of an evaluation or a search. */
 export interface Draft extends Monitoring {
@@ -21,6 +22,9 @@ export interface Draft extends Monitoring {
   readonly allowUntested: boolean;
   readonly allowUndelivered: boolean;
   readonly allowAssumed: boolean;
+  readonly history: HistoryDraft;
+  /** The last upload. It is apart from `history`, because a job's request has only its name. */
+  readonly historyFile: NamedFile | null;
   readonly runs: number;
   readonly searchSeed: number;
 }
@@ -52,6 +56,8 @@ const DEFAULTS: Omit<Draft, "rules"> = {
   allowUntested: false,
   allowUndelivered: false,
   allowAssumed: false,
+  history: NO_HISTORY,
+  historyFile: null,
   firstSeed: 1,
   lastSeed: defaultSeeds({ scenario: "", system: "" }),
   runs: 200,
@@ -76,6 +82,7 @@ export function draftOf(request: Schema<"TuningOrder"> | Schema<"SearchOrder">):
     firstSeed,
     lastSeed: tuning.lastSeed ?? firstSeed + defaultSeeds(common) - 1,
     require,
+    history: historyDraftOf(tuning),
     allowUntested: tuning.allowUntested ?? false,
     allowUndelivered: tuning.allowUndelivered ?? false,
     allowAssumed: tuning.allowAssumed ?? false,
@@ -115,10 +122,10 @@ export function useDraft(
   };
 }
 
-/** Routing is not saved, because it can contain credentials. */
+/** Routing is not saved, because it can contain credentials, nor history, which is too large. */
 function save(draft: Draft): void {
   try {
-    localStorage.setItem(KEY, JSON.stringify({ ...draft, routing: "" }));
+    localStorage.setItem(KEY, JSON.stringify({ ...draft, routing: "", historyFile: null }));
   } catch {
     localStorage.removeItem(KEY); // over the quota: do not restore an outdated draft
   }

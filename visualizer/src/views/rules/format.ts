@@ -21,7 +21,8 @@ export function percentage({ value, low, high }: Interval): readonly [string, st
   return value === null ? ["–", ""] : [`${percent(value)} %`, `${percent(low)}–${percent(high)}`];
 }
 
-const count = (value: number | null) =>
+/** Formats a rate, with more decimals the smaller it is. */
+export const count = (value: number | null) =>
   value === null
     ? "–"
     : value.toLocaleString("en", {

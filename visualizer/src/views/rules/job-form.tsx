@@ -9,6 +9,8 @@ import { MonitoringFiles } from "../../widgets/monitoring-files";
 import { Panel } from "../../widgets/panel";
 import { ErrorMessage } from "../../widgets/error-message";
 import { defaultSeeds, type Draft, isOfProject } from "./draft";
+import { historyFields, lacksUpload } from "./history-draft";
+import { HistoryForm } from "./history-form";
 import styles from "./rules.module.css";
 import { TuningOptions } from "./tuning-options";
 
@@ -55,6 +57,7 @@ export function JobForm(props: {
               allowUndelivered: draft.allowUndelivered,
               allowAssumed: draft.allowAssumed,
             }),
+            ...historyFields(draft.history, draft.historyFile),
             firstSeed,
             lastSeed,
           },
@@ -122,6 +125,7 @@ export function JobForm(props: {
         )}
         <fieldset>
           <legend>Measure recall, time to detect and false positives</legend>
+          <HistoryForm draft={draft} change={change} />
           <div className={styles.fields}>
             <Count
               label="First seed"
@@ -157,6 +161,7 @@ export function JobForm(props: {
             <Button
               size="xs"
               loading={evaluate.isPending}
+              disabled={lacksUpload(draft.history, draft.historyFile)}
               onClick={() => {
                 search.reset();
                 evaluate.mutate();

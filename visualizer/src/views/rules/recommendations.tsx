@@ -27,7 +27,7 @@ export function Recommendations(props: {
             {files.length > 0 && (
               <Button
                 size="compact-xs"
-                title="Load the recommended rules into the editor to evaluate them on new seeds"
+                title="Load the recommended rules into the editor to evaluate them again"
                 onClick={onApply}
               >
                 Apply recommendations
@@ -46,7 +46,7 @@ export function Recommendations(props: {
           <pre className={styles.advice} tabIndex={0} aria-label="Recommended rules">
             {advice}
           </pre>
-          <p className={styles.small} hidden={files.length === 0}>
+          <p className={styles.small} hidden={files.length === 0 || report.history !== undefined}>
             Any corrections hold on seeds {first} to {last}. Other changes were selected on seeds{" "}
             {first} to {lastOfChoice} and validated on seeds {lastOfChoice + 1} to {last}.
           </p>

@@ -48,6 +48,7 @@ export default function RulesView() {
           <TuningResult
             key={tuning}
             job={tuningJob}
+            draft={draft}
             onStarted={(id) => {
               onStarted("tuning", id);
             }}
@@ -74,6 +75,10 @@ function Explanation() {
           <b>Evaluate</b> injects faults that affect the metrics your rules read, and runs routine
           events such as rolling restarts. It reports what pages, how soon, what is missed and what
           is noisy, and recommends changes.
+        </p>
+        <p>
+          With <b>History</b>, it also tests the rules on your recorded metrics and incidents. Drag
+          a threshold to see what it would have caught, and how often it would have paged.
         </p>
         <p>
           With a <b>System</b>, it runs every fault that applies to that system, and shows on its

@@ -12,6 +12,9 @@ import type { Draft } from "./draft";
 import { FaultMatrix } from "./fault-matrix";
 import { FaultTable } from "./fault-table";
 import { Delivery, Requirements } from "./gate";
+import { HistoryIncidents } from "./history-incidents";
+import { HistoryRules } from "./history-rules";
+import { OverlayGrids } from "./overlay-grid";
 import { Unavailable } from "./unavailable";
 import { DetectionErrors } from "./detection-errors";
 import { Noise } from "./noise";
@@ -26,6 +29,7 @@ type Report = Schema<"TuningReport">;
 /** The progress and result of a tuning job. */
 export function TuningResult(props: {
   job: ReturnType<typeof useJob<"tuning">>;
+  draft: Draft;
   onStarted: (id: string) => void;
   change: (change: Partial<Draft>) => void;
 }) {
@@ -35,6 +39,7 @@ export function TuningResult(props: {
   }
   const report: Report | null | undefined = data.result;
   const recommended = filesOf(data.betterFiles ?? data.better ?? undefined);
+  const hasSimulation = !report?.history || report.runs > 0;
   const notes = [...new Set([...(data.notes ?? []), ...(report?.notes ?? [])])];
   return (
     <>
@@ -68,6 +73,17 @@ export function TuningResult(props: {
             </p>
           ))}
           {report.map && <CoverageMap map={report.map} job={data} />}
+          {report.history && (
+            <>
+              <HistoryRules history={report.history} rules={report.rules} />
+              <HistoryIncidents
+                history={report.history}
+                draft={props.draft}
+                change={props.change}
+              />
+              <OverlayGrids overlays={report.history.overlays ?? []} />
+            </>
+          )}
           <Differences report={report} />
           <Verdicts report={report} />
           <Requirements report={report} />
@@ -86,10 +102,15 @@ export function TuningResult(props: {
             />
           )}
           <AssumedBindings report={report} />
-          {!report.map && <FaultMatrix report={report} />}
+          {hasSimulation && !report.map && <FaultMatrix report={report} />}
           <Delivery report={report} />
-          <Noise report={report} />
-          <Untested report={report} order={data.order} onStarted={props.onStarted} />
+          {hasSimulation && <Noise report={report} />}
+          <Untested
+            report={report}
+            order={data.order}
+            onStarted={props.onStarted}
+            change={props.change}
+          />
           <MonitoringNotes of={{ notes }} />
         </>
       )}

@@ -3,6 +3,8 @@ import { callApi, type Schema } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { Panel } from "../../widgets/panel";
 import { ErrorMessage } from "../../widgets/error-message";
+import type { Draft } from "./draft";
+import { historyDraftOf } from "./history-draft";
 import { ProposedProfile } from "./proposed-profile";
 import { Reasons } from "./reasons";
 
@@ -11,6 +13,7 @@ export function Untested(props: {
   report: Schema<"TuningReport">;
   order: Schema<"TuningOrder">;
   onStarted: (id: string) => void;
+  change: (change: Partial<Draft>) => void;
 }) {
   const { untested = [], rules, proposedProfile } = props.report;
   const retry = useMutation<{ id: string }, Problem, string>({
@@ -19,6 +22,11 @@ export function Untested(props: {
       props.onStarted(id);
     },
   });
+  // The server does not keep an upload, so only the form can send it again.
+  const canRepeat = historyDraftOf(props.order).upload === "";
+  const putInForm = (profile: string) => {
+    props.change({ profile });
+  };
   const judged = new Set(rules.filter(({ verdict }) => verdict).map(({ name }) => name));
   const rest = untested.filter(({ rule, cause }) => cause === "partial" || !judged.has(rule));
   const lines = rest.map(({ rule, cause, reason }) => ({
@@ -30,9 +38,9 @@ export function Untested(props: {
       {proposedProfile && (
         <ProposedProfile
           proposal={proposedProfile}
-          action="Evaluate with this profile"
+          action={canRepeat ? "Evaluate with this profile" : "Use this profile"}
           loading={retry.isPending}
-          onUse={retry.mutate}
+          onUse={canRepeat ? retry.mutate : putInForm}
         />
       )}
       {retry.error && <ErrorMessage problem={retry.error} />}

@@ -45,7 +45,7 @@ export function Verdicts(props: { report: Report }) {
           <li key={name}>
             <b>{name}</b>
             <div>
-              <Severity level={VERDICTS[verdict]} word={verdict.replaceAll("-", " ")} /> {reason}
+              <Verdict verdict={verdict} /> {reason}
               {verdict !== "not-tested" && (
                 <p className={styles.range}>
                   Basis: {basis}
@@ -73,6 +73,10 @@ export function Verdicts(props: { report: Report }) {
       )}
     </Panel>
   );
+}
+
+export function Verdict({ verdict }: { verdict: keyof typeof VERDICTS }) {
+  return <Severity level={VERDICTS[verdict]} word={verdict.replaceAll("-", " ")} />;
 }
 
 /** The rules and faults whose result differs from that of the baseline rules. */

@@ -1,0 +1,159 @@
+import { useState } from "react";
+import type { Schema } from "../../api/client";
+import { plural } from "../../base/plural";
+import { CopyText } from "../../widgets/copy-text";
+import { Panel } from "../../widgets/panel";
+import { ScrollRegion } from "../../widgets/scroll-region";
+import { count } from "./format";
+import styles from "./history.module.css";
+import { minute } from "./plot-layout";
+import shared from "./rules.module.css";
+import { ThresholdChart } from "./threshold-chart";
+import { caughtText, detectionText, settingYaml } from "./threshold-setting";
+import { byVerdict, Verdict } from "./verdicts";
+
+type RuleHistory = Schema<"RuleHistory">;
+type Tally = Schema<"HistoryTally">;
+type Rule = ReturnType<typeof byVerdict>[number] & { history: RuleHistory };
+
+/** What each rule did on the history. A rule opens to its charts and settings. */
+export function HistoryRules(props: {
+  history: Schema<"TuningHistory">;
+  rules: readonly Schema<"JudgedRule">[];
+}) {
+  const { source, from, to, laterFrom, pageBudgetPerWeek } = props.history;
+  const rules = byVerdict(props.rules).filter((rule): rule is Rule => rule.history !== undefined);
+  const firstCharted = rules.find(({ history }) => history.charts.length > 0);
+  return (
+    <Panel title="Rules on history" flush>
+      <p className={shared.none}>
+        {source}, {minute(from)} to {minute(to)} UTC. Budget of false pages:{" "}
+        {count(pageBudgetPerWeek)} per week.{" "}
+        {laterFrom === null
+          ? "No later period was held back, so settings are measured on the data that chose them."
+          : `The later period starts at ${minute(laterFrom)}.`}
+      </p>
+      {rules.map((rule, i) => (
+        <RuleEntry
+          key={i}
+          rule={rule}
+          startsOpen={rule === firstCharted}
+          budgetPerWeek={pageBudgetPerWeek}
+        />
+      ))}
+    </Panel>
+  );
+}
+
+function RuleEntry(props: { rule: Rule; startsOpen: boolean; budgetPerWeek: number }) {
+  const { name, verdict, history } = props.rule;
+  // A chart is drawn when it is first shown, and then keeps its setting.
+  const [wasOpened, setWasOpened] = useState(props.startsOpen);
+  return (
+    <details
+      className={styles.rule}
+      aria-label={name}
+      open={props.startsOpen}
+      onToggle={() => {
+        setWasOpened(true);
+      }}
+    >
+      <summary>
+        <span className={styles.heading}>
+          <b>{name}</b>
+          <Verdict verdict={verdict} />
+          <span>{history.tested ? tallyText(history.whole) : "not tested on history"}</span>
+        </span>
+      </summary>
+      {wasOpened && (
+        <div className={styles.evidence}>
+          {history.charts.map((chart, i) => (
+            <ThresholdChart key={i} chart={chart} budgetPerWeek={props.budgetPerWeek} />
+          ))}
+          {[...history.reasons, ...history.notes].map((text, i) => (
+            <p key={i}>{text}</p>
+          ))}
+          {history.recorded && (
+            <p>
+              Recorded in <code>ALERTS</code>: {tallyText(history.recorded)}.
+            </p>
+          )}
+          {history.options.length > 0 && <Options name={name} options={history.options} />}
+        </div>
+      )}
+    </details>
+  );
+}
+
+function tallyText({ incidents, caught, falsePagesPerWeek }: Tally): string {
+  const pages = `${count(falsePagesPerWeek)} false ${falsePagesPerWeek === 1 ? "page" : "pages"} per week`;
+  return incidents === 0 ? pages : `${caught} of ${plural(incidents, "incident")}, ${pages}`;
+}
+
+function Options({ name, options }: { name: string; options: RuleHistory["options"] }) {
+  const hasLater = options.some(({ later }) => later !== null);
+  const periods = hasLater ? ["earlier period", "later period"] : ["whole history"];
+  return (
+    <ScrollRegion label={`Settings of ${name}`}>
+      <table className={shared.table}>
+        <thead>
+          <tr>
+            <th scope="col" rowSpan={2}>
+              setting
+            </th>
+            {periods.map((period) => (
+              <th key={period} scope="colgroup" colSpan={3}>
+                {period}
+              </th>
+            ))}
+            <td rowSpan={2} />
+          </tr>
+          <tr>
+            {periods.map((period) => (
+              <TallyHeads key={period} />
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {options.map((option, i) => (
+            <tr key={i}>
+              <th scope="row">
+                <div className={styles.option} title={option.expr}>
+                  {option.label} {option.current && <b>current</b>}{" "}
+                  {option.recommended && <b>recommended</b>}
+                </div>
+              </th>
+              <TallyCells tally={option.earlier} />
+              {hasLater && <TallyCells tally={option.later} />}
+              <td>
+                <CopyText text={settingYaml(option)}>Copy</CopyText>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </ScrollRegion>
+  );
+}
+
+function TallyHeads() {
+  return (
+    <>
+      <th scope="col">caught</th>
+      <th scope="col">time to detect</th>
+      <th scope="col">false pages per week</th>
+    </>
+  );
+}
+
+function TallyCells({ tally }: { tally: Tally | null }) {
+  return tally === null ? (
+    <td colSpan={3}>not tested</td>
+  ) : (
+    <>
+      <td>{caughtText(tally.caught, tally.incidents)}</td>
+      <td>{detectionText(tally.medianSeconds)}</td>
+      <td>{count(tally.falsePagesPerWeek)}</td>
+    </>
+  );
+}
