@@ -40,7 +40,7 @@ export function plotLayout(chart: Chart, width: number): PlotLayout {
   const spanMillis = Math.max(chart.high.length * chart.bucketMillis, 1);
   const x = (millis: number) => {
     const fraction = (millis - chart.fromMillis) / spanMillis;
-    return left + Math.min(Math.max(fraction, 0), 1) * (right - left);
+    return left + withinAxis(fraction) * (right - left);
   };
   const span = [chart.fromMillis / 1000, (chart.fromMillis + spanMillis) / 1000] as const;
   return {
@@ -50,12 +50,16 @@ export function plotLayout(chart: Chart, width: number): PlotLayout {
     width,
     x,
     bucketX: (bucket) => x(chart.fromMillis + bucket * chart.bucketMillis),
-    y: (value) => ROWS.low - axis.fraction(value) * (ROWS.low - ROWS.high),
+    y: (value) => ROWS.low - withinAxis(axis.fraction(value)) * (ROWS.low - ROWS.high),
     times: ticks(span, (right - left) / TIME_LABEL_WIDTH).map((at) => ({
       x: x(1000 * at),
       label: timeLabel(at),
     })),
   };
+}
+
+function withinAxis(fraction: number): number {
+ return Math.min(Math.max(fraction, 0), 1);
 }
 
 function labelWidth(values: readonly number[]): number {

@@ -33,6 +33,13 @@ test("a drag snaps to the threshold that is nearest on the screen", () => {
   expect(nearestThreshold(chart, axis, -3)).toBe(0);
 });
 
+test("the axis ends at the first threshold beyond the values", () => {
+  const layout = plotLayout(chartOf([20, 30, 90], [50, 100, 200]), 600);
+
+  expect(layout.axis.fraction(100)).toBe(1);
+  expect(layout.y(200)).toBe(layout.y(100));
+});
+
 test("the line is interrupted where there is no data", () => {
   const chart = chartOf([1, 2, null, 3], [1, 2]);
 

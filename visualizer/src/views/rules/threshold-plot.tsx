@@ -66,7 +66,7 @@ export function ThresholdPlot(props: {
           <Threshold chart={chart} layout={layout} value={setting.threshold} />
         )}
       </svg>
-      <Legend chart={chart} layout={layout} />
+      <Legend chart={chart} layout={layout} outcome={setting.outcome} />
     </figure>
   );
 }
@@ -160,12 +160,12 @@ function Threshold({ chart, layout, value }: Layer & { value: number }) {
   );
 }
 
-function Legend({ chart, layout }: Layer) {
+function Legend({ chart, layout, outcome }: Layer & { outcome: Outcome }) {
   return (
     <figcaption>
       <span className={styles.caught}>✓ caught incident</span>
       <span className={styles.missed}>✕ missed incident</span>
-      <span className={styles.page}>▲ false page</span>
+      <span className={styles.page}>▲ false page{outcome.pageBuckets.length < outcome.falsePages && " (not all are marked)"}</span>
       {hasThreshold(chart) && chart.current && <span>╌ current threshold</span>}
       <span>
         Line: {chart.upper ? "highest" : "lowest"} value

@@ -19,10 +19,11 @@ const TICK_TOLERANCE = 0.08;
 
 export function valueAxis(chart: Chart): ValueAxis {
   const values = finite(chart.upper ? chart.high : chart.low);
+  const marked = markedThresholds(chart);
   const all = finite([
     ...chart.low,
     ...chart.high,
-    ...(hasThreshold(chart) ? chart.thresholds : []),
+    ...marked, firstUnreached(chart, values),
   ]);
   const low = quantile(all, 0);
   const high = quantile(all, 1);
@@ -30,7 +31,7 @@ export function valueAxis(chart: Chart): ValueAxis {
     return { isCompressed: false, fraction: () => 0.5, ticks: all.slice(0, 1) };
   }
   const usual = quantile(values, 0.5);
-  const detail = readableDistance(chart, values, usual);
+  const detail = readableDistance(marked, values, usual);
   return detail > 0 && high - low > MAX_LINEAR_RATIO * detail
     ? compressed(low, high, usual, detail)
     : linear(low, high);
@@ -56,13 +57,22 @@ export function valueLabel(value: number): string {
   });
 }
 
+function markedThresholds(chart: Chart): number[] {
+  const positions = hasThreshold(chart) ? [chart.current, chart.recommended] : [];
+  return positions.filter((position) => position !== null).map((position) => settingAt(chart, position).threshold);
+}
+
+/** The first threshold beyond all values. Room for further ones would stay empty. */
+function firstUnreached(chart: Chart, values: readonly number[]): number | null {
+  const extreme = quantile(values, chart.upper ? 1 : 0);
+  const thresholds = hasThreshold(chart) ? chart.thresholds : [];
+  return thresholds.find((each) => (chart.upper ? each > extreme : each < extreme)) ?? null;
+}
+
 /** The distance from the usual value to the nearest setting, or the usual variation if larger. */
-function readableDistance(chart: Chart, values: readonly number[], usual: number): number {
+function readableDistance(marked: readonly number[], values: readonly number[], usual: number): number {
   const deviations = values.map((value) => Math.abs(value - usual));
-  const settings = hasThreshold(chart) ? [chart.current, chart.recommended] : [];
-  const margins = settings
-    .filter((position) => position !== null)
-    .map((position) => Math.abs(settingAt(chart, position).threshold - usual))
+const margins = marked.map((threshold) => Math.abs(threshold - usual))
     .filter((margin) => margin > 0);
   const margin = Math.min(quantile(margins, 0), quantile(deviations, 1));
   return Math.max(margin, quantile(deviations, 0.75));
