@@ -33,7 +33,7 @@ test("a threshold is dragged over uploaded history", async ({ open }) => {
   expect(await marks(/^False page/)).toBe(25);
   expect(await marks(/^Caught.*<b>paper<\/b> jam/)).toBe(1);
   const results = await page.getByRole("region", { name: "Results" }).innerText();
-  expect(results).toContain("3 per week. The later period starts at 2024-06-06");
+  expect(results).toContain("3 per week and rule. The later period starts at 2024-06-06");
   expect(results).not.toMatch(/seeds|Faults and alerts|routine event/);
   await screenshot(page, "rules-history");
   expect(await a11yViolations(page)).toEqual([]);

@@ -117,14 +117,14 @@ function Settings(props: { history: HistoryDraft; onChange: (history: HistoryDra
         <TextInput label="To" placeholder={isUpload ? "last sample" : "now"} {...field("to")} />
         <TextInput
           label="Page budget"
-          title="The false pages that a recommended setting may cause"
-          placeholder="such as 2/week"
+          title="The false pages that each rule may cause"
+          placeholder="2/week"
           {...field("pageBudget")}
         />
         <TextInput
           label="Later period"
           title="The last part of the history, which takes no part in choosing a setting"
-          placeholder="such as 33%"
+          placeholder="33%"
           {...field("holdout")}
         />
       </div>

@@ -28,7 +28,7 @@ export function HistoryRules(props: {
     <Panel title="Rules on history" flush>
       <p className={shared.none}>
         {source}, {minute(from)} to {minute(to)} UTC. Budget of false pages:{" "}
-        {count(pageBudgetPerWeek)} per week.{" "}
+        {count(pageBudgetPerWeek)} per week and rule.{" "}
         {laterFrom === null
           ? "No later period was held back, so settings are measured on the data that chose them."
           : `The later period starts at ${minute(laterFrom)}.`}
@@ -119,7 +119,7 @@ function Options({ name, options }: { name: string; options: RuleHistory["option
             <tr key={i}>
               <th scope="row">
                 <div className={styles.option} title={option.expr}>
-                  {option.label} {option.current && <b>current</b>}{" "}
+                  {option.label}, for {option.for} {option.current && <b>current</b>}{" "}
                   {option.recommended && <b>recommended</b>}
                 </div>
               </th>
@@ -147,8 +147,8 @@ function TallyHeads() {
 }
 
 function TallyCells({ tally }: { tally: Tally | null }) {
-  return tally === null ? (
-    <td colSpan={3}>not tested</td>
+  return tally === null || tally.falsePagesPerWeek === null ? (
+    <td colSpan={3}>no data</td>
   ) : (
     <>
       <td>{caughtText(tally.caught, tally.incidents)}</td>

@@ -22,7 +22,7 @@ export function OverlayGrids({ overlays }: { overlays: readonly Overlay[] }) {
 
 function OverlayGrid({ overlay }: { overlay: Overlay }) {
   const { name, summary, sizes, smallestByHour } = overlay;
-  const legend = [...sizes.keys(), NOTHING_PAGES, null].map((size) => appearance(sizes, size));
+  const legend = [...sizes.keys(), NOTHING_PAGES, null].map((size) => appearance(overlay, size));
   return (
     <div className={styles.overlay}>
       <b>{name}</b>
@@ -45,7 +45,7 @@ function OverlayGrid({ overlay }: { overlay: Overlay }) {
                 <th scope="row">{day}</th>
                 {HOURS.map((hour, column) => {
                   const size = smallestByHour[row * HOURS.length + column] ?? null;
-                  const { symbol, text, style } = appearance(sizes, size);
+                  const { symbol, text, style } = appearance(overlay, size);
                   return (
                     <td
                       key={hour}
@@ -74,14 +74,14 @@ function OverlayGrid({ overlay }: { overlay: Overlay }) {
 }
 
 /** A size has a number as well as a shade, for color-blind users. */
-function appearance(sizes: readonly string[], size: number | null) {
+function appearance({ sizes, complete = true }: Overlay, size: number | null) {
   if (size === null) {
     return { symbol: "·", text: "not tried", style: {} };
   }
   if (size === NOTHING_PAGES) {
     return {
       symbol: "✕",
-      text: "nothing pages",
+      text: complete ? "nothing pages" : "none of the rules tried pages",
       style: { background: "var(--page)", color: "var(--panel)" },
     };
   }

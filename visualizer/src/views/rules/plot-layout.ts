@@ -59,7 +59,7 @@ export function plotLayout(chart: Chart, width: number): PlotLayout {
 }
 
 function withinAxis(fraction: number): number {
- return Math.min(Math.max(fraction, 0), 1);
+  return Math.min(Math.max(fraction, 0), 1);
 }
 
 function labelWidth(values: readonly number[]): number {

@@ -165,7 +165,9 @@ function Legend({ chart, layout, outcome }: Layer & { outcome: Outcome }) {
     <figcaption>
       <span className={styles.caught}>✓ caught incident</span>
       <span className={styles.missed}>✕ missed incident</span>
-      <span className={styles.page}>▲ false page{outcome.pageBuckets.length < outcome.falsePages && " (not all are marked)"}</span>
+      <span className={styles.page}>
+        ▲ false page{outcome.pageBuckets.length < outcome.falsePages && " (not all are marked)"}
+      </span>
       {hasThreshold(chart) && chart.current && <span>╌ current threshold</span>}
       <span>
         Line: {chart.upper ? "highest" : "lowest"} value

@@ -20,11 +20,7 @@ const TICK_TOLERANCE = 0.08;
 export function valueAxis(chart: Chart): ValueAxis {
   const values = finite(chart.upper ? chart.high : chart.low);
   const marked = markedThresholds(chart);
-  const all = finite([
-    ...chart.low,
-    ...chart.high,
-    ...marked, firstUnreached(chart, values),
-  ]);
+  const all = finite([...chart.low, ...chart.high, ...marked, firstUnreached(chart, values)]);
   const low = quantile(all, 0);
   const high = quantile(all, 1);
   if (low === high) {
@@ -59,7 +55,9 @@ export function valueLabel(value: number): string {
 
 function markedThresholds(chart: Chart): number[] {
   const positions = hasThreshold(chart) ? [chart.current, chart.recommended] : [];
-  return positions.filter((position) => position !== null).map((position) => settingAt(chart, position).threshold);
+  return positions
+    .filter((position) => position !== null)
+    .map((position) => settingAt(chart, position).threshold);
 }
 
 /** The first threshold beyond all values. Room for further ones would stay empty. */
@@ -70,9 +68,14 @@ function firstUnreached(chart: Chart, values: readonly number[]): number | null 
 }
 
 /** The distance from the usual value to the nearest setting, or the usual variation if larger. */
-function readableDistance(marked: readonly number[], values: readonly number[], usual: number): number {
+function readableDistance(
+  marked: readonly number[],
+  values: readonly number[],
+  usual: number,
+): number {
   const deviations = values.map((value) => Math.abs(value - usual));
-const margins = marked.map((threshold) => Math.abs(threshold - usual))
+  const margins = marked
+    .map((threshold) => Math.abs(threshold - usual))
     .filter((margin) => margin > 0);
   const margin = Math.min(quantile(margins, 0), quantile(deviations, 1));
   return Math.max(margin, quantile(deviations, 0.75));

@@ -5223,7 +5223,9 @@ components:
         from: { type: string, format: date-time }
         to: { type: string, format: date-time }
         laterFrom: { type: [string, "null"], description: The start of the period that took no part in choosing settings. }
-        pageBudgetPerWeek: { type: number }
+        pageBudgetPerWeek: { type: number, description: The false pages that each rule may cause. }
+        all: { $ref: "#/components/schemas/HistoryTally" }
+        paged: { $ref: "#/components/schemas/HistoryTally" }
         incidents:
           type: array
           items:
@@ -5254,6 +5256,7 @@ components:
       properties:
         name: { type: string }
         summary: { type: string }
+        complete: { type: boolean, description: False if rules that were not tried may page too. }
         sizes: { type: array, items: { type: string }, description: From the smallest. }
         smallestByHour:
           type: array
@@ -5283,9 +5286,11 @@ components:
               label: { type: string }
               current: { type: boolean }
               recommended: { type: boolean }
+              whole: { $ref: "#/components/schemas/HistoryTally" }
               earlier: { $ref: "#/components/schemas/HistoryTally" }
               later:
                 oneOf: [{ $ref: "#/components/schemas/HistoryTally" }, { type: "null" }]
+        heldOut: { type: [boolean, "null"], description: Whether the recommendation was chosen without the later period; null if there is none. }
         charts: { type: array, items: { $ref: "#/components/schemas/ThresholdChart" } }
 
     HistoryTally:
@@ -5296,7 +5301,7 @@ components:
         caught: { type: integer }
         medianSeconds: { type: [number, "null"], description: The time to detect the incidents that were caught. }
         falsePages: { type: integer }
-        falsePagesPerWeek: { type: number }
+        falsePagesPerWeek: { type: [number, "null"] }
 
     ThresholdChart:
       type: object

@@ -1,5 +1,6 @@
 package dev.skew.alerts.report;
 
+import dev.skew.alerts.advice.Tuning.RuleTuning;
 import dev.skew.alerts.trial.Score.Detection;
 import dev.skew.runs.page.HtmlPage;
 import java.util.ArrayList;
@@ -9,6 +10,9 @@ import java.util.Optional;
 
 /** A tuning report as a self-contained HTML page. */
 final class TunePage {
+
+  /** The HTML figures of a rule's recorded values. */
+  record RuleCharts(String name, List<String> figures) {}
 
   private TunePage() {}
 
@@ -33,6 +37,11 @@ final class TunePage {
             map.stream().map(MapPage::values).toList(),
             "answer",
             content.answer().stream().map(each -> section(each, map)).toList(),
+            "charts",
+            report.tuning().rules().stream()
+                .map(TunePage::charts)
+                .filter(each -> !each.figures().isEmpty())
+                .toList(),
             "matrices",
             matrices,
             "sections",
@@ -43,12 +52,23 @@ final class TunePage {
                 .filter(rule -> rule.score().detectsAnything() || rule.advice().isPresent())
                 .map(rule -> Map.of("name", rule.name(), "svg", FrontPlot.of(rule)))
                 .toList(),
+            "hasRuns",
+            report.tuning().runs() > 0,
             "scenarios",
             report.plan().stream()
                 .flatMap(plan -> plan.scenarios().stream())
                 .map(each -> Map.of("name", each.name(), "text", each.text()))
                 .toList());
     return HtmlPage.report(report.title(), TunePage.class, "tune.mustache", values);
+  }
+
+  private static RuleCharts charts(RuleTuning rule) {
+    return new RuleCharts(
+        rule.name(),
+        rule.history().stream()
+            .flatMap(history -> history.charts().stream())
+            .map(ThresholdPlot::of)
+            .toList());
   }
 
   private static Map<String, Object> section(TuneSection section, Optional<MapPage> map) {
