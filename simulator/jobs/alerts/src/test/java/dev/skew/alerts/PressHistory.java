@@ -2,7 +2,7 @@ package dev.skew.alerts;
 
 import dev.skew.alerts.context.OptionStyle;
 import dev.skew.alerts.history.HistoryRequest;
-import dev.skew.alerts.history.OpenMetricsDump;
+import dev.skew.alerts.history.HistoryFiles;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +83,7 @@ public final class PressHistory {
 
   public HistoryRequest request(List<String> incidents) {
     return new HistoryRequest(
-        OpenMetricsDump.ofText("history.om", openMetrics()),
+        HistoryFiles.ofText("history.om", openMetrics()),
         Optional.empty(),
         Optional.empty(),
         incidents.stream()

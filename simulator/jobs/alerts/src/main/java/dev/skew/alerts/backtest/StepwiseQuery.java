@@ -4,6 +4,7 @@ import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlResult;
+import dev.skew.observe.promql.ShardedQuery;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.SeriesSource;
 import java.util.stream.Stream;
@@ -25,7 +26,7 @@ public record StepwiseQuery(
   /** The same with the labels of each part. */
   public Stream<PromqlResult.Points> seriesBetween(long fromMillis, long toMillis) {
     try {
-      return engine.range(expression, source, fromMillis, toMillis, stepMillis).series().stream();
+return new ShardedQuery(engine, source, expression, stepMillis).between(fromMillis, toMillis).stream();
     } catch (PromqlException e) {
       long steps = (toMillis - fromMillis) / stepMillis;
       if (steps < 1) {
