@@ -23,7 +23,7 @@ test("a threshold is dragged over uploaded history", async ({ open }) => {
   const figures = () => chart.getByRole("status").textContent();
   const marks = (title: RegExp) => chart.locator("svg title").filter({ hasText: title }).count();
   await upload(page, "Alert rule files", "press.yml", RULES);
-  await upload(page, "History file", "press.om", history());
+  await upload(page, "History files", "press.om", history());
   await page.getByRole("textbox", { name: "Incidents" }).fill(INCIDENTS);
   await page.getByLabel("Page budget").fill("3/week");
   await page.getByLabel("Later period").fill("40%");

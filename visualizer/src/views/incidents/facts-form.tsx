@@ -8,7 +8,7 @@ import { type Fact, type Incident, useEdit } from "./incidents";
 import styles from "./incidents.module.css";
 import { Failure } from "./messages";
 import { eventLabel } from "./times";
-import { readUpload } from "./uploads";
+import { readUpload } from "../../base/read-upload";
 
 type Answers = Schema<"IncidentAnswers">;
 

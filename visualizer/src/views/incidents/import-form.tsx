@@ -5,7 +5,7 @@ import { OpenFile } from "../../widgets/open-file";
 import { useImport } from "./incidents";
 import styles from "./incidents.module.css";
 import { Failure } from "./messages";
-import { readUpload } from "./uploads";
+import { readUpload } from "../../base/read-upload";
 
 const KINDS = ["timeline", "metrics", "scenario"] as const;
 

@@ -23,8 +23,8 @@ export interface Draft extends Monitoring {
   readonly allowUndelivered: boolean;
   readonly allowAssumed: boolean;
   readonly history: HistoryDraft;
-  /** The last upload. It is apart from `history`, because a job's request has only its name. */
-  readonly historyFile: NamedFile | null;
+  /** The last upload. It is apart from `history`, because a job's request has only the names. */
+  readonly historyFiles: readonly Schema<"HistoryFile">[];
   readonly runs: number;
   readonly searchSeed: number;
 }
@@ -57,7 +57,7 @@ const DEFAULTS: Omit<Draft, "rules"> = {
   allowUndelivered: false,
   allowAssumed: false,
   history: NO_HISTORY,
-  historyFile: null,
+  historyFiles: [],
   firstSeed: 1,
   lastSeed: defaultSeeds({ scenario: "", system: "" }),
   runs: 200,
@@ -125,7 +125,7 @@ export function useDraft(
 /** Routing is not saved, because it can contain credentials, nor history, which is too large. */
 function save(draft: Draft): void {
   try {
-    localStorage.setItem(KEY, JSON.stringify({ ...draft, routing: "", historyFile: null }));
+    localStorage.setItem(KEY, JSON.stringify({ ...draft, routing: "", historyFiles: [] }));
   } catch {
     localStorage.removeItem(KEY); // over the quota: do not restore an outdated draft
   }

@@ -1,21 +1,24 @@
 import type { Schema } from "../../api/client";
-import type { NamedFile } from "../../state/monitoring";
 
 /** The form state of recorded history. An empty text stands for the server's default. */
 export interface HistoryDraft {
   /** The name of a configured source. */
   readonly source: string;
-  /** The name of a file, instead of a source. */
-  readonly upload: string;
+  /** The names of files, instead of a source. */
+  readonly uploads: readonly string[];
   readonly from: string;
   readonly to: string;
   /** One on each line. */
   readonly incidents: string;
+  /** The files of incidents in a request that was made through the API. The form cannot send them. */
+  readonly incidentFiles: readonly string[];
+  readonly zone: string;
   readonly pageBudget: string;
   readonly holdout: string;
   readonly useRecorded: boolean;
 }
 
+type Files = readonly Schema<"HistoryFile">[];
 type HistoryFields = Pick<Schema<"TuningOrder">, "history" | "pageBudget" | "holdout">;
 
 export const NO_HISTORY = historyDraftOf({});
@@ -25,39 +28,43 @@ export function historyDraftOf(request: HistoryFields): HistoryDraft {
     typeof request.history === "string" ? { source: request.history } : request.history;
   return {
     source: history?.source ?? "",
-    upload: history?.upload?.name ?? "",
+    uploads: [history?.upload ?? []].flat().map(({ name }) => name),
     from: String(history?.from ?? ""),
     to: String(history?.to ?? ""),
     incidents: history?.exclude?.join("\n") ?? "",
+    incidentFiles: [history?.incidents ?? []].flat().map(({ name }) => name),
+    zone: history?.zone ?? "",
     pageBudget: request.pageBudget ?? "",
     holdout: request.holdout ?? "",
     useRecorded: history?.useRecorded ?? false,
   };
 }
 
-export function hasHistory({ source, upload }: HistoryDraft): boolean {
-  return source !== "" || upload !== "";
+export function hasHistory({ source, uploads }: HistoryDraft): boolean {
+  return source !== "" || uploads.length > 0;
 }
 
-/** Whether the form names a file whose text it does not have, as after a reload. */
-export function lacksUpload({ upload }: HistoryDraft, file: NamedFile | null): boolean {
-  return upload !== "" && upload !== file?.name;
+/** Whether the form names a file whose content it does not have, as after a reload. */
+export function lacksUpload({ uploads }: HistoryDraft, files: Files): boolean {
+  return uploads.some((name) => !files.some((file) => file.name === name));
 }
 
 /** The fields of a tuning request; none without a source or a file. */
-export function historyFields(draft: HistoryDraft, file: NamedFile | null): HistoryFields {
+export function historyFields(draft: HistoryDraft, files: Files): HistoryFields {
   if (!hasHistory(draft)) {
     return {};
   }
+  const upload = files.filter(({ name }) => draft.uploads.includes(name));
   const from = draft.from.trim();
   const to = draft.to.trim();
   const pageBudget = draft.pageBudget.trim();
   const holdout = draft.holdout.trim();
   return {
     history: {
-      ...(file?.name === draft.upload ? { upload: file } : { source: draft.source }),
+      ...(draft.source === "" ? { upload } : { source: draft.source }),
       ...(from !== "" && { from }),
       ...(to !== "" && { to }),
+      ...(draft.zone !== "" && { zone: draft.zone }),
       ...(draft.useRecorded && { useRecorded: true }),
       exclude: incidentLines(draft),
     },

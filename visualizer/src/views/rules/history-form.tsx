@@ -1,48 +1,48 @@
 import { NativeSelect, Textarea, TextInput } from "@mantine/core";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { callApi } from "../../api/client";
-import { readText } from "../../base/read-text";
 import { FileChip } from "../../widgets/monitoring-files";
 import { OpenFile } from "../../widgets/open-file";
 import type { Draft } from "./draft";
 import { hasHistory, type HistoryDraft, lacksUpload } from "./history-draft";
+import { readHistory } from "./history-upload";
 import styles from "./history.module.css";
-
-/** A browser cannot hold much more in one request. The server has its own limit. */
-const MAX_UPLOAD_BYTES = 256 << 20;
 
 /** Selects recorded metrics, and lists the incidents in them. */
 export function HistoryForm(props: { draft: Draft; change: (change: Partial<Draft>) => void }) {
   const { draft, change } = props;
   const { history } = draft;
+  const names = history.uploads.join(", ");
   const read = useMutation({
-    mutationFn: readUpload,
-    onSuccess: (file) => {
-      change({ history: { ...history, source: "", upload: file.name }, historyFile: file });
+    mutationFn: (files: File[]) => Promise.all(files.map(readHistory)),
+    onSuccess: (files) => {
+      const uploads = files.map(({ name }) => name);
+      change({ history: { ...history, source: "", uploads }, historyFiles: files });
     },
   });
   const chooseSource = (source: string) => {
     read.reset();
-    change({ history: { ...history, source, upload: "" }, historyFile: null });
+    change({ history: { ...history, source, uploads: [], incidentFiles: [] }, historyFiles: [] });
   };
   return (
     <div role="group" aria-label="History" className={styles.form}>
       <div className={styles.row}>
         <OpenFile
+          multiple
           size="xs"
-          label="History file"
-          title="Recorded metrics, such as an OpenMetrics file with timestamps"
+          label="History files"
+          title="OpenMetrics, Grafana CSV, query JSON, promtool tsdb dump or VictoriaMetrics exports"
           loading={read.isPending}
-          onFile={(file) => {
-            read.mutate(file);
+          onFile={(...files) => {
+            read.mutate(files);
           }}
         >
           Upload history
         </OpenFile>
         <SourceChoice source={history.source} onChange={chooseSource} />
-        {history.upload !== "" && (
+        {names !== "" && (
           <FileChip
-            name={history.upload}
+            name={names}
             onRemove={() => {
               chooseSource("");
             }}
@@ -54,9 +54,9 @@ export function HistoryForm(props: { draft: Draft; change: (change: Partial<Draf
           {read.error.message}
         </p>
       )}
-      {lacksUpload(history, draft.historyFile) && (
+      {lacksUpload(history, draft.historyFiles) && (
         <p className={styles.problem}>
-          Uploads are not stored. To evaluate, upload {history.upload} again or remove it.
+          Uploads are not stored. To evaluate, upload {names} again or remove the history.
         </p>
       )}
       {hasHistory(history) && (
@@ -69,13 +69,6 @@ export function HistoryForm(props: { draft: Draft; change: (change: Partial<Draf
       )}
     </div>
   );
-}
-
-async function readUpload(file: File) {
-  if (file.size > MAX_UPLOAD_BYTES) {
-    throw new Error(`${file.name} is too large to upload. Use a configured source, or skew tune.`);
-  }
-  return readText(file);
 }
 
 function SourceChoice(props: { source: string; onChange: (source: string) => void }) {
@@ -102,7 +95,7 @@ function SourceChoice(props: { source: string; onChange: (source: string) => voi
 
 function Settings(props: { history: HistoryDraft; onChange: (history: HistoryDraft) => void }) {
   const { history, onChange } = props;
-  const isUpload = history.upload !== "";
+  const isUpload = history.uploads.length > 0;
   const field = (name: "from" | "to" | "pageBudget" | "holdout" | "incidents") => ({
     size: "xs",
     value: history[name],
@@ -130,13 +123,19 @@ function Settings(props: { history: HistoryDraft; onChange: (history: HistoryDra
       </div>
       <Textarea
         label="Incidents"
-        description="One per line, in UTC: FROM..TO [{matchers}] [maintenance] [# title]"
+        description={`One per line, in ${history.zone || "UTC"}: FROM..TO [{matchers}] [maintenance] [# title]`}
         placeholder={'2026-11-02T08:00..2026-11-02T09:30 {job="web"} # disk failure'}
         rows={3}
         resize="vertical"
         spellCheck={false}
         {...field("incidents")}
       />
+      {history.incidentFiles.length > 0 && (
+        <p className={styles.problem}>
+          The incidents in {history.incidentFiles.join(", ")} are not stored. List them here to
+          count them again.
+        </p>
+      )}
     </>
   );
 }

@@ -46,7 +46,8 @@ export function HistoryRules(props: {
 }
 
 function RuleEntry(props: { rule: Rule; startsOpen: boolean; budgetPerWeek: number }) {
-  const { name, verdict, history } = props.rule;
+  const { name, verdict, reason = "", history } = props.rule;
+  const remarks = [...history.reasons, ...history.notes].filter((text) => !reason.includes(text));
   // A chart is drawn when it is first shown, and then keeps its setting.
   const [wasOpened, setWasOpened] = useState(props.startsOpen);
   return (
@@ -62,15 +63,16 @@ function RuleEntry(props: { rule: Rule; startsOpen: boolean; budgetPerWeek: numb
         <span className={styles.heading}>
           <b>{name}</b>
           <Verdict verdict={verdict} />
-          <span>{history.tested ? tallyText(history.whole) : "not tested on history"}</span>
+          <span>{resultText(history)}</span>
         </span>
       </summary>
       {wasOpened && (
         <div className={styles.evidence}>
+          <p>{reason}</p>
           {history.charts.map((chart, i) => (
             <ThresholdChart key={i} chart={chart} budgetPerWeek={props.budgetPerWeek} />
           ))}
-          {[...history.reasons, ...history.notes].map((text, i) => (
+          {remarks.map((text, i) => (
             <p key={i}>{text}</p>
           ))}
           {history.recorded && (
@@ -78,11 +80,21 @@ function RuleEntry(props: { rule: Rule; startsOpen: boolean; budgetPerWeek: numb
               Recorded in <code>ALERTS</code>: {tallyText(history.recorded)}.
             </p>
           )}
+          {history.heldOut === false && (
+            <p>The recommendation was chosen on the whole history, so no later period tests it.</p>
+          )}
           {history.options.length > 0 && <Options name={name} options={history.options} />}
         </div>
       )}
     </details>
   );
+}
+
+function resultText({ tested, whole, recorded }: RuleHistory): string {
+  if (tested) {
+    return tallyText(whole);
+  }
+  return recorded ? `ALERTS: ${tallyText(recorded)}` : "no figures";
 }
 
 function tallyText({ incidents, caught, falsePagesPerWeek }: Tally): string {
@@ -147,7 +159,7 @@ function TallyHeads() {
 }
 
 function TallyCells({ tally }: { tally: Tally | null }) {
-  return tally === null || tally.falsePagesPerWeek === null ? (
+  return typeof tally?.falsePagesPerWeek !== "number" ? (
     <td colSpan={3}>no data</td>
   ) : (
     <>

@@ -57,7 +57,7 @@ export function JobForm(props: {
               allowUndelivered: draft.allowUndelivered,
               allowAssumed: draft.allowAssumed,
             }),
-            ...historyFields(draft.history, draft.historyFile),
+            ...historyFields(draft.history, draft.historyFiles),
             firstSeed,
             lastSeed,
           },
@@ -161,7 +161,7 @@ export function JobForm(props: {
             <Button
               size="xs"
               loading={evaluate.isPending}
-              disabled={lacksUpload(draft.history, draft.historyFile)}
+              disabled={lacksUpload(draft.history, draft.historyFiles)}
               onClick={() => {
                 search.reset();
                 evaluate.mutate();

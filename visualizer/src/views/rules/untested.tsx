@@ -23,7 +23,8 @@ export function Untested(props: {
     },
   });
   // The server does not keep an upload, so only the form can send it again.
-  const canRepeat = historyDraftOf(props.order).upload === "";
+  const { uploads, incidentFiles } = historyDraftOf(props.order);
+  const canRepeat = uploads.length === 0 && incidentFiles.length === 0;
   const putInForm = (profile: string) => {
     props.change({ profile });
   };

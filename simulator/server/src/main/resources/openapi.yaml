@@ -5263,6 +5263,13 @@ components:
       properties:
         name: { type: string }
         summary: { type: string }
+        service: { type: string }
+        effect: { type: string }
+        trials: { type: integer, description: "The start times tried. `fired`, `notified` and `paged` count them for the largest size." }
+        fired: { type: integer }
+        notified: { type: integer }
+        paged: { type: integer }
+        assumed: { type: boolean, description: Whether the meaning of a metric is assumed. }
         complete: { type: boolean, description: False if rules that were not tried may page too. }
         sizes: { type: array, items: { type: string }, description: From the smallest. }
         smallestByHour:

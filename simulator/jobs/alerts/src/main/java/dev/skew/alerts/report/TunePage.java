@@ -52,8 +52,6 @@ final class TunePage {
                 .filter(rule -> rule.score().detectsAnything() || rule.advice().isPresent())
                 .map(rule -> Map.of("name", rule.name(), "svg", FrontPlot.of(rule)))
                 .toList(),
-            "hasRuns",
-            report.tuning().runs() > 0,
             "scenarios",
             report.plan().stream()
                 .flatMap(plan -> plan.scenarios().stream())
