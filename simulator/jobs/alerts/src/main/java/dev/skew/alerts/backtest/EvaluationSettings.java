@@ -26,7 +26,7 @@ public record EvaluationSettings(
         mode, intervalMillis, millis, externalLabels, evaluatesRecordingRules);
   }
 
-  PromqlEngine engine(MemoryLimit memory) {
+  public PromqlEngine engine(MemoryLimit memory) {
     PromqlOptions.Limits limits =
         new PromqlOptions.Limits(PromqlOptions.Limits.DEFAULT.points(), memory.querySamples());
     return new PromqlEngine(new PromqlOptions(mode, false, lookbackMillis, intervalMillis, limits));
