@@ -8,6 +8,7 @@ it.for([
   "shop/k8s/web.yaml",
   "shop/metrics",
   "shop/.k8s/web.yaml",
+  "shop/.skew/rules.yml",
   "shop/.github/workflows/deploy.yml",
   "shop/prometheus.yml.dist",
   "shop/rules.j2",

@@ -215,7 +215,7 @@ public final class TuneSections {
 
   private TuneSection gaps() {
     TuneSection section = TuneSection.of("Faults that do not always page");
-    if (matrices().isEmpty()) {
+    if (matrices().isEmpty() || (history.isPresent() && evaluated.isEmpty())) {
       return section;
     }
     Map<String, PlannedFault> planned = new HashMap<>();

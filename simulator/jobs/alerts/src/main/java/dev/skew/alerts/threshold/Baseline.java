@@ -1,5 +1,6 @@
 package dev.skew.alerts.threshold;
 
+import dev.skew.alerts.backtest.History;
 import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
@@ -37,8 +38,10 @@ record Baseline(Kind kind, long millis, boolean isRatio) {
           new Baseline(Kind.RECENT_MEAN, HOUR_MILLIS / 4, false));
 
   /** Whether a history is long and fine enough to try it. */
-  boolean suits(TimeRange history, long stepMillis) {
-    return history.millis() >= 3 * millis && millis >= 4 * stepMillis && millis % stepMillis == 0;
+  boolean suits(History history, long stepMillis) {
+// The lookback of an export grows with the distance of its points.
+boolean hasSeveralPoints = millis >= 3 * history.settings().lookbackMillis();
+return hasSeveralPoints && history.range().millis() >= 3 * millis && millis >= 4 * stepMillis && millis % stepMillis == 0;
   }
 
   /** For how long after the start of a history it is unknown. */

@@ -69,7 +69,7 @@ final class Ladders {
     }
     boolean isPositive = asWritten.profile().extreme(false) >= 0 && asWritten.profile().usual() > 0;
     return Baseline.ALL.stream()
-        .filter(each -> each.suits(context.history().range(), values.stepMillis()))
+        .filter(each -> each.suits(context.history(), values.stepMillis()))
         .filter(each -> isPositive || !each.isRatio())
         .toList();
   }

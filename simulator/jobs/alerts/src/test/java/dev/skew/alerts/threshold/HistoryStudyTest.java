@@ -117,7 +117,14 @@ class HistoryStudyTest {
         .anyMatch(each -> each.matches(".*goes quiet.*it fires for \\d+m of 45m"));
   }
 
-  @Test
+  @Test void theNoiseOfAnExcludedSeriesIsKeptAsTheNearMiss() throws BadFileException {
+PressHistory history = new PressHistory().with("x{at=\"a\"}", m -> isIncident(m) ? 6 : 0.4).with("x{at=\"b\"}", m -> m % 480 < 100 ? 30 : 1);
+
+RuleHistory rule = study(history, "alert: A, expr: x > 2");
+
+assertThat(rule.proposals().get(0).moments()).map(each -> each.kind() + " " + each.series().get("at")).containsExactly("INCIDENT a", "NEAR_MISS b"); }
+
+@Test
   void aTestForAStateGetsALongerFor() throws BadFileException {
     RuleHistory rule = study("x == 0", m -> isIncident(m) || blips(m) > 100 ? 0 : 1);
 
