@@ -173,6 +173,29 @@ PlateWorn       | noisy             | ALERTS shows 24 firings of about 4m
   }
 
   @Test
+  void theGateIsNotFlatteredByTimeWithoutData() throws IOException {
+    PressHistory late =
+        new PressHistory()
+            .with("up", m -> 1)
+            .with(
+                "press_waiting_sheets",
+                m ->
+                    m < 4 * PressHistory.DAY
+                        ? Double.NaN
+                        : PressHistory.isIncident(m) ? 600 : 2 * PressHistory.blips(m));
+
+    JsonNode result =
+        files
+            .tune("history-good.yml")
+            .history(late, PressHistory.INCIDENTS)
+            .require("recall>=1,false-pages<=20/week")
+            .json();
+
+    assertThat(result.get("required").findValuesAsText("status"))
+        .containsExactly("not-met", "not-met");
+  }
+
+  @Test
   void earlierRulesAreJudgedOnTheSameHistory() throws IOException {
     files.write("old.yml", files.read("history-good.yml").replace("200", "1000"));
 

@@ -74,9 +74,12 @@ record LabeledSeries(
 
   private double direction(TimeRange incident) {
     long start = incident.fromMillis();
-    return Math.signum(
-        quantile(start, incident.toMillis() - 1, 0.5)
-            - quantile(start - 30 * stepMillis, start, 0.5));
+    double mean =
+        values.subMap(start, incident.toMillis()).values().stream()
+            .mapToDouble(Double::doubleValue)
+            .average()
+            .orElseThrow();
+    return Math.signum(mean - quantile(start - 30 * stepMillis, start, 0.5));
   }
 
   private double quantile(long fromMillis, long toMillis, double share) {

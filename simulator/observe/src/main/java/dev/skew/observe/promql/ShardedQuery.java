@@ -1,6 +1,5 @@
 package dev.skew.observe.promql;
 
-
 import dev.skew.observe.promql.PromqlResult.Points;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.SeriesSource;

@@ -95,7 +95,9 @@ class AlertsParityIT {
             .put("baseline", "off")
             .put("routing", ROUTING)
             .put("against", old)
-            .put("require", "recall>=1").put("pageBudget", "1/day").put("holdout", "50%");
+            .put("require", "recall>=1")
+            .put("pageBudget", "1/day")
+            .put("holdout", "50%");
     body.putArray("scenario").add(CLOCK).add(other);
 
     JsonNode local =
@@ -106,7 +108,9 @@ class AlertsParityIT {
             "--scenario=" + file("other.yaml", other),
             "--per-entry",
             "--seeds=1..2",
-            "--quiet-seeds=3..3", "--page-budget=1/day", "--holdout=50%",
+            "--quiet-seeds=3..3",
+            "--page-budget=1/day",
+            "--holdout=50%",
             "--routine=off",
             "--routing=" + file("routing.yml", ROUTING),
             "--against=" + file("old.yml", old),

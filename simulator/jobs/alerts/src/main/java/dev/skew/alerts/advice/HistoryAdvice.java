@@ -39,8 +39,12 @@ final class HistoryAdvice {
         || history.search().isEmpty()) {
       return Optional.empty();
     }
+    if (history.whole().caught() > 0) {
+      return Optional.of(
+          "no setting within the budget is shown to keep its incidents; check any probable incidents, or choose from the table of settings");
+    }
     return Optional.of(
-        "no incident shows that a quieter setting would still fire; choose one from the table of settings, list more incidents, or state a --page-budget");
+        "no incident shows that a quieter setting would still fire; choose one from the table of settings, list more incidents, or state a page budget");
   }
 
   private static Tuning.Advice advice(RuleOption current, Proposal proposal, boolean isSimulated) {

@@ -124,6 +124,10 @@ final class RuleAdvisor {
     // Only a simulated setting is known to be silent both on the history and in routine events.
     if (!simulated.isEmpty()
         && (recorded.isEmpty() || runs.withoutHistory().score().baselineFalsePositives() > 0)) {
+      if (history.get().verdict().kind() == Verdict.Kind.MISSED && isNoisy()) {
+        leaveNoisy("it fires without a fault, but already misses failures on the history");
+        return List.of();
+      }
       return simulated;
     }
     if (!recorded.isEmpty()) {

@@ -80,7 +80,7 @@ public record UntestedRule(
   /**
    * Of the rules that the simulation could not test, those that the history did not test either.
    */
-  public static List<UntestedRule> withoutHistory(List<UntestedRule> unsimulated, Tuning tuning) {
+  public static List<UntestedRule> despiteHistory(List<UntestedRule> unsimulated, Tuning tuning) {
     Map<String, RuleTuning> studied =
         tuning.rules().stream()
             .filter(each -> each.history().isPresent())

@@ -29,8 +29,7 @@ public record DataLoss(TimeRange range, List<Expr.VectorSelector> selectors) {
     long end = present.list().get(present.list().size() - 1).toMillis();
     TimeRange before = new TimeRange(history.range().fromMillis(), end);
     TimeRange after = new TimeRange(end, history.range().toMillis());
-    TimeRanges recorded =
-        TimeRanges.of(history.range()).minus(history.gaps()).minus(history.incomplete());
+    TimeRanges recorded = history.recordedTimes().minus(history.incomplete());
     if (recorded.millisWithin(after) < MIN_MILLIS
         || (double) present.millis() < MIN_PRESENCE * (double) recorded.millisWithin(before)) {
       return Optional.empty();

@@ -70,6 +70,11 @@ public record History(
         memory);
   }
 
+  /** The range without its gaps. */
+  public TimeRanges recordedTimes() {
+    return TimeRanges.of(range).minus(gaps);
+  }
+
   /** The times of all incidents, whatever their scope. */
   public TimeRanges excluded() {
     return incidents.times();

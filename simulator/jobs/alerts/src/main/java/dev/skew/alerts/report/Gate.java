@@ -89,7 +89,7 @@ public record Gate(
       }
     }
     if (!allowsUntested) {
-      results.addAll(coverage(UntestedRule.withoutHistory(untested, tuning), assumed));
+      results.addAll(coverage(UntestedRule.despiteHistory(untested, tuning), assumed));
     }
     List<RuleTuning> withData =
         tuning.rules().stream()

@@ -17,7 +17,9 @@ record HistoryGate(HistoryStudy study, Gate gate) {
     if (requirement.isPerFault()) {
       study.overlays().stream()
           .filter(each -> gate.allowsAssumed() || !each.isAssumed())
-          .map(each -> withFault(requirement, each)).filter(each -> !gate.allowsUntested() || each.status() != Requirement.Status.NOT_TESTED).forEach(results::add);
+          .map(each -> withFault(requirement, each))
+          .filter(each -> !gate.allowsUntested() || each.status() != Requirement.Status.NOT_TESTED)
+          .forEach(results::add);
     }
     return results;
   }

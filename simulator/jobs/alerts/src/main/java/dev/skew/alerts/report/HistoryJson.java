@@ -63,7 +63,8 @@ final class HistoryJson {
         .put("caught", tally.caught())
         .putRounded("medianSeconds", tally.medianSeconds())
         .put("falsePages", tally.falsePages())
-        .putRounded("falsePagesPerWeek", tally.falsePagesPerWeek());
+        .putRounded(
+            "falsePagesPerWeek", tally.weeks() == 0 ? Double.NaN : tally.falsePagesPerWeek());
   }
 
   private static JsonObject range(JsonObject json, TimeRange range) {

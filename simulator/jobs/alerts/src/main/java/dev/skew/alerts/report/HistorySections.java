@@ -35,6 +35,15 @@ record HistorySections(Tuning tuning, HistoryStudy study, TuneVerdicts verdicts)
     lines.add(
         "On %s of history, all rules together: %s."
             .formatted(TimeText.duration(study.history().range().millis()), study.fired().text()));
+    long uncounted =
+        study.history().incidents().list().stream()
+            .filter(each -> !each.isMaintenance() && !study.incidents().contains(each))
+            .count();
+    if (uncounted > 0) {
+      lines.add(
+          "Not counted: %s that began outside the history, or fell in its gaps."
+              .formatted(Sentences.count(uncounted, "incident")));
+    }
     if (study.incidents().isEmpty()) {
       lines.add("No incident is listed for that time, so every alert counts as false.");
     }

@@ -70,7 +70,7 @@ public record TuneReport(
         gate.isRouted(),
         plan,
         untested,
-        UntestedRule.withoutHistory(untested, tuning).isEmpty()
+        UntestedRule.despiteHistory(untested, tuning).isEmpty()
                 || adopts(plan)
                 || tuning.map().isPresent()
             ? Optional.empty()
@@ -125,7 +125,7 @@ public record TuneReport(
 
   /** The rules that neither the simulation nor the history could test. */
   public List<UntestedRule> untested() {
-    return UntestedRule.withoutHistory(unsimulated, tuning);
+    return UntestedRule.despiteHistory(unsimulated, tuning);
   }
 
   /** Whether the gate passes. */

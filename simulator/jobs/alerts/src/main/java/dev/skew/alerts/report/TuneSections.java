@@ -111,7 +111,7 @@ public final class TuneSections {
     if (isDetailed) {
       all.add(TuneStatistics.rules(evaluated));
     }
-    if (isDetailed || report.plan().isEmpty()) {
+    if (tuning.runs() > 0 && (isDetailed || report.plan().isEmpty())) {
       all.add(TuneStatistics.receivers(tuning));
     }
     all.addAll(List.of(noise(), undelivered(), untested(), findings()));

@@ -1,7 +1,6 @@
 package dev.skew.alerts.threshold;
 
 import dev.skew.alerts.backtest.History;
-import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
@@ -39,9 +38,12 @@ record Baseline(Kind kind, long millis, boolean isRatio) {
 
   /** Whether a history is long and fine enough to try it. */
   boolean suits(History history, long stepMillis) {
-// The lookback of an export grows with the distance of its points.
-boolean hasSeveralPoints = millis >= 3 * history.settings().lookbackMillis();
-return hasSeveralPoints && history.range().millis() >= 3 * millis && millis >= 4 * stepMillis && millis % stepMillis == 0;
+    // The lookback of an export grows with the distance of its points.
+    boolean hasSeveralPoints = millis >= 3 * history.settings().lookbackMillis();
+    return hasSeveralPoints
+        && history.range().millis() >= 3 * millis
+        && millis >= 4 * stepMillis
+        && millis % stepMillis == 0;
   }
 
   /** For how long after the start of a history it is unknown. */

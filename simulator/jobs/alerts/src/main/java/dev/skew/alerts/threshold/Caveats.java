@@ -38,13 +38,34 @@ record Caveats(RuleContext context, Trial current) {
                 caveats.add(
                     "it no longer watches %s; give that its own rule"
                         .formatted(LabelMatcher.equal(each.name(), each.value()))));
+    if (form.leadMillis() > 0 && trial.setting().sweep().ladder().profile().series() > 1) {
+      caveats.add("a new series, as of a new pod, has nothing to compare with on its first day");
+    }
     form.baseline().ifPresent(each -> caveats.add(fading(each, trial)));
+    if (form.baseline().isPresent() && movesTheOtherWay(trial)) {
+      caveats.add(
+          "most incidents move the value further the other way, so it may fire only on recovery; try the opposite comparison");
+    }
     if (after.caught() > 0 && after.caught() < ENOUGH_INCIDENTS) {
       caveats.add(
           "it rests on only %s; a smaller one may go unnoticed"
               .formatted(Sentences.count(after.caught(), "incident")));
     }
     return caveats;
+  }
+
+  private static boolean movesTheOtherWay(Trial trial) {
+    Ladder ladder = trial.setting().sweep().ladder();
+    ValueProfile profile = ladder.profile();
+    List<TimeRange> incidents =
+        trial.card().whole().catches().stream().map(each -> each.incident().range()).toList();
+    long opposite =
+        incidents.stream()
+            .mapToDouble(
+                each -> (profile.extremeIn(each, true) + profile.extremeIn(each, false)) / 2)
+            .filter(middle -> ladder.sign() * (middle - profile.usual()) < 0)
+            .count();
+    return 2 * opposite > incidents.size();
   }
 
   private String fading(Baseline baseline, Trial trial) {

@@ -37,6 +37,11 @@ record Form(Optional<Baseline> baseline, Optional<LabelMatcher> exclusion) {
         .map(track -> baseline.map(each -> each.relative(track)).orElse(track));
   }
 
+  /** For how long after the start of a history it cannot fire. */
+  long leadMillis() {
+    return baseline.map(Baseline::leadMillis).orElse(0L);
+  }
+
   Expr narrowed(Expr expression) {
     return exclusion.map(each -> SelectorEdits.narrowed(expression, each)).orElse(expression);
   }

@@ -5,7 +5,6 @@ import dev.skew.alerts.backtest.Firing;
 import dev.skew.alerts.backtest.History;
 import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.RuleResult;
-import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.alerts.context.JobObserver;
 import dev.skew.alerts.overlay.Overlay;
 import dev.skew.alerts.overlay.Overlays;
@@ -42,6 +41,9 @@ public record HistoryStudy(
   /** People note the times of an incident no more exactly than this. */
   public static final long INCIDENT_MARGIN_MILLIS = Duration.ofMinutes(10).toMillis();
 
+  /** Silence for less of the history says nothing about a rule. */
+  private static final double MIN_TESTED_SHARE = 0.05;
+
   /**
    * Studies each rule.
    *
@@ -70,7 +72,7 @@ public record HistoryStudy(
     observer.onActivity("laying faults over the recorded traffic");
     Overlays overlays = Overlays.of(backtest, ruleSet, adoption, observer::stopIfCanceled);
     List<RuleHistory> rules = contexts.stream().map(each -> study(each, peers, overlays)).toList();
-    JointScore joint = new JointScore(backtest, ruleSet);
+    JointScore joint = new JointScore(backtest, ruleSet, contexts);
     return new HistoryStudy(
         history,
         policy,
@@ -85,26 +87,50 @@ public record HistoryStudy(
 
   private static RuleHistory study(RuleContext context, Peers peers, Overlays overlays) {
     context.observer().onActivity("trying settings on the history: " + context.rule().name());
-    RuleResult result = context.result();
-    TimeRanges running = TimeRanges.of(context.history().range()).minus(context.history().gaps());
     Optional<Tally> recorded =
         Optional.of(context.backtest().recorded(context.rule()))
             .filter(each -> !each.isEmpty())
-            .map(each -> context.tally(running, each));
-    Optional<Verdict> settled = withoutSearch(context, recorded);
-    Optional<RuleStudy> study =
-        settled.isEmpty() ? Optional.of(new RuleStudy(context, peers, overlays)) : Optional.empty();
-    Verdict verdict = settled.orElseGet(() -> study.orElseThrow().verdict());
+            .map(each -> context.tally(context.history().recordedTimes(), each));
+    Finding finding =
+        withoutSearch(context, recorded)
+            .map(each -> Finding.of(each, context))
+            .orElseGet(() -> search(context, peers, overlays));
     Optional<RuleResponse> response = overlays.responseOf(context.rule());
+    Verdict verdict =
+        response.map(each -> OverlayVerdict.of(finding.verdict(), each)).orElse(finding.verdict());
     return new RuleHistory(
-        result,
-        response.map(each -> OverlayVerdict.of(verdict, each)).orElse(verdict),
-        study
-            .map(RuleStudy::tally)
-            .orElseGet(() -> context.tally(result.tested(), result.firings())),
-        recorded,
-        response,
-        study.map(RuleStudy::result));
+        context.result(), verdict, finding.tally(), recorded, response, finding.search());
+  }
+
+  private record Finding(Verdict verdict, Tally tally, Optional<RuleHistory.SearchResult> search) {
+    static Finding of(Verdict verdict, RuleContext context) {
+      return new Finding(verdict, context.tally(), Optional.empty());
+    }
+  }
+
+  private static Finding search(RuleContext context, Peers peers, Overlays overlays) {
+    try {
+      Ladders ladders = new Ladders(context);
+      if (ladders.hasOnlyNaN() && context.result().firings().isEmpty()) {
+        return Finding.of(
+            Verdict.of(Verdict.Kind.NOT_TESTED, "its value is never a number"), context);
+      }
+      RuleStudy study = new RuleStudy(context, ladders, peers, overlays);
+      return new Finding(study.verdict(), study.tally(), Optional.of(study.result()));
+    } catch (TooManyValuesException e) {
+      return Finding.of(
+          byNoise(context, context.tally(), context.tally().text() + "; " + e.getMessage()),
+          context);
+    }
+  }
+
+  /** Noise is certain even if nothing else about a rule could be tested. */
+  private static Verdict byNoise(RuleContext context, Tally tally, String reason) {
+    return Verdict.of(
+        tally.isWithin(context.policy().pagesPerWeek())
+            ? Verdict.Kind.NOT_TESTED
+            : Verdict.Kind.NOISY,
+        reason);
   }
 
   /** The verdict on a rule for which no other setting needs to be tried. */
@@ -113,17 +139,17 @@ public record HistoryStudy(
       return Optional.of(Verdict.of(Verdict.Kind.NOT_TESTED, "a heartbeat, which fires by design"));
     }
     Optional<Verdict> defect = new DataDefects(context).verdict();
-    if (defect.isPresent() || !context.result().tested().isEmpty()) {
+    if (defect.isPresent() || hasEnoughData(context)) {
       return defect;
     }
     String reasons = String.join("; ", context.result().reasons());
     if (recorded.isEmpty()) {
       return Optional.of(Verdict.of(Verdict.Kind.NOT_TESTED, reasons));
     }
-    boolean isNoisy = !recorded.get().isWithin(context.policy().pagesPerWeek());
     return Optional.of(
-        Verdict.of(
-            isNoisy ? Verdict.Kind.NOISY : Verdict.Kind.NOT_TESTED,
+        byNoise(
+            context,
+            recorded.get(),
             "ALERTS shows %s: %s; %s"
                 .formatted(
                     Firing.summary(context.backtest().recorded(context.rule())),
@@ -131,8 +157,17 @@ public record HistoryStudy(
                     reasons)));
   }
 
+  private static boolean hasEnoughData(RuleContext context) {
+    RuleResult result = context.result();
+    return !result.tested().isEmpty()
+        && (!result.firings().isEmpty()
+            || (double) result.tested().millis()
+                >= MIN_TESTED_SHARE * (double) context.history().recordedTimes().millis());
+  }
+
   public boolean hasTestedRule() {
-    return fired.weeks() > 0 || !overlays.isEmpty();
+    return rules.stream()
+        .anyMatch(each -> each.isTested() && each.verdict().kind() != Verdict.Kind.NOT_TESTED);
   }
 
   /** In order of time. Of those that overlap, the first stands for the others. */

@@ -6,7 +6,6 @@ import dev.skew.alerts.backtest.Firing;
 import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.RuleResult;
 import dev.skew.alerts.backtest.TimeRange;
-import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
@@ -25,19 +24,21 @@ final class JointScore {
 
   private final Backtest backtest;
   private final RuleSet ruleSet;
-  private final List<RuleResult> results;
+  private final List<RuleContext> rules;
   private final Scoring scoring;
 
-  JointScore(Backtest backtest, RuleSet ruleSet) {
+  JointScore(Backtest backtest, RuleSet ruleSet, List<RuleContext> all) {
     this.backtest = backtest;
     this.ruleSet = ruleSet;
-    this.results =
-        backtest.results().stream()
-            .filter(each -> !each.tested().isEmpty() && !ExpressionTraits.isHeartbeat(each.rule()))
+    this.rules =
+        all.stream()
+            .filter(
+                each ->
+                    !each.result().tested().isEmpty() && !ExpressionTraits.isHeartbeat(each.rule()))
             .toList();
-    TimeRanges tested =
-        results.stream().map(RuleResult::tested).reduce(TimeRanges.NONE, TimeRanges::union);
-    this.scoring = Scoring.of(backtest.history(), tested, incident -> true);
+    // An incident is missed, too, if the rules failed or had lost their data at the time.
+    this.scoring =
+        Scoring.of(backtest.history(), backtest.history().recordedTimes(), incident -> true);
   }
 
   List<ListedIncident> incidents() {
@@ -90,16 +91,17 @@ final class JointScore {
   private Tally tally(Function<RuleResult, List<Firing>> counted) {
     Scorecard all = new Scorecard(scoring);
     int falsePages = 0;
-    for (RuleResult result : results) {
-      List<Firing> firings = counted.apply(result);
-      all.addAll(result.rule(), firings);
-      falsePages +=
-          new Scoring(scoring.history(), List.of(), result.tested())
-              .score(result.rule(), firings)
-              .whole()
-              .falsePages();
+    double perWeek = 0;
+    for (RuleContext each : rules) {
+      List<Firing> firings = counted.apply(each.result());
+      all.addAll(each.rule(), firings);
+      Tally own = each.tally(each.exposure(), firings);
+      falsePages += own.falsePages();
+      perWeek += own.falsePagesPerWeek();
     }
     Tally joint = all.whole();
-    return new Tally(joint.incidents(), joint.catches(), falsePages, joint.weeks());
+    // The rates add up, so that a new metric is not diluted by the time before it.
+    double weeks = falsePages == 0 ? joint.weeks() : falsePages / perWeek;
+    return new Tally(joint.incidents(), joint.catches(), falsePages, weeks);
   }
 }

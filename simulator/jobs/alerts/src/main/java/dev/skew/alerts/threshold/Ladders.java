@@ -56,6 +56,12 @@ final class Ladders {
     return asWritten;
   }
 
+  boolean hasOnlyNaN() {
+    return threshold.filter(this::isUnguarded).isPresent()
+        && !series().isEmpty()
+        && Double.isInfinite(asWritten.profile().extreme(true));
+  }
+
   Set<Labels> series() {
     return values.series();
   }

@@ -42,7 +42,7 @@ record Moments(RuleContext context, Trial trial, Overlays overlays) {
 
   private Optional<Moment> firstAlertOf(ListedIncident incident) {
     long earliest = incident.range().fromMillis() - context.history().incidents().marginMillis();
-    
+
     return trial.result().incidentFirings().stream()
         .filter(
             each ->
@@ -73,32 +73,40 @@ record Moments(RuleContext context, Trial trial, Overlays overlays) {
   }
 
   /** Another form of the rule was chosen for the noise that it ends, so that noise comes first. */
-private Optional<Moment> nearMiss() {
-return trial.setting().form().equals(Form.AS_WRITTEN) ? firstIgnored(nearestNoise()) : firstIgnored(formerNoise()).or(() -> firstIgnored(nearestNoise())); }
+  private Optional<Moment> nearMiss() {
+    return trial.setting().form().equals(Form.AS_WRITTEN)
+        ? firstIgnored(nearestNoise())
+        : firstIgnored(formerNoise()).or(() -> firstIgnored(nearestNoise()));
+  }
 
-/** The false alerts of the rule as it is written, the latest first, when any baseline is known. */
-private Stream<Sweep.Excursion> formerNoise() {
-return context.result().falsePositives().stream().sorted(Comparator.comparingLong(each -> -each.range().fromMillis()))
-.map(each -> new Sweep.Excursion(seriesOf(each), each.range())); }
+  /**
+   * The false alerts of the rule as it is written, the latest first, when any baseline is known.
+   */
+  private Stream<Sweep.Excursion> formerNoise() {
+    return context.result().falsePositives().stream()
+        .sorted(Comparator.comparingLong(each -> -each.range().fromMillis()))
+        .map(each -> new Sweep.Excursion(seriesOf(each), each.range()));
+  }
 
-/** The false alerts that a lower threshold, or else a shorter duration, would add. */
-private Stream<Sweep.Excursion> nearestNoise() {
+  /** The false alerts that a lower threshold, or else a shorter duration, would add. */
+  private Stream<Sweep.Excursion> nearestNoise() {
     Sweep.Setting own = trial.setting();
     Sweep sweep = own.sweep();
     List<Sweep.Setting> nearestFirst =
         new ArrayList<>(sweep.withRung(own.rung()).subList(0, own.duration()));
     nearestFirst.addAll(sweep.withDuration(own.duration()).subList(0, own.rung()));
     Collections.reverse(nearestFirst);
-    
+
     int pages = own.card().whole().falsePages();
     return nearestFirst.stream()
         .filter(each -> each.card().whole().falsePages() > pages)
         .limit(MAX_SCANS)
-        .flatMap(each -> sweep.excursions(each).stream()); }
+        .flatMap(each -> sweep.excursions(each).stream());
+  }
 
-private Optional<Moment> firstIgnored(Stream<Sweep.Excursion> noise) {
-TimeRanges firing = trial.result().firingTimes();
-return noise
+  private Optional<Moment> firstIgnored(Stream<Sweep.Excursion> noise) {
+    TimeRanges firing = trial.result().firingTimes();
+    return noise
         .map(
             each ->
                 new Moment(
@@ -114,9 +122,14 @@ return noise
         .findFirst();
   }
 
-  private Labels seriesOf(Firing alert) { return alert.labels().without(trial.rule().labels().keySet()).with(AlertTransition.ALERT_NAME, ""); }
+  private Labels seriesOf(Firing alert) {
+    return alert
+        .labels()
+        .without(trial.rule().labels().keySet())
+        .with(AlertTransition.ALERT_NAME, "");
+  }
 
-/** From shortly before a condition became true until shortly after the rule's {@code for}. */
+  /** From shortly before a condition became true until shortly after the rule's {@code for}. */
   private TimeRange around(long pendingMillis) {
     long margin = MARGIN_STEPS * trial.setting().sweep().ladder().values().stepMillis();
     return new TimeRange(pendingMillis - margin, pendingMillis + trial.rule().forMillis() + margin);

@@ -2,6 +2,7 @@ package dev.skew.alerts.threshold;
 
 import dev.skew.alerts.backtest.Firing;
 import dev.skew.alerts.backtest.RuleResult;
+import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
@@ -68,6 +69,16 @@ record NoisePatterns(RuleResult result, Scoring scoring) {
                     all))
         .filter(each -> each.falsePages() >= Math.max(MIN_REPEATS, MIN_SHARE * all))
         .max(Comparator.comparingInt(NoisyValue::falsePages));
+  }
+
+  /**
+   * Whether a value still makes noise in the last quarter of the history, unlike a replaced pod.
+   */
+  boolean persists(NoisyValue value) {
+    TimeRange range = scoring.history().range();
+    return result.falsePositives().stream()
+        .filter(each -> value.matcher().matches(each.labels()))
+        .anyMatch(each -> each.range().toMillis() > range.toMillis() - range.millis() / 4);
   }
 
   private int falsePagesOf(List<Firing> firings) {

@@ -18,7 +18,7 @@ final class Peers {
   Peers(List<RuleContext> rules) {
     this.alerts = rules.stream().map(RuleContext::rule).toList();
     for (RuleContext each : rules) {
-      Tally tally = each.tally(each.result().tested(), each.result().firings());
+      Tally tally = each.tally();
       if (tally.isWithin(each.policy().pagesPerWeek())) {
         quiet.add(new QuietRule(each.rule(), tally));
       }

@@ -16,6 +16,9 @@ record Plateau(List<Sweep.Setting> settings, Tally tally) {
 
   private static final double CLEAR_SPAN = 3;
 
+  /** Slightly toward the noise, of which a history has many more examples than of incidents. */
+  private static final double MIDDLE = 0.4;
+
   /** A series without noise must not draw the middle toward its usual value. */
   private static final double MAX_SPAN = 10;
 
@@ -63,7 +66,7 @@ record Plateau(List<Sweep.Setting> settings, Tally tally) {
   /** The threshold that leaves room both for more noise and for a smaller incident. */
   Sweep.Setting middle() {
     double near = Math.max(first().distance(), last().distance() / MAX_SPAN);
-    double wanted = Math.sqrt(near * last().distance());
+    double wanted = near * StrictMath.pow(last().distance() / near, MIDDLE);
     return Collections.min(
         settings, Comparator.comparingDouble(each -> Math.abs(each.distance() - wanted)));
   }

@@ -1,6 +1,5 @@
 package dev.skew.alerts.threshold;
 
-import dev.skew.alerts.backtest.HistoryException;
 import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr;
@@ -76,9 +75,7 @@ final class RecordedValues {
         return values;
       }
       if (step * STEPS_PER_PAGE > context.history().range().millis()) {
-        throw new HistoryException(
-            "%s: returns too many series to search for a threshold; narrow its selectors, or %s"
-                .formatted(context.rule().name(), context.history().memory().pool().remedy()));
+        throw new TooManyValuesException(context.history().memory());
       }
     }
   }

@@ -10,6 +10,7 @@ import dev.skew.alerts.context.JobObserver;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.telemetry.Labels;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,6 +21,8 @@ record RuleContext(
     Periods periods,
     SearchPolicy policy,
     JobObserver observer) {
+
+  private static final long STEADY_MILLIS = Duration.ofHours(12).toMillis();
 
   Rule.Alerting rule() {
     return result.rule();
@@ -43,6 +46,24 @@ record RuleContext(
             .map(scopeLabels()::complete)
             .toList();
     return Scoring.of(history(), tested, incident -> alerts.stream().anyMatch(incident::concerns));
+  }
+
+  /**
+   * The time in which its pages are counted. A series that exists only now and then, as for a
+   * failure, was quiet for the rest of the history.
+   */
+  TimeRanges exposure() {
+    TimeRanges tested = result.tested();
+    TimeRanges running = history().recordedTimes();
+    boolean isSteady =
+        tested.millis() >= Math.min(STEADY_MILLIS, running.millis() / 2)
+            && 2 * tested.millis() >= running.intersect(tested.coalesce(Long.MAX_VALUE)).millis();
+    return isSteady || tested.isEmpty() ? tested : running;
+  }
+
+  /** The result of the rule as it is. */
+  Tally tally() {
+    return tally(exposure(), result.firings());
   }
 
   Tally tally(TimeRanges tested, List<Firing> firings) {

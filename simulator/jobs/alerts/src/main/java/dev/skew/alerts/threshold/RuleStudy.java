@@ -4,6 +4,7 @@ import dev.skew.alerts.backtest.Firing;
 import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.RuleResult;
 import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.alerts.overlay.Overlays;
 import dev.skew.alerts.overlay.RuleResponse;
 import dev.skew.alerts.trial.RuleRuns;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Judges one rule that has data in the history, and looks for a better setting. */
@@ -43,17 +43,16 @@ final class RuleStudy {
   /** The best setting that catches incidents, if it is better than the current one. */
   private final Optional<SettingSearch.Choice> better;
 
-  RuleStudy(RuleContext context, Peers peers, Overlays overlays) {
+  RuleStudy(RuleContext context, Ladders ladders, Peers peers, Overlays overlays) {
     this.context = context;
     this.peers = peers;
     this.overlays = overlays;
-    this.ladders = new Ladders(context);
+    this.ladders = ladders;
     RuleResult result = context.result();
     Scoring scoring =
         context.scoring(
-            result.tested(),
-            Stream.concat(
-                ladders.series().stream(), result.firings().stream().map(Firing::labels)));
+            context.exposure(),
+            Stream.concat(watchedSeries().stream(), result.firings().stream().map(Firing::labels)));
     sweeps.add(new Sweep(context, ladders.asWritten(), scoring));
     this.current =
         new Trial(sweeps.get(0).current(), result, scoring.score(result.rule(), result.firings()));
@@ -72,15 +71,19 @@ final class RuleStudy {
     if (RuleDocument.isGrafanaRule(context.rule())) {
       return; // only its threshold can be written
     }
-    noisyValue.ifPresent(
-        each ->
-            sweeps.add(new Sweep(context, ladders.of(Form.excluding(each.matcher())), scoring)));
+    noisyValue
+        .filter(noise::persists)
+        .ifPresent(
+            each ->
+                sweeps.add(
+                    new Sweep(context, ladders.of(Form.excluding(each.matcher())), scoring)));
     boolean isSolved =
         new Preference(context.rule(), context.periods().whole())
             .flawlessIn(sweeps.get(0))
             .findAny()
             .isPresent();
-    if (tally.incidents() > 0 && !isSolved) {
+    // Two tiers that compared with one baseline would fire together.
+    if (tally.incidents() > 0 && !isSolved && !peers.haveTierOf(context.rule())) {
       ladders
           .baselines()
           .forEach(
@@ -115,8 +118,11 @@ final class RuleStudy {
   Verdict verdict() {
     RuleResult result = context.result();
     double firingShare =
-        (double) result.firingTimes().intersect(result.evidence()).millis()
-            / Math.max(1, result.evidenceMillis());
+        (double)
+                new TimeRanges(result.falsePositives().stream().map(Firing::range).toList())
+                    .intersect(context.exposure())
+                    .millis()
+            / Math.max(1, context.exposure().millis());
     String summary =
         Stream.concat(Stream.of(tally.text()), patterns.stream()).collect(Collectors.joining("; "));
     if (result.failure().isPresent()) {
@@ -124,12 +130,13 @@ final class RuleStudy {
           Verdict.Kind.FAILS_TO_EVALUATE,
           "at times: " + result.failure().get() + "; otherwise " + summary);
     }
+    if (firingShare > ALWAYS_SHARE) {
+      return verdict(
+          Verdict.Kind.ALWAYS_FIRES,
+          "it fires for %.0f %% of the history; %s".formatted(100 * firingShare, summary));
+    }
     if (search.isNoisy()) {
-      return firingShare > ALWAYS_SHARE
-          ? verdict(
-              Verdict.Kind.ALWAYS_FIRES,
-              "it fires for %.0f %% of the history; %s".formatted(100 * firingShare, summary))
-          : verdict(Verdict.Kind.NOISY, summary);
+      return verdict(Verdict.Kind.NOISY, summary);
     }
     if (!unnoticed().isEmpty()) {
       return verdict(Verdict.Kind.MISSED, summary + "; " + movementIn(unnoticed()));
@@ -139,7 +146,7 @@ final class RuleStudy {
     }
     String why =
         tally.incidents() == 0
-            ? "no listed incident concerns it"
+            ? "no listed incident concerns it while it has data"
             : "its value does not stand out in them";
     return verdict(
         Verdict.Kind.NOT_REACHED,
@@ -240,13 +247,7 @@ final class RuleStudy {
   private List<Proposal> proposals(SettingSearch.Choice choice) {
     List<Trial> trials = new ArrayList<>(List.of(choice.trial()));
     if (peers.haveTierOf(context.rule())) {
-      List<Sweep.Setting> equal = choice.plateau().settings();
-      int own = equal.indexOf(choice.trial().setting());
-      IntStream.of((own + equal.size()) / 2, own / 2)
-          .filter(index -> index != own)
-          .mapToObj(index -> search.evaluate(equal.get(index)))
-          .filter(each -> each.card().whole().isWithin(context.policy().pagesPerWeek()))
-          .forEach(trials::add);
+      trials.addAll(search.neighborsOf(choice));
     }
     return trials.stream().map(each -> proposal(each, choice)).toList();
   }

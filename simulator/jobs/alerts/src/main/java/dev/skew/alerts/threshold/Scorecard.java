@@ -75,11 +75,12 @@ final class Scorecard {
   private void addCatches(Scoring.AlertScope scope, TimeRange firing) {
     long margin = scoring.history().incidents().marginMillis();
     long at = firing.fromMillis();
+    boolean isMostlyExcused = 2 * scope.excused().millisWithin(firing) > firing.millis();
     for (int index : scope.expected()) {
       TimeRange incident = scoring.expected().get(index).range();
       boolean startsInIt =
           at >= incident.fromMillis() - margin && at <= incident.toMillis() + margin;
-      if (startsInIt || 2 * firing.millisWithin(incident) > firing.millis()) {
+      if (startsInIt || (isMostlyExcused && firing.millisWithin(incident) > 0)) {
         caughtAtMillis[index] = Math.min(caughtAtMillis[index], at);
       }
     }

@@ -7,16 +7,11 @@ import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Chooses a better setting for one rule on the earlier period, and checks it on the later one. */
 final class SettingSearch {
-
-  /** Many settings are tried, so one of them meets some unrelated incident by chance. */
-  private static final double MAX_CHANCE = 0.001;
-
-  /** For a rule that is too noisy to stay as it is. */
-  private static final double MAX_CHANCE_IF_NOISY = 0.02;
 
   /** How much further than the noise a setting goes if no incident bounds it. */
   private static final double NOISE_MARGIN = 1.5;
@@ -31,6 +26,7 @@ final class SettingSearch {
   private final List<Sweep> sweeps;
   private final Trial current;
   private final double budget;
+  private final Acceptance acceptance;
 
   /**
    * A setting to recommend.
@@ -46,11 +42,12 @@ final class SettingSearch {
     this.context = context;
     this.sweeps = sweeps;
     this.current = current;
+    this.acceptance = new Acceptance(context, current);
     this.budget = context.policy().pagesPerWeek();
   }
 
   boolean isNoisy() {
-    return !current.card().whole().isWithin(budget);
+    return acceptance.isNoisy();
   }
 
   /** A setting that catches incidents, and is better than the current one. */
@@ -61,7 +58,7 @@ final class SettingSearch {
         periods.later().flatMap(later -> earlier.bestOf(sweeps, budget).stream().findFirst());
     Optional<Choice> confirmed =
         first
-            .filter(each -> holdsLater(earlier.settingOn(each).card()))
+            .filter(each -> holdsLater(earlier.settingOn(each)))
             .flatMap(
                 each ->
                     improvement(each, earlier)
@@ -81,44 +78,34 @@ final class SettingSearch {
   }
 
   /** Whether it keeps the budget, and misses few incidents that another setting catches. */
-  private boolean holdsLater(Scorecard card) {
-    Tally later = card.in(context.periods().later().orElseThrow());
-    int attainable =
-        new Preference(context.rule(), context.periods().whole())
-            .bestOf(sweeps, budget).stream()
-                .findFirst()
-                .map(each -> each.tally().caught())
-                .orElse(0);
+  private boolean holdsLater(Sweep.Setting setting) {
+    Tally later = setting.card().in(context.periods().later().orElseThrow());
+    Tally whole = setting.card().whole();
+    int attainable = withHindsight(sweeps).map(Tally::caught).orElse(0);
+    boolean losesNeedlessly =
+        withHindsight(List.of(setting.sweep()))
+            .filter(
+                best ->
+                    current.card().whole().caughtBeyond(whole).stream().anyMatch(best::hasCaught))
+            .isPresent();
     return later.falsePages() <= Math.ceil(budget * later.weeks())
-        && card.whole().caught() >= Math.min(attainable - 1, MIN_ATTAINED * attainable);
+        && whole.caught() >= Math.min(attainable - 1, MIN_ATTAINED * attainable)
+        && !losesNeedlessly;
+  }
+
+  private Optional<Tally> withHindsight(List<Sweep> among) {
+    return new Preference(context.rule(), context.periods().whole())
+        .bestOf(among, budget).stream().findFirst().map(Plateau::tally);
   }
 
   private Optional<Trial> improvement(Plateau plateau, Preference preference) {
     return Optional.of(preference.settingOn(plateau))
-        .filter(setting -> improves(setting.card().whole(), plateau))
+        .filter(setting -> acceptance.allows(setting.card(), plateau))
         .map(this::evaluate)
         .filter(
             trial ->
                 trial.result().tested().equals(current.result().tested())
-                    && improves(trial.card().whole(), plateau));
-  }
-
-  private boolean improves(Tally after, Plateau plateau) {
-    Tally before = current.card().whole();
-    if (after.caught() == 0 || !after.isWithin(budget)) {
-      return false;
-    }
-    Sweep.Setting setting = plateau.first();
-    // A value that goes far beyond all others is no chance, even once.
-    boolean isClear =
-        setting.form().baseline().isEmpty() && after.falsePages() == 0 && plateau.isClear();
-    double chance = setting.sweep().scoring().chanceOf(after);
-    if (isNoisy()) {
-      return isClear || chance < MAX_CHANCE_IF_NOISY;
-    }
-    return (isClear || chance < MAX_CHANCE)
-        && after.caught() > before.caught()
-        && Preference.benefit(after) > Preference.benefit(before) + setting.form().cost();
+                    && acceptance.allows(trial.card(), plateau));
   }
 
   /** The smallest change that keeps the budget, when no incident shows what the rule must catch. */
@@ -129,7 +116,7 @@ final class SettingSearch {
     return confirmed
         .or(() -> quieter(periods.whole()))
         .map(this::evaluate)
-        .filter(trial -> trial.card().whole().isWithin(budget))
+        .filter(trial -> acceptance.allowsQuieting(trial.card()))
         .map(
             trial ->
                 new Choice(
@@ -165,7 +152,18 @@ final class SettingSearch {
         .or(() -> quiet.stream().reduce((one, next) -> next));
   }
 
-  Trial evaluate(Sweep.Setting setting) {
+  /** A less and a more sensitive setting that are as good as a choice, to keep tiers apart. */
+  List<Trial> neighborsOf(Choice choice) {
+    List<Sweep.Setting> equal = choice.plateau().settings();
+    int own = equal.indexOf(choice.trial().setting());
+    return IntStream.of((own + equal.size()) / 2, own / 2)
+        .filter(index -> index != own)
+        .mapToObj(index -> evaluate(equal.get(index)))
+        .filter(each -> acceptance.allows(each.card(), choice.plateau()))
+        .toList();
+  }
+
+  private Trial evaluate(Sweep.Setting setting) {
     context.observer().stopIfCanceled();
     RuleResult result = context.backtest().evaluate(context.rule(), withBackstop(setting));
     return new Trial(

@@ -57,7 +57,7 @@ final class Sweep {
   Sweep(RuleContext context, Ladder ladder, Scoring scoring) {
     this.context = context;
     this.ladder = ladder;
-    this.scoring = scoring.skipping(ladder.form().baseline().map(Baseline::leadMillis).orElse(0L));
+    this.scoring = scoring.skipping(ladder.form().leadMillis());
     Stream<Long> distinguishable =
         FOR_MILLIS.stream().filter(each -> each == 0 || each >= ladder.values().stepMillis());
     this.durations =

@@ -41,7 +41,7 @@ public record ThresholdChart(
   /** An incident that concerns the rule. Its title may be empty. */
   public record Shade(long fromMillis, long toMillis, String title) {}
 
-  /** Indexes of {@code thresholds} and {@code forSeconds}. */
+  /** The indexes of a threshold and of a duration. */
   public record Position(int threshold, int duration) {}
 
   /**

@@ -117,14 +117,80 @@ class HistoryStudyTest {
         .anyMatch(each -> each.matches(".*goes quiet.*it fires for \\d+m of 45m"));
   }
 
-  @Test void theNoiseOfAnExcludedSeriesIsKeptAsTheNearMiss() throws BadFileException {
-PressHistory history = new PressHistory().with("x{at=\"a\"}", m -> isIncident(m) ? 6 : 0.4).with("x{at=\"b\"}", m -> m % 480 < 100 ? 30 : 1);
+  @Test
+  void theNoiseOfAnExcludedSeriesIsKeptAsTheNearMiss() throws BadFileException {
+    PressHistory history =
+        new PressHistory()
+            .with("x{at=\"a\"}", m -> isIncident(m) ? 6 : 0.4)
+            .with("x{at=\"b\"}", m -> m % 480 < 100 ? 30 : 1);
 
-RuleHistory rule = study(history, "alert: A, expr: x > 2");
+    RuleHistory rule = study(history, "alert: A, expr: x > 2");
 
-assertThat(rule.proposals().get(0).moments()).map(each -> each.kind() + " " + each.series().get("at")).containsExactly("INCIDENT a", "NEAR_MISS b"); }
+    assertThat(rule.proposals().get(0).moments())
+        .map(each -> each.kind() + " " + each.series().get("at"))
+        .containsExactly("INCIDENT a", "NEAR_MISS b");
+  }
 
-@Test
+  @Test
+  void aLittleNoiseIsNotTradedForIncidents() throws BadFileException {
+    policy = policy.withBudget("2/week");
+
+    RuleHistory rule =
+        study("x > 100", m -> isIncident(m) || isIn(m, 500, 540) || isIn(m, 5000, 5040) ? 150 : 20);
+
+    assertThat(rule.verdict().kind()).isEqualTo(Verdict.Kind.NOISY);
+    assertThat(rule.proposals()).isEmpty();
+  }
+
+  @Test
+  void aTinyMovementDoesNotTightenARule() throws BadFileException {
+    assertThat(study("x > 90", m -> isIncident(m) ? 40.5 : 40).verdict().kind())
+        .isEqualTo(Verdict.Kind.NOT_REACHED);
+  }
+
+  @Test
+  void aLaterIncidentIsNotLostIfAThresholdCanKeepIt() throws BadFileException {
+    RuleHistory rule = study("x > 100", m -> isIncident(m) ? (m < 4 * DAY ? 2000 : 300) : blips(m));
+
+    assertThat(proposed(rule).whole().caught()).isEqualTo(2);
+  }
+
+  @Test
+  void oneAlertCatchesOverlappingIncidents() throws BadFileException {
+    incidents = List.of(INCIDENTS.get(0), INCIDENTS.get(1), "2024-06-04T14:30..2024-06-04T14:35");
+
+    assertThat(study("x > 100", m -> isIncident(m) ? 900 : 20).whole().caught()).isEqualTo(3);
+  }
+
+  @Test
+  void aSeriesThatExistsOnlyInFailuresIsQuietForTheRestOfTheTime() throws BadFileException {
+    PressHistory history =
+        new PressHistory()
+            .with("up", m -> 1)
+            .with("x", m -> isIncident(m) || isIn(m, 500, 510) ? 1 : Double.NaN);
+
+    assertThat(study(history, "alert: A, expr: x == 1").verdict().reason())
+        .isEqualTo("2 of 2 incidents after 0s, 1 false page (1.2 a week)");
+  }
+
+  @Test
+  void aReplacedPodIsNotExcluded() throws BadFileException {
+    PressHistory history =
+        new PressHistory()
+            .with("x{pod=\"a\"}", m -> isIncident(m) ? 6 : 0.4)
+            .with("x{pod=\"b\"}", m -> m > 2 * DAY ? Double.NaN : m % 470 < 100 ? 30 : 1);
+
+    assertThat(study(history, "alert: A, expr: x > 2").options())
+        .isNotEmpty()
+        .noneMatch(each -> each.label().contains("pod"));
+  }
+
+  @Test
+  void aValueThatIsNeverANumberIsNotTested() throws BadFileException {
+    assertThat(study("x / x > 2", m -> 0).verdict().kind()).isEqualTo(Verdict.Kind.NOT_TESTED);
+  }
+
+  @Test
   void aTestForAStateGetsALongerFor() throws BadFileException {
     RuleHistory rule = study("x == 0", m -> isIncident(m) || blips(m) > 100 ? 0 : 1);
 
@@ -195,5 +261,13 @@ assertThat(rule.proposals().get(0).moments()).map(each -> each.kind() + " " + ea
   void anInvalidPolicyIsRefusedWithAnExample() {
     assertThatThrownBy(() -> policy.withBudget("2")).hasMessageContaining("2/week");
     assertThatThrownBy(() -> policy.withHoldout("95%")).hasMessageContaining("0% to 90%");
+  }
+
+  @Test
+  void aRuleThatWouldFireOnRecoveryIsCalledSo() throws BadFileException {
+    RuleHistory rule = study("x > 900", m -> isIncident(m) && m % DAY < 850 ? 100 : 500);
+
+    assertThat(rule.proposals().get(0).caveats())
+        .anyMatch(each -> each.contains("only on recovery"));
   }
 }
