@@ -32,7 +32,8 @@ record ValueAxis(double low, double high, double usual, double detail) {
 
   /** An axis for the chart's values and the thresholds that are drawn over them. */
   static ValueAxis of(ThresholdChart chart, List<Double> thresholds) {
-    double[] values = finite(chart.upper() ? chart.high() : chart.low()).toArray();
+    List<@Nullable Float> compared = chart.upper() ? chart.high() : chart.low();
+    double[] values = finite(compared).toArray();
     DoubleStream extremes = DoubleStream.concat(finite(chart.low()), finite(chart.high()));
     double[] all = DoubleStream.concat(extremes, finite(thresholds)).toArray();
     double usual = quantile(values, 0.5);
