@@ -22,17 +22,7 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
   RuleResult assess(Rule.Alerting rule) {
     DataCoverage.Inputs inputs = coverage.of(rule);
     if (!inputs.refusals().isEmpty()) {
-      TimeRanges never = TimeRanges.NONE;
-      return new RuleResult(
-          replay.group(rule),
-          rule,
-          List.of(),
-          never,
-          never,
-          never,
-          inputs.refusals(),
-          Optional.empty(),
-          Optional.empty());
+      return refused(rule, inputs.refusals());
     }
     RuleLog log = replay.log(rule);
     List<String> reasons = new ArrayList<>();
@@ -81,6 +71,20 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
         List.copyOf(reasons),
         errors.stream().findFirst(),
         loss);
+  }
+
+  private RuleResult refused(Rule.Alerting rule, List<String> reasons) {
+    TimeRanges never = TimeRanges.NONE;
+    return new RuleResult(
+        replay.group(rule),
+        rule,
+        List.of(),
+        never,
+        never,
+        never,
+        reasons,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Why the rule could not have fired, whatever the values of its series. */
