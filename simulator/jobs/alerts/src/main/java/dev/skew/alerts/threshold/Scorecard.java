@@ -29,7 +29,7 @@ final class Scorecard {
   private static final long NEVER = Long.MAX_VALUE;
 
   private final Scoring scoring;
-  private final long startMillis;
+  private final TimeRange range;
 
   /** By expected incident, when its first alert fired. */
   private final long[] caughtAtMillis;
@@ -39,7 +39,7 @@ final class Scorecard {
 
   Scorecard(Scoring scoring) {
     this.scoring = scoring;
-    this.startMillis = scoring.history().range().fromMillis();
+    this.range = scoring.history().range();
     this.caughtAtMillis = new long[scoring.expected().size()];
     Arrays.fill(caughtAtMillis, NEVER);
   }
@@ -55,7 +55,8 @@ final class Scorecard {
   }
 
   void add(Scoring.AlertScope scope, long pendingMillis, TimeRange firing) {
-    if (IncidentList.explain(scope.excused(), pendingMillis, firing)) {
+    if (isNearIncident(scope, pendingMillis, firing)
+        && IncidentList.explain(scope.excused(), pendingMillis, firing)) {
       addCatches(scope, firing);
     } else {
       addFalsePage(firing.fromMillis());
@@ -87,13 +88,31 @@ final class Scorecard {
   }
 
   private void addFalsePage(long atMillis) {
-    if (scoring.tested().contains(atMillis)) {
-      falsePages.set((int) ((atMillis - startMillis) / GROUP_MILLIS));
+    int group = groupOf(atMillis, range);
+    if (!falsePages.get(group) && scoring.tested().contains(atMillis)) {
+      falsePages.set(group);
     }
   }
 
+  /** A quick test that spares most of the millions of firings in a sweep the exact one. */
+  private boolean isNearIncident(Scoring.AlertScope scope, long pendingMillis, TimeRange firing) {
+    int last = groupOf(firing.toMillis(), range);
+    for (int group = groupOf(pendingMillis, range); group <= last; group++) {
+      if (scope.excusedGroups().get(group)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A time outside the range belongs to its first or last group interval. */
+  static int groupOf(long atMillis, TimeRange range) {
+    return (int)
+        (Math.max(0, Math.min(atMillis, range.toMillis()) - range.fromMillis()) / GROUP_MILLIS);
+  }
+
   Tally whole() {
-    return in(scoring.history().range());
+    return in(range);
   }
 
   Tally in(TimeRange period) {
@@ -118,10 +137,10 @@ final class Scorecard {
   }
 
   private int firstGroupFrom(long atMillis) {
-    return (int) ((atMillis - startMillis + GROUP_MILLIS - 1) / GROUP_MILLIS);
+    return (int) ((atMillis - range.fromMillis() + GROUP_MILLIS - 1) / GROUP_MILLIS);
   }
 
   LongStream falsePageTimes() {
-    return falsePages.stream().mapToLong(group -> startMillis + group * GROUP_MILLIS);
+    return falsePages.stream().mapToLong(group -> range.fromMillis() + group * GROUP_MILLIS);
   }
 }

@@ -8,6 +8,7 @@ import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.telemetry.Labels;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -25,9 +26,10 @@ record Scoring(History history, List<ListedIncident> expected, TimeRanges tested
    * The incidents of one alert.
    *
    * @param excused when it is not false
+   * @param excusedGroups the group intervals that touch these times
    * @param expected indexes of the incidents that it can catch
    */
-  record AlertScope(TimeRanges excused, List<Integer> expected) {}
+  record AlertScope(TimeRanges excused, BitSet excusedGroups, List<Integer> expected) {}
 
   /** Expects the incidents that began in the history, and during which there was data. */
   static Scoring of(History history, TimeRanges tested, Predicate<ListedIncident> isConcerned) {
@@ -56,8 +58,19 @@ record Scoring(History history, List<ListedIncident> expected, TimeRanges tested
 
   /** Takes labels from {@link ScopeLabels}. */
   AlertScope scopeOf(Labels alert) {
+    TimeRanges excused = history.incidents().concerning(alert).timesWithMargin();
+    BitSet groups = new BitSet();
+    TimeRange range = history.range();
+    excused
+        .list()
+        .forEach(
+            each ->
+                groups.set(
+                    Scorecard.groupOf(each.fromMillis(), range),
+                    Scorecard.groupOf(each.toMillis(), range) + 1));
     return new AlertScope(
-        history.incidents().concerning(alert).timesWithMargin(),
+        excused,
+        groups,
         IntStream.range(0, expected.size())
             .filter(i -> expected.get(i).concerns(alert))
             .boxed()
