@@ -5430,18 +5430,11 @@ components:
               firingSeconds: { type: number }
               firings:
                 type: array
-                items:
-                  type: object
-                  required: [labels, from, to, alreadyFiring, end, excluded, value, annotations]
-                  properties:
-                    labels: { type: object, additionalProperties: { type: string } }
-                    from: { type: string }
-                    to: { type: string }
-                    alreadyFiring: { type: boolean }
-                    end: { enum: [resolved, gap, still-firing] }
-                    excluded: { type: boolean, description: Whether it belongs to a known incident. }
-                    value: { type: string }
-                    annotations: { type: object, additionalProperties: { type: string } }
+                items: { $ref: "#/components/schemas/BacktestFiring" }
+              recordedFirings:
+                description: What really fired, by the `ALERTS` series of the history.
+                type: array
+                items: { $ref: "#/components/schemas/BacktestFiring" }
         notifications:
           type: array
           description: With `routing`, what Alertmanager would have sent.
@@ -5601,6 +5594,18 @@ components:
               perWeek: { $ref: "#/components/schemas/Interval" }
         alwaysOn: { type: boolean, description: Whether the alert fires without a fault and does not resolve. }
         resetSeconds: { type: [number, "null"], description: Time from the end of a fault until the alert resolves. }
+    BacktestFiring:
+      type: object
+      required: [labels, from, to, alreadyFiring, end, excluded, value, annotations]
+      properties:
+        labels: { type: object, additionalProperties: { type: string } }
+        from: { type: string }
+        to: { type: string }
+        alreadyFiring: { type: boolean }
+        end: { enum: [resolved, gap, still-firing] }
+        excluded: { type: boolean, description: Whether it belongs to a known incident. }
+        value: { type: string }
+        annotations: { type: object, additionalProperties: { type: string } }
     AlertSetting:
       type: object
       required: [expr, for]

@@ -9,6 +9,7 @@ import dev.skew.alerts.verdict.RuleShape;
 import dev.skew.alerts.verdict.Verdict;
 import dev.skew.alerts.verdict.Verdict.Kind;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.Threshold;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -24,6 +25,11 @@ record HistoryJudging(RuleRuns runs, RuleShape shape, RuleHistory history) {
 
   /** A simulated level that is further from the recorded one says nothing about a threshold. */
   private static final double MAX_LEVEL_FACTOR = 2;
+
+  /**
+   * Levels below this share of the threshold, such as healthy clock offsets, are alike to a rule.
+   */
+  private static final double NEGLIGIBLE_SHARE = 0.1;
 
   Judgment combinedWith(Judgment simulated) {
     Verdict own = simulated.verdict();
@@ -97,6 +103,10 @@ record HistoryJudging(RuleRuns runs, RuleShape shape, RuleHistory history) {
             .map(Math::abs)
             .max()
             .orElse(Double.NaN);
+    double threshold = Threshold.in(runs.rule().expression()).map(Threshold::value).orElse(0.0);
+    if (Math.max(recorded, simulated) < NEGLIGIBLE_SHARE * Math.abs(threshold)) {
+      return false;
+    }
     // What is 0 on a healthy system, such as a lag, has no level to compare.
     return Math.min(recorded, simulated) > 0
         && Math.max(recorded, simulated) > MAX_LEVEL_FACTOR * Math.min(recorded, simulated);
