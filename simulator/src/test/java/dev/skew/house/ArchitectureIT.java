@@ -68,6 +68,8 @@ class ArchitectureIT {
           "observe.sql.EngineProcess",
           // A real server says when to retry.
           "alerts.history.PrometheusClient",
+          // A coverage map can have a time limit.
+          "alerts.TimeBudget",
           // It reads the latest metrics of a real server, within a time limit.
           "setup.metrics.MetricsSurvey",
           // An attempt at a drill has the date on which a person made it.

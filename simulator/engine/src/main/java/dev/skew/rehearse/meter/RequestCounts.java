@@ -20,6 +20,10 @@ public final class RequestCounts {
    * @param slow those that succeeded, but took more than a second
    */
   public record Count(long total, long failed, long slow) {
+    public Count plus(Count other) {
+      return new Count(total + other.total, failed + other.failed, slow + other.slow);
+    }
+
     /** The fraction that failed; 0 if there were none. */
     public double failedShare() {
       return total == 0 ? 0 : (double) failed / total;

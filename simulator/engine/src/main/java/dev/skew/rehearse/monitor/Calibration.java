@@ -4,6 +4,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.observe.history.HealthyRun;
 import dev.skew.observe.history.Stationarity;
 import dev.skew.observe.telemetry.ScrapeTarget;
+import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -34,14 +36,20 @@ import java.util.stream.Stream;
  * @param runs the run at the scenario's start time, then any at the extremes of its daily curve, or
  *     longer ones if requests are rare; empty if one did not finish
  * @param warnings why the history may not be realistic
+ * @param requests those of users in the first run
+ * @param isSteady whether the runs finished, and showed a system that stays as it started
  */
 public record Calibration(
-    List<HealthyRun> runs, List<Workload.Arrival.Open> arrivals, List<String> warnings) {
+    List<HealthyRun> runs,
+    List<Workload.Arrival.Open> arrivals,
+    List<String> warnings,
+    RequestCounts requests,
+    boolean isSteady) {
 
   /**
    * Workloads that start later or stop sooner are events of the scenario, and not part of its past.
    */
-  private static final Duration LATEST_START = Duration.ofSeconds(30);
+  public static final Duration LATEST_START = Duration.ofSeconds(30);
 
   /** Time for elections and clock synchronization. */
   private static final Duration BOOT = Duration.ofSeconds(10);
@@ -209,13 +217,14 @@ public record Calibration(
           last.isOverloaded
               ? "no history: the load is too high to simulate its past; set sample on the open workloads"
               : "no history: the scenario violates an invariant even without faults";
-      return new Calibration(List.of(), arrivals, List.of(warning));
+      return new Calibration(List.of(), arrivals, List.of(warning), own.requests, false);
     }
     List<HealthyRun> runs = observers.stream().map(each -> each.run).toList();
     runs.stream().skip(1).forEach(own.run::includeCountersOf);
     List<String> warnings = doubts(runs, arrivals);
+    boolean isSteady = warnings.isEmpty();
     scarcity(simulated, last.run.slots(), key.usefulSlots).ifPresent(warnings::add);
-    return new Calibration(runs, arrivals, List.copyOf(warnings));
+    return new Calibration(runs, arrivals, List.copyOf(warnings), own.requests, isSteady);
   }
 
   /** Warns if history repeats a run with few requests. */
@@ -311,6 +320,19 @@ public record Calibration(
         .toList();
   }
 
+  /**
+   * The requests of users in each slot of the first run. The last, whose requests may be open, is
+   * left out.
+   */
+  public List<RequestCounts.Count> requestsBySlot() {
+    return IntStream.range(0, runs.get(0).slots() - 1)
+        .mapToObj(
+            slot ->
+                requests.between(
+                    HealthyRun.durationMillis(slot), HealthyRun.durationMillis(slot + 1)))
+        .toList();
+  }
+
   /** The total request rate at a time since the epoch. */
   double load(long atMillis) {
     return load(arrivals, atMillis);
@@ -327,6 +349,7 @@ public record Calibration(
   /** Takes the snapshots of a run, and ends it after the last one. */
   private static final class Observer implements RunListener, Onlooker {
     private final HealthyRun run;
+    private final RequestCounts requests = new RequestCounts(HealthyRun.SLOT_MILLIS);
     private Supplier<List<Candidate>> candidates = List::of;
     private boolean isOverloaded;
     private long events;
@@ -346,6 +369,7 @@ public record Calibration(
     public List<Onlooker> onlookers(Cluster cluster) {
       Discovery discovery = new Discovery(cluster, true, cluster.scenario().monitoring());
       candidates = discovery::candidates;
+      cluster.observeCompletions(requests::onCompleted);
       return Stream.concat(discovery.onlookers().stream(), Stream.of(this)).toList();
     }
 

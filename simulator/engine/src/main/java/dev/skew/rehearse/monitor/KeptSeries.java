@@ -63,9 +63,10 @@ final class KeptSeries implements Series {
     this.ofRun = ofRun;
   }
 
-  static KeptSeries of(Series series, PastValues ofRun) {
+  static KeptSeries of(Series series, RunTelemetry.Continuation continuation, PastValues ofRun) {
     Samples samples = new Samples(128);
     series.read(Long.MIN_VALUE, Long.MAX_VALUE, samples);
+    continuation.append(series.labels(), samples);
     int count = samples.pastSize();
     long first = count > 0 ? samples.millisAt(0) : 0;
     RegularPast.Times times =

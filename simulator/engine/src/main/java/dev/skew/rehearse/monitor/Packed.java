@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -56,17 +57,25 @@ public final class Packed {
       return this;
     }
 
-    Out flag(boolean value) {
+    public Out decimal(double value) {
+      return number(Long.reverseBytes(Double.doubleToRawLongBits(value)));
+    }
+
+    public <T> Out optional(Optional<T> value, Consumer<T> item) {
+      return list(value.stream().toList(), item);
+    }
+
+    public Out flag(boolean value) {
       return number(value ? 1 : 0);
     }
 
-    Out labels(Labels labels) {
+    public Out labels(Labels labels) {
       number(labels.size());
       labels.forEach((name, value) -> text(name).text(value));
       return this;
     }
 
-    void bytes(byte[] more) {
+    public void bytes(byte[] more) {
       number(more.length);
       if (length + more.length > bytes.length) {
         bytes = Arrays.copyOf(bytes, 2 * (length + more.length));
@@ -101,7 +110,7 @@ public final class Packed {
       }
     }
 
-    int count() {
+    public int count() {
       return (int) number();
     }
 
@@ -125,17 +134,25 @@ public final class Packed {
       return items;
     }
 
-    boolean flag() {
+    public double decimal() {
+      return Double.longBitsToDouble(Long.reverseBytes(number()));
+    }
+
+    public <T> Optional<T> optional(Supplier<T> item) {
+      return list(item).stream().findFirst();
+    }
+
+    public boolean flag() {
       return number() != 0;
     }
 
-    Labels labels() {
+    public Labels labels() {
       String[] pairs = new String[2 * count()];
       Arrays.setAll(pairs, i -> text());
       return Labels.of(pairs);
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
       int size = count();
       position += size;
       return Arrays.copyOfRange(bytes, position - size, position);

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.monitor;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.observe.alert.Phases;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleOutputOverlay;
@@ -9,6 +11,7 @@ import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.SeriesSelection;
 import dev.skew.observe.telemetry.SeriesSource;
@@ -37,16 +40,27 @@ public final class RunTelemetry implements ScrapedTarget.Index {
   /** For each metric that the run could have stored, whether the rules read it. */
   private final Map<String, Boolean> demand;
 
+  private final long startMillis;
   private final long historyMillis;
   private final List<Labels> series = new ArrayList<>();
   private final Map<String, Map<Labels, KeptSeries>> byName = new TreeMap<>();
   private final Map<Labels, ScrapedTarget> targets = new TreeMap<>();
   private final KeptSeries.PastValues pastValues = new KeptSeries.PastValues();
 
-  private RunTelemetry(RunRequest request, Map<String, Boolean> demand, long historyMillis) {
+  private RunTelemetry(
+      RunRequest request, Map<String, Boolean> demand, long startMillis, long historyMillis) {
     this.request = request;
     this.demand = demand;
+    this.startMillis = startMillis;
     this.historyMillis = historyMillis;
+  }
+
+  /** Adds the samples that a series would have had if its run had gone on. */
+  @FunctionalInterface
+  public interface Continuation {
+    Continuation NONE = (series, samples) -> {};
+
+    void append(Labels series, Samples samples);
   }
 
   /** Restricts a monitoring system without rules to the metrics in demand, before its run. */
@@ -63,13 +77,30 @@ public final class RunTelemetry implements ScrapedTarget.Index {
       monitoring.restrictTo(List.of(), isRead);
     }
 
+    /** The metrics in demand. A stored run is valid for any rules that give the same answers. */
+    public Predicate<String> isRead() {
+      return isRead;
+    }
+
     /** Call it after the run. */
     public RunTelemetry finish() {
-      RunTelemetry run = new RunTelemetry(request, answers, monitoring.historyLength().toMillis());
+      return finish(0, Continuation.NONE);
+    }
+
+    /**
+     * The same for a run that stands for a longer one.
+     *
+     * @param earlierMillis how much of its history counts as the beginning of the run
+     */
+    public RunTelemetry finish(long earlierMillis, Continuation continuation) {
+      long historyMillis = monitoring.historyLength().toMillis() - earlierMillis;
+      check(historyMillis >= 0, "the history is shorter than %d ms", earlierMillis);
+      RunTelemetry run =
+          new RunTelemetry(request, answers, monitoring.millisAt(0) - earlierMillis, historyMillis);
       for (Series each : monitoring.series().select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE)) {
         run.series.add(each.labels());
         if (isRead.test(each.labels().metric())) {
-          run.add(KeptSeries.of(each, run.pastValues));
+          run.add(KeptSeries.of(each, continuation, run.pastValues));
         }
       }
       run.series.addAll(monitoring.failureSeries());
@@ -92,7 +123,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
         .anyMatch(each -> demand.test(each.getKey()) != each.getValue())) {
       return Optional.empty();
     }
-    RunTelemetry run = new RunTelemetry(request, answers, in.number());
+    RunTelemetry run = new RunTelemetry(request, answers, in.number(), in.number());
     for (int left = in.count(); left > 0; left--) {
       Labels labels = in.labels();
       run.series.add(labels);
@@ -107,7 +138,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
   /** Call it after the queries, which determine the values of history that it holds. */
   public void write(Packed.Out out) {
     out.list(demand.entrySet(), each -> out.text(each.getKey()).flag(each.getValue()));
-    out.number(historyMillis);
+    out.number(startMillis).number(historyMillis);
     Map<Labels, KeptSeries> left = new HashMap<>(); // never iterated
     byName.values().forEach(left::putAll);
     out.list(
@@ -164,6 +195,11 @@ public final class RunTelemetry implements ScrapedTarget.Index {
     return pastValues.isComplete();
   }
 
+  /** When the run begins, since the epoch. */
+  public long startMillis() {
+    return startMillis;
+  }
+
   /** The scraped series, and those that the targets export only during a failure. */
   public List<Labels> series() {
     return series;
@@ -181,8 +217,9 @@ public final class RunTelemetry implements ScrapedTarget.Index {
     Phases phases = Phases.spread(Monitoring.phaseSeed(request));
     RuleSetup setup =
         new RuleSetup(new PromqlEngine(options), overlay, overlay, phases, Server.NAMELESS);
-    long start = request.scenario().start().toEpochMilli();
-    var settings = new RecordedHistory.Settings(options, phases, start - historyMillis, start);
+
+    var settings =
+        new RecordedHistory.Settings(options, phases, startMillis - historyMillis, startMillis);
     return historyMillis == 0
         ? setup
         : new RecordedHistory(groups, overlay, settings).precede(setup);

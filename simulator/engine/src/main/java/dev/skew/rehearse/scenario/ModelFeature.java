@@ -102,6 +102,9 @@ public enum ModelFeature {
   NODE_REPLACEMENT(Model.V4),
   /** A plan gives a queue without {@code onFailure} the behavior of the product in its metrics. */
   QUEUE_PRODUCTS(Model.V5),
+
+  /** A coverage map computes warm-ups and steady states, unless it is asked to be exhaustive. */
+  QUICK_MAPS(Model.V5),
   /** A planned fault of a system starts at the same time whatever the ranges of the rules. */
   FIXED_WARM_UP(Model.V5),
   /** {@code chaos scrape drop} is refused for a job or a node without scrape targets. */

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
  * @param needs variables that a target must have, besides those in the command
  * @param mapping present if coverage maps run the fault even when it is aimed at no alert
  * @param risk damage that does not show in requests, such as lost redundancy
+ * @param settles whether the fault has a constant or regularly repeating effect once it has built
+ *     up, unlike a leak
  * @param added the incidents that were added after model 3, one for each kind of target
  */
 public record CatalogEntry(
@@ -23,6 +25,7 @@ public record CatalogEntry(
     List<String> needs,
     Optional<Mapping> mapping,
     Optional<String> risk,
+    boolean settles,
     List<IncidentRecipe> added) {
 
   /** Puts a fault on the coverage map, for each target that has all of some variables. */
@@ -37,6 +40,7 @@ public record CatalogEntry(
         List.of(),
         Optional.empty(),
         Optional.empty(),
+        false,
         List.of());
   }
 

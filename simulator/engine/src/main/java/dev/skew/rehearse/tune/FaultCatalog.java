@@ -16,8 +16,9 @@ import java.util.Set;
  *   <li>{@code name}, {@code description}, {@code command}, {@code hurtsUsers} and {@code family},
  *       as in {@link PlannedFault}. The command lasts for the fault period, unless the item has
  *       {@code every} or {@code once: true}.
- *   <li>{@code on} (the kinds of target), {@code at} (the built-in target), {@code needs} and
- *       {@code risk}, as in {@link CatalogEntry}. Spaces separate several kinds or variables.
+ *   <li>{@code on} (the kinds of target), {@code at} (the built-in target), {@code needs}, {@code
+ *       settles} and {@code risk}, as in {@link CatalogEntry}. Spaces separate several kinds or
+ *       variables.
  *   <li>{@code mapped}: {@code true} if every coverage map has the fault, or a variable that its
  *       target must have for that.
  *   <li>{@code aims}, {@code choice} (the choice group), {@code always}, {@code blindSpotOf} (the
@@ -61,7 +62,8 @@ public final class FaultCatalog {
     "mapped",
     "risk",
     "smallest",
-    "exhausts"
+    "exhausts",
+    "settles"
   };
 
   /**
@@ -112,6 +114,7 @@ public final class FaultCatalog {
         item.words("needs"),
         mapping(item),
         item.optional("risk"),
+        item.isTrue("settles"),
         fault.hurtsUsers() ? incidents.added : List.of());
   }
 

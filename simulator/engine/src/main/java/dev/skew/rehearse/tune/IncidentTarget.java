@@ -51,7 +51,7 @@ public record IncidentTarget(
   }
 
   /** The time between the runs of a job; zero for any other target. */
-  Duration period() {
+  public Duration period() {
     return Duration.ofSeconds(Long.parseLong(values.getOrDefault(PERIOD, "0")));
   }
 

@@ -132,6 +132,7 @@ public final class RoutineCatalog {
             action.needs,
             Optional.empty(),
             Optional.empty(),
+            false,
             List.of());
     events.add(
         new CatalogEvent(

@@ -13,8 +13,10 @@ import dev.skew.alerts.history.HistoryRequest;
 import dev.skew.alerts.overlay.Overlays;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.WiringReport;
+import dev.skew.alerts.trial.RemoteRuns;
 import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.alerts.trial.RunCache;
+import dev.skew.alerts.trial.RunSources;
 import dev.skew.alerts.trial.TrialOutcome;
 import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.kernel.text.BadFileException;
@@ -78,6 +80,21 @@ public final class TuneJob {
    * @throws CancellationException if the observer cancels the job
    */
   public TuneReport run(JobContext context, RunCache cache, TuneListener listener) {
+    return run(context, cache, listener, RemoteRuns.NONE);
+  }
+
+  /** The same with help from the {@linkplain #worker workers} of other processes. */
+  public TuneReport run(
+      JobContext context, RunCache cache, TuneListener listener, RemoteRuns remote) {
+    TimeBudget budget = TimeBudget.startingNow(request.effort().timeBudget());
+    JobObserver observer = context.observer();
+    RunSources sources =
+        new RunSources(
+            cache,
+            remote,
+            context.runner(),
+            () -> observer.isCanceled() || isInterrupted(observer) || budget.isSpent());
+
     Tuner.Setup complete =
         request
             .noise()
@@ -88,11 +105,10 @@ public final class TuneJob {
                         new Tuner.Recorded(
                             load(each, context), request.noise().policy(), context.observer())))
             .orElse(setup);
-    Tuner tuner =
-        context.workers().run(() -> tuner(complete, Version.CURRENT, context.runner(), cache));
+    Tuner tuner = context.workers().run(() -> tuner(complete, Version.CURRENT, sources));
     Tuning tuning = simulate(tuner, Version.CURRENT, context, listener);
     if (earlierSetup.isPresent()) {
-      Tuner earlier = tuner(earlierSetup.get(), Version.EARLIER, context.runner(), cache);
+      Tuner earlier = tuner(earlierSetup.get(), Version.EARLIER, sources);
       tuning =
           tuning.comparedWith(
               simulate(earlier, Version.EARLIER, context, listener).map().orElseThrow());
@@ -105,6 +121,14 @@ public final class TuneJob {
             request.target().profile(),
             request.effectiveRouting())
         .with(tuner.examples(), wiring);
+  }
+
+  /** Does the runs that another process orders for the same request. */
+  public RemoteRuns worker(SimulationRunner runner, RunCache cache) {
+    RunSources sources = RunSources.of(runner, cache);
+    Tuner current = tuner(setup, Version.CURRENT, sources);
+    Optional<Tuner> earlier = earlierSetup.map(each -> tuner(each, Version.EARLIER, sources));
+    return order -> current.runFor(order).or(() -> earlier.flatMap(each -> each.runFor(order)));
   }
 
   public TuneRequest request() {
@@ -137,7 +161,7 @@ public final class TuneJob {
    * @throws BadInputException if there is nothing to tune
    */
   public int initialRuns() {
-    return tuner(setup, Version.CURRENT, new Simulation(), RunCache.NONE).runs();
+    return tuner(setup, Version.CURRENT, RunSources.of(new Simulation(), RunCache.NONE)).runs();
   }
 
   /**
@@ -204,7 +228,11 @@ public final class TuneJob {
     } catch (IllegalArgumentException e) {
       throw request.style().invalid("faults", e.getMessage());
     }
-    return selected.setup(rules, request.seeds());
+    return withEffort(selected).setup(rules, request.seeds());
+  }
+
+  private TuningPlan withEffort(TuningPlan plan) {
+    return request.effort().isExhaustive() ? plan : plan.quick();
   }
 
   private Tuner.Setup withComparisonAndNoise(Tuner.Setup faults) {
@@ -220,8 +248,8 @@ public final class TuneJob {
   /** Only the map of an earlier system is compared, so it needs no routine events. */
   private Tuner.Setup earlierSetup(ScenarioFile system, boolean adopts) {
     RuleSet earlierRules = against.orElse(rules);
-    return SystemPlan.of(system, earlierRules, Optional.empty(), adopts)
-        .asBaselineOf(plan().orElseThrow())
+    TuningPlan earlier = SystemPlan.of(system, earlierRules, Optional.empty(), adopts);
+    return withEffort(earlier.asBaselineOf(plan().orElseThrow()))
         .setup(earlierRules, request.seeds())
         .rates(RoutineRates.parse("off"));
   }
@@ -241,10 +269,9 @@ public final class TuneJob {
     return HistoryReader.open(history, mode, Optional.empty(), context).read(groups);
   }
 
-  private Tuner tuner(
-      Tuner.Setup inputs, Version version, SimulationRunner runner, RunCache cache) {
+  private Tuner tuner(Tuner.Setup inputs, Version version, RunSources sources) {
     try {
-      return new Tuner(runner, inputs, cache);
+      return new Tuner(sources, inputs);
     } catch (IllegalArgumentException e) {
       throw version == Version.EARLIER
           ? request.style().invalid("against", e.getMessage())
@@ -253,27 +280,50 @@ public final class TuneJob {
   }
 
   /** The runs of a batch are independent, and their outcomes decide the next batch. */
-  private static Tuning simulate(
-      Tuner tuner, Version version, JobContext context, TuneListener listener) {
+  private Tuning simulate(Tuner tuner, Version version, JobContext context, TuneListener listener) {
     listener.onStart(progress(tuner, version));
     for (List<TuningTrial> batch = tuner.next(); !batch.isEmpty(); batch = tuner.next()) {
+      int doneAfterBatch = tuner.done() + batch.size();
       context
           .workers()
-          .forEach(
+          .forEachWhile(
               batch,
               trial -> outcome(tuner, trial, context.observer()),
               (trial, outcome) -> {
-                tuner.add(outcome);
-                listener.onRun(trial, progress(tuner, version));
+                if (outcome.isPresent()) {
+                  tuner.add(outcome.get());
+                  listener.onRun(trial, progress(tuner, version));
+                }
+                return outcome.isPresent();
               });
+      context.observer().stopIfCanceled();
+      if (tuner.done() < doneAfterBatch) {
+        break;
+      }
     }
     context.observer().onActivity("comparing candidate settings");
     return context.workers().run(tuner::tuning);
   }
 
-  private static TrialOutcome outcome(Tuner tuner, TuningTrial trial, JobObserver observer) {
+  /** Empty if the tuning must stop. */
+  private Optional<TrialOutcome> outcome(Tuner tuner, TuningTrial trial, JobObserver observer) {
     observer.stopIfCanceled();
-    return FailedSeedException.attributeTo(trial.seed(), () -> tuner.run(trial));
+    return isInterrupted(observer)
+        ? Optional.empty()
+        : FailedSeedException.attributeTo(trial.seed(), () -> runUnlessStopped(tuner, trial));
+  }
+
+  private static Optional<TrialOutcome> runUnlessStopped(Tuner tuner, TuningTrial trial) {
+    try {
+      return Optional.of(tuner.run(trial));
+    } catch (RunSources.StoppedException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Only a coverage map has a partial result. */
+  private boolean isInterrupted(JobObserver observer) {
+    return request.target() instanceof TuneTarget.OwnSystem && observer.isInterrupted();
   }
 
   private static Progress progress(Tuner tuner, Version version) {

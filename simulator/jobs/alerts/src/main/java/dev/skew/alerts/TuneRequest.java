@@ -10,6 +10,7 @@ import dev.skew.alerts.threshold.SearchPolicy;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
 import dev.skew.runs.input.BadInputException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,9 +31,19 @@ public record TuneRequest(
     List<RepositoryFile> monitoring,
     TuneTarget target,
     Seeds seeds,
+    Effort effort,
     NoiseSources noise,
     Gate gate,
     OptionStyle style) {
+
+  /**
+   * How much a coverage map simulates. Other tunings are always exhaustive.
+   *
+   * @param timeBudget the wall time after which it reports what it knows so far
+   */
+  public record Effort(boolean isExhaustive, Optional<Duration> timeBudget) {
+    public static final Effort DEFAULT = new Effort(false, Optional.empty());
+  }
 
   /**
    * Where a tuning looks for false positives.
@@ -63,6 +74,10 @@ public record TuneRequest(
               .formatted(style.name("history")));
     }
     boolean hasSystem = target instanceof TuneTarget.OwnSystem;
+    if (effort.timeBudget().isPresent() && !hasSystem) {
+      throw new BadInputException(
+          "a time budget applies to a coverage map; add %s".formatted(style.name("system")));
+    }
     boolean hasBaseline =
         against.isPresent()
             || (target instanceof TuneTarget.OwnSystem own && own.earlier().isPresent());

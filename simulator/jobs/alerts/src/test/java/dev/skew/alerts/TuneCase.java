@@ -27,6 +27,7 @@ import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.parallel.Workers;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,7 @@ final class TuneCase {
   private @Nullable Model model;
   private List<String> faults = List.of();
   private int seeds = 2;
+  private TuneRequest.Effort effort = TuneRequest.Effort.DEFAULT;
   private Map<String, Double> routine = RoutineRates.parse("off");
   private List<Requirement> requirements = List.of();
   private boolean allowsUntested;
@@ -112,6 +114,16 @@ final class TuneCase {
 
   TuneCase seeds(int count) {
     seeds = count;
+    return this;
+  }
+
+  TuneCase exhaustive() {
+    effort = new TuneRequest.Effort(true, effort.timeBudget());
+    return this;
+  }
+
+  TuneCase timeBudget(Duration budget) {
+    effort = new TuneRequest.Effort(effort.isExhaustive(), Optional.of(budget));
     return this;
   }
 
@@ -179,6 +191,7 @@ final class TuneCase {
             List.of(),
             target,
             Tuning.Seeds.of(1, seeds),
+            effort,
             new TuneRequest.NoiseSources(routine, Optional.empty(), history, policy),
             new Gate(
                 requirements,

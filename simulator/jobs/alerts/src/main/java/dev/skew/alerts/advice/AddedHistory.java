@@ -2,7 +2,9 @@ package dev.skew.alerts.advice;
 
 import dev.skew.alerts.advice.Tuning.Note;
 import dev.skew.alerts.trial.Experiment;
+import dev.skew.alerts.trial.TrialOutcome;
 import dev.skew.alerts.trial.TrialRunner;
+import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.scenario.Scenario;
@@ -56,12 +58,16 @@ record AddedHistory(List<Experiment> experiments, List<Note> notes) {
     return new AddedHistory(List.copyOf(experiments), List.copyOf(notes));
   }
 
-  /** The notes, and any doubts about the history of a seed. */
-  List<Note> notesWithWarnings(long seed, TrialRunner runner) {
+  /** The notes, and any doubts about the history of the first seed. */
+  List<Note> notesWithWarnings(List<TrialOutcome> outcomes, TrialRunner runner) {
     List<Note> all = new ArrayList<>(notes);
     for (Experiment each : experiments) {
-      runner
-          .historyWarnings(each.idle(seed, false))
+      outcomes.stream()
+          .filter(outcome -> outcome.isIdle() && outcome.scenario().equals(each.scenario().name()))
+          .map(outcome -> outcome.trial().orElseThrow())
+          .min(Comparator.comparing(TuningTrial::isHeldOut).thenComparing(TuningTrial::seed))
+          .map(runner::historyWarnings)
+          .orElse(List.of())
           .forEach(warning -> all.add(Note.caveat(each.scenario().name() + ": " + warning)));
     }
     return all;

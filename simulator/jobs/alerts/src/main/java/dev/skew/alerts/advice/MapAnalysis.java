@@ -34,12 +34,16 @@ import java.util.stream.Collectors;
 
 /**
  * Draws the coverage maps of a tuning on a team's own system, and suggests rules for their gaps.
+ *
+ * @param isPartial whether runs are missing. No rule is suggested then, since none is known to be
+ *     quiet.
  */
 record MapAnalysis(
     TuningPlan plan,
     SystemPlanner planner,
     List<SymptomRule> symptoms,
-    List<TrialOutcome> outcomes) {
+    List<TrialOutcome> outcomes,
+    boolean isPartial) {
 
   /** The rules that could close a gap, labeled so that the team's routing pages for them. */
   static List<SymptomRule> symptomRules(SystemPlanner planner, Adoption adoption, RuleSet team) {
@@ -107,16 +111,18 @@ record MapAnalysis(
             rules.ruleSet(),
             names,
             assumed,
-            symptoms,
+            isPartial ? List.of() : symptoms,
             planner.rules().presumed());
     return new CoverageMap(
         planner.system().name(),
         planner.components(),
-        new FaultAccounting(faults, planner.representatives(), reader).results(),
+        new FaultAccounting(faults, planner.representatives(), reader, isPartial).results(),
         planner.faults().all().size() - faults.size(),
         untested,
         reader.healthy(),
-        rules.ruleSet().alerts().stream().anyMatch(planner.rules().presumed()::includes));
+        rules.ruleSet().alerts().stream().anyMatch(planner.rules().presumed()::includes),
+        plan.shortcuts().isPresent() ? CoverageMap.Method.QUICK : CoverageMap.Method.EXHAUSTIVE,
+        isPartial);
   }
 
   /**

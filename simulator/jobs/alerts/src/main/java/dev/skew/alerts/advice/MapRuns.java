@@ -9,6 +9,7 @@ import dev.skew.alerts.coverage.FaultRun;
 import dev.skew.alerts.coverage.Harm;
 import dev.skew.alerts.trial.RuleRuns;
 import dev.skew.alerts.trial.TrialOutcome;
+import dev.skew.alerts.trial.TrialRunner;
 import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.rehearse.tune.ApplicableFault;
 import java.time.Duration;
@@ -19,14 +20,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/**
- * The fault runs and idle runs of a coverage map in progress. Only {@link #longer} is thread-safe.
- */
+/** The fault runs and idle runs of a coverage map in progress. Only {@link #run} is thread-safe. */
 final class MapRuns {
 
   private final SystemPlanner planner;
@@ -35,12 +35,24 @@ final class MapRuns {
   /** Whether the user has named the faults, which then all run regardless of earlier outcomes. */
   private final boolean runsAll;
 
-  private final long seeds;
+  private final MapMethod method;
 
-  /** The runs of each fault that has no final result yet: at most one for each seed. */
-  private final Map<String, List<FaultRun>> open = new LinkedHashMap<>();
+  /** The trials that have not been handed out. */
+  private final List<TuningTrial> remaining;
 
-  private final List<Failure> gaps = new ArrayList<>();
+  /** The faults whose deferred seeds must run. */
+  private final Set<String> inDoubt = new TreeSet<>();
+
+  /** The runs of each fault: at most one for each seed. */
+  private final Map<String, List<FaultRun>> runs = new TreeMap<>();
+
+  /** For each fault that has no result for all its runs yet, how many of them it waits for. */
+  private final Map<String, Integer> awaited = new LinkedHashMap<>();
+
+  /** The runs from which each fault has its result. */
+  private final Map<String, List<FaultRun>> settled = new TreeMap<>();
+
+  private final Map<String, Failure> gaps = new LinkedHashMap<>();
   private final Map<String, TuningTrial> examples = new TreeMap<>();
 
   /**
@@ -49,29 +61,60 @@ final class MapRuns {
    */
   private volatile Map<TrialOutcome.Key, TrialOutcome> idle = Map.of();
 
-  MapRuns(TuningPlan plan, Tuning.Seeds seeds) {
+  /**
+   * @param trials all fault runs and idle runs that may be needed
+   */
+  MapRuns(TuningPlan plan, Tuning.Seeds seeds, List<TuningTrial> trials, TrialRunner runner) {
     this.planner = plan.systemPlanner().orElseThrow();
     this.order = new RunOrder(planner, plan.faults().toList());
     this.runsAll = !plan.named().isEmpty();
-    this.seeds = seeds.last() - seeds.first() + 1;
+    this.remaining = new ArrayList<>(trials);
+
+    MapMethod.Exhaustive whole = new MapMethod.Exhaustive(order, runner);
+    TuningTrial firstIdle = trials.stream().filter(TuningTrial::isIdle).findFirst().orElseThrow();
+    this.method =
+        plan.shortcuts()
+            .<MapMethod>map(each -> new QuickMethod(whole, each, firstIdle, seeds))
+            .orElse(whole);
   }
 
   /**
-   * Removes the trials that are due from a list, and returns the next batch. The seeds of a fault
+   * The next batch, with the faults that are likely to do the most harm first. The seeds of a fault
    * are adjacent, so that its result is known early.
    */
-  List<TuningTrial> takeDue(List<TuningTrial> remaining, List<TrialOutcome> outcomes) {
+  List<TuningTrial> takeDue(List<TrialOutcome> outcomes) {
     Set<String> names = order.next(outcomes);
     Predicate<TuningTrial> isDue =
-        trial -> runsAll || trial.isIdle() || names.contains(trial.label());
+        trial ->
+            trial.isIdle()
+                || (isDeferred(trial)
+                    ? inDoubt.contains(trial.label())
+                    : runsAll || names.contains(trial.label()));
+    List<TuningTrial> faults =
+        remaining.stream()
+            .filter(isDue.and(trial -> !trial.isIdle()))
+            .sorted(Comparator.comparing(TuningTrial::label, order.worstFirst()))
+            .map(this::asFirstRun)
+            .toList();
+
     List<TuningTrial> batch = new ArrayList<>(longerIdleRuns());
     remaining.stream().filter(TuningTrial::isIdle).forEach(batch::add);
-    remaining.stream()
-        .filter(isDue.and(trial -> !trial.isIdle()))
-        .sorted(Comparator.comparing(trial -> trial.fault().orElseThrow()))
-        .forEach(trial -> batch.add(asFirstRun(trial)));
+    batch.addAll(faults);
+    faults.forEach(trial -> awaited.merge(trial.label(), 1, Integer::sum));
     remaining.removeIf(isDue);
     return batch;
+  }
+
+  /**
+   * The same once the map and the routine events have run, when verdicts can need further seeds.
+   */
+  List<TuningTrial> takeDueForVerdicts(List<TrialOutcome> outcomes) {
+    inDoubt.addAll(method.neededForVerdicts(runs, outcomes));
+    return takeDue(outcomes);
+  }
+
+  private boolean isDeferred(TuningTrial trial) {
+    return method.defersSeeds() && trial.isHeldOut();
   }
 
   private TuningTrial asFirstRun(TuningTrial trial) {
@@ -83,7 +126,7 @@ final class MapRuns {
   private Collection<TuningTrial> longerIdleRuns() {
     Map<Long, TuningTrial> bySeed = new TreeMap<>();
     List<FaultRun> shortestFirst =
-        open.values().stream()
+        runs.values().stream()
             .flatMap(List::stream)
             .filter(this::needsLongerIdleRun)
             .sorted(Comparator.comparingLong(FaultRun::millis))
@@ -101,9 +144,8 @@ final class MapRuns {
         .anyMatch(set -> run.firesAfter(set, run.idleAmong(idle)));
   }
 
-  /** The same run with a longer fault, if that could change its result. */
-  Optional<TuningTrial> longer(TrialOutcome outcome) {
-    return order.longer(outcome, idle);
+  TrialOutcome run(TuningTrial trial) {
+    return method.run(trial, idle);
   }
 
   /**
@@ -116,23 +158,32 @@ final class MapRuns {
       idle = TrialOutcome.idleRuns(outcomes);
     } else if (outcome.fault().isPresent()) {
       FaultRun run = new FaultRun(outcome, planner.rules().presumed());
-      check(!examples.containsKey(run.name()), "%s ran after its result was final", run.name());
-      open.computeIfAbsent(run.name(), name -> new ArrayList<>()).add(run);
+      check(
+          awaited.merge(run.name(), -1, Integer::sum) >= 0, "%s ran without being due", run.name());
+      runs.computeIfAbsent(run.name(), name -> new ArrayList<>()).add(run);
     }
-    for (List<FaultRun> runs : List.copyOf(open.values())) {
-      if (runs.size() == seeds && runs.stream().noneMatch(this::needsLongerIdleRun)) {
-        settle(runs, outcomes);
+
+    for (String name : List.copyOf(awaited.keySet())) {
+      List<FaultRun> own = runs.getOrDefault(name, List.of());
+      if (awaited.getOrDefault(name, 0) == 0 && own.stream().noneMatch(this::needsLongerIdleRun)) {
+        awaited.remove(name);
+        if (own.size() == 1 && method.needsMoreSeeds(own.get(0), own.get(0).idleAmong(idle))) {
+          inDoubt.add(name);
+        } else {
+          settle(List.copyOf(own), outcomes);
+        }
       }
     }
   }
 
   /**
-   * Records the final result of a fault. It is read without assumed bindings and suggested rules,
-   * which are known only at the end and do not decide whether the fault is a gap.
+   * Records the result of a fault. A further seed can make it a gap, but never closes one. It is
+   * read without assumed bindings and suggested rules, which are known only at the end and do not
+   * decide whether the fault is a gap.
    */
-  private void settle(List<FaultRun> runs, List<TrialOutcome> outcomes) {
-    String name = runs.get(0).name();
-    open.remove(name);
+  private void settle(List<FaultRun> own, List<TrialOutcome> outcomes) {
+    String name = own.get(0).name();
+    settled.put(name, own);
     List<String> rules = planner.rules().current().names();
     FailureReader reader =
         new FailureReader(
@@ -144,11 +195,11 @@ final class MapRuns {
             Set.of(),
             List.of(),
             planner.rules().presumed());
-    FaultResult result = reader.read(planner.faults().named(name), runs, List.of());
+    FaultResult result = reader.read(planner.faults().named(name), own, List.of());
     if (result.outcome() == FaultResult.Outcome.GAP) {
-      gaps.add(result.failure().orElseThrow());
+      gaps.put(name, result.failure().orElseThrow());
     }
-    FaultRun example = runs.stream().filter(this::showsGap).findFirst().orElse(runs.get(0));
+    FaultRun example = own.stream().filter(this::showsGap).findFirst().orElse(own.get(0));
     examples.put(name, example.outcome().trial().orElseThrow());
   }
 
@@ -159,7 +210,14 @@ final class MapRuns {
   }
 
   List<Failure> gaps() {
-    return List.copyOf(gaps);
+    return List.copyOf(gaps.values());
+  }
+
+  /** Of some outcomes, those that a map can use although it is unfinished. */
+  List<TrialOutcome> usableAmong(List<TrialOutcome> outcomes) {
+    Stream<TrialOutcome> faults =
+        settled.values().stream().flatMap(List::stream).map(FaultRun::outcome);
+    return Stream.concat(outcomes.stream().filter(each -> each.fault().isEmpty()), faults).toList();
   }
 
   Map<String, TuningTrial> examples() {

@@ -46,6 +46,16 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
     return forMap.isEmpty() ? dueForVerdicts(runs) : forMap;
   }
 
+  /** Orders the names of faults by the share of the requests that each is likely to hurt. */
+  Comparator<String> worstFirst() {
+    Comparator<ApplicableFault> byLikelyHarm =
+        Comparator.comparing((ApplicableFault each) -> each.fault().hurtsUsers())
+            .thenComparingDouble(each -> planner.components().share(each.component()))
+            .thenComparingInt(each -> each.fault().size());
+    return Comparator.comparing(
+        planner.faults()::named, byLikelyHarm.reversed().thenComparing(ApplicableFault::name));
+  }
+
   private Set<String> dueForMap(
       Map<String, List<FaultRun>> runs, Map<TrialOutcome.Key, TrialOutcome> idle) {
     Set<String> due = new TreeSet<>();
@@ -144,8 +154,7 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
     TuningTrial trial = outcome.trial().orElseThrow();
     Scenario scenario =
         planner.builder().withFault(faultOf(run), millis).withHistory(trial.scenario().history());
-    return Optional.of(
-        new TuningTrial(scenario, trial.seed(), trial.isHeldOut(), trial.fault(), trial.event()));
+    return Optional.of(trial.withScenario(scenario));
   }
 
   /** How long the fault must last for the alerts that it is aimed at, and that did not fire. */

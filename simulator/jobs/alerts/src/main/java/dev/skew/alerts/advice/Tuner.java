@@ -8,11 +8,14 @@ import dev.skew.alerts.coverage.SymptomRule;
 import dev.skew.alerts.threshold.SearchPolicy;
 import dev.skew.alerts.trial.AimedEvent;
 import dev.skew.alerts.trial.Experiment;
+import dev.skew.alerts.trial.RemoteRuns;
 import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.alerts.trial.RoutineRuns;
 import dev.skew.alerts.trial.RuleEvaluator;
 import dev.skew.alerts.trial.RuleRuns;
 import dev.skew.alerts.trial.RunCache;
+import dev.skew.alerts.trial.RunSources;
+import dev.skew.alerts.trial.TrialOrder;
 import dev.skew.alerts.trial.TrialOutcome;
 import dev.skew.alerts.trial.TrialRunner;
 import dev.skew.alerts.trial.TuningTrial;
@@ -135,7 +138,7 @@ public final class Tuner {
   private final AddedHistory filled;
   private final List<RuleEvaluator> evaluators = new ArrayList<>();
   private final TrialRunner runner;
-  private final List<TuningTrial> faultTrials = new ArrayList<>();
+
   private final Optional<HistoryEvidence.Findings> history;
   private final List<SymptomRule> symptoms;
   private final Optional<MapRuns> map;
@@ -153,7 +156,7 @@ public final class Tuner {
    *
    * @throws IllegalArgumentException if there is nothing to tune or a limit is exceeded
    */
-  public Tuner(SimulationRunner simulation, Setup setup, RunCache cache) {
+  public Tuner(RunSources sources, Setup setup) {
     this.setup = setup;
     validate();
     this.filled = AddedHistory.to(setup);
@@ -175,25 +178,18 @@ public final class Tuner {
     evaluators.add(repairs.evaluator());
     setup.old.ifPresent(
         old -> evaluators.add(evaluator(old, false, setup.untested, setup.adopted())));
-    this.runner = new TrialRunner(simulation, List.copyOf(evaluators), this::isLeftOut, cache);
-    Seeds seeds = setup.seeds;
-    for (Experiment each : filled.experiments()) {
-      faultTrials.addAll(each.trials(seeds.first(), seeds.lastSelection(), false));
-      faultTrials.addAll(each.trials(seeds.lastSelection() + 1, seeds.last(), true));
-      setup.quiet.stream()
-          .flatMapToLong(quiet -> LongStream.rangeClosed(quiet.first(), quiet.last()))
-          .filter(seed -> seed < seeds.first() || seed > seeds.last())
-          .forEach(seed -> faultTrials.add(each.idle(seed, true)));
-    }
-    this.map = own.map(each -> new MapRuns(setup.plan.orElseThrow(), seeds));
+    this.runner = new TrialRunner(sources, List.copyOf(evaluators), this::isLeftOut);
+
+    List<TuningTrial> trials = faultTrials();
+    this.map = own.map(each -> new MapRuns(setup.plan.orElseThrow(), setup.seeds, trials, runner));
     this.routineRuns = routineTrials().size();
-    batchFaults();
+    batch(map.map(each -> each.takeDue(outcomes)).orElse(trials));
     this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators, setup));
   }
 
   /** A tuner that simulates every run. */
   public Tuner(SimulationRunner simulation, Setup setup) {
-    this(simulation, setup, RunCache.NONE);
+    this(RunSources.of(simulation, RunCache.NONE), setup);
   }
 
   private boolean isLeftOut(Rule.Alerting version, TuningTrial trial) {
@@ -281,14 +277,19 @@ public final class Tuner {
     return batch;
   }
 
-  /** Moves the fault runs that are due, and at first the idle runs, to the next batch. */
-  private void batchFaults() {
-    if (map.isPresent()) {
-      batch(map.get().takeDue(faultTrials, outcomes));
-    } else {
-      batch(faultTrials);
-      faultTrials.clear();
+  /** The runs of every fault with every seed, and the idle runs. */
+  private List<TuningTrial> faultTrials() {
+    Seeds seeds = setup.seeds;
+    List<TuningTrial> trials = new ArrayList<>();
+    for (Experiment each : filled.experiments()) {
+      trials.addAll(each.trials(seeds.first(), seeds.lastSelection(), false));
+      trials.addAll(each.trials(seeds.lastSelection() + 1, seeds.last(), true));
+      setup.quiet.stream()
+          .flatMapToLong(quiet -> LongStream.rangeClosed(quiet.first(), quiet.last()))
+          .filter(seed -> seed < seeds.first() || seed > seeds.last())
+          .forEach(seed -> trials.add(each.idle(seed, true)));
     }
+    return trials;
   }
 
   private void batch(List<TuningTrial> trials) {
@@ -326,8 +327,12 @@ public final class Tuner {
   }
 
   public TrialOutcome run(TuningTrial trial) {
-    TrialOutcome outcome = runner.run(trial);
-    return map.flatMap(each -> each.longer(outcome)).map(runner::run).orElse(outcome);
+    return map.isPresent() ? map.get().run(trial) : runner.run(trial);
+  }
+
+  /** Does a run for the same tuning in another process; see {@link RemoteRuns}. Thread-safe. */
+  public Optional<byte[]> runFor(byte[] order) {
+    return TrialOrder.read(order, filled.experiments(), events).flatMap(runner::runFor);
   }
 
   /** Outcomes must be added in the order of their batch. */
@@ -340,11 +345,14 @@ public final class Tuner {
     done++;
     map.ifPresent(each -> each.add(outcome, outcomes));
     if (done() == batched && !isRoutineBatched) {
-      batchFaults();
+      map.ifPresent(each -> batch(each.takeDue(outcomes)));
     }
     if (done() == batched && !isRoutineBatched) {
       isRoutineBatched = true;
       batch(routineTrials());
+    }
+    if (done() == batched) {
+      map.ifPresent(each -> batch(each.takeDueForVerdicts(outcomes)));
     }
   }
 
@@ -358,14 +366,20 @@ public final class Tuner {
     return map.map(MapRuns::examples).orElse(Map.of());
   }
 
-  /** The result, after the last run. */
+  /** The result. Before the last run, only a coverage map has one, which is partial. */
   public Tuning tuning() {
     String name =
         setup.experiments.stream()
             .map(each -> each.scenario().name())
             .collect(Collectors.joining(", "));
+    boolean isPartial = done < batched;
+    List<TrialOutcome> usable = isPartial ? map.orElseThrow().usableAmong(outcomes) : outcomes;
     return new TuningAnalysis(
-            evaluators, new TuningAnalysis.Evidence(outcomes, history), setup, symptoms, repairs)
-        .tuning(name, filled.notesWithWarnings(setup.seeds.first(), runner));
+            evaluators,
+            new TuningAnalysis.Evidence(usable, history, isPartial),
+            setup,
+            symptoms,
+            repairs)
+        .tuning(name, filled.notesWithWarnings(usable, runner));
   }
 }

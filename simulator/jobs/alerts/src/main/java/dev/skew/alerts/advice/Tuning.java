@@ -68,6 +68,11 @@ public record Tuning(
     Optional<CoverageMap> map,
     Optional<CoverageMap> oldMap,
     Optional<HistoryStudy> history) {
+  /** Whether it stopped before its last run, or before the last one of an earlier system. */
+  public boolean isPartial() {
+    return Stream.concat(map.stream(), oldMap.stream()).anyMatch(CoverageMap::isPartial);
+  }
+
   /** How the map differs from that of the earlier rules or system; empty without those. */
   public Optional<List<MapChange>> mapChanges() {
     return oldMap.flatMap(old -> map.map(now -> MapChange.between(old, now)));
@@ -225,6 +230,30 @@ public record Tuning(
       Delivery delivery,
       List<String> gaps,
       Optional<RuleHistory> history) {
+
+    /** Without the advice and the verdict that further runs could change. */
+    RuleTuning unfinished() {
+      Verdict known =
+          facts.proof().isPresent()
+              ? verdict
+              : verdict.as(Verdict.Kind.NOT_TESTED, "the tuning stopped before its last run");
+      SettingSweep none = SettingSweep.of(sweep.tried().subList(0, 1), Optional.empty());
+      return new RuleTuning(
+          name,
+          rule,
+          facts,
+          known,
+          score,
+          Optional.empty(),
+          none,
+          Optional.empty(),
+          List.of(),
+          List.of(),
+          Optional.empty(),
+          delivery,
+          List.of(),
+          history);
+    }
 
     /** Present if its advice comes from the history. */
     public Optional<Proposal> proposal() {

@@ -56,14 +56,20 @@ final class TuningAnalysis {
   private final List<TrialOutcome> outcomes;
   private final List<TrialOutcome> discarded;
   private final Tuner.Setup setup;
+  private final boolean isPartial;
   private final JudgedRules judged;
   private final Repairs repairs;
   private final List<RuleRuns> rules;
   private final Optional<MapAnalysis> maps;
   private final Map<Integer, HistoryStudy> studies;
 
-  /** The outcomes of the simulated runs, and what any history shows. */
-  record Evidence(List<TrialOutcome> runs, Optional<HistoryEvidence.Findings> history) {}
+  /**
+   * The outcomes of the simulated runs, and what any history shows.
+   *
+   * @param isPartial whether the tuning stopped before its last run
+   */
+  record Evidence(
+      List<TrialOutcome> runs, Optional<HistoryEvidence.Findings> history, boolean isPartial) {}
 
   /**
    * Takes the rules under test, the built-in rules, the repairs and, optionally, rules to compare
@@ -86,6 +92,7 @@ final class TuningAnalysis {
     this.outcomes = all.stream().filter(each -> each.defect().isEmpty()).toList();
     this.discarded = all.stream().filter(each -> each.defect().isPresent()).toList();
     this.setup = setup;
+    this.isPartial = evidence.isPartial();
     this.judged = judged(RuleRuns.TUNED);
     this.rules = judged.runs();
     this.maps =
@@ -94,7 +101,7 @@ final class TuningAnalysis {
             .flatMap(
                 plan ->
                     plan.systemPlanner()
-                        .map(own -> new MapAnalysis(plan, own, symptoms, outcomes)));
+                        .map(own -> new MapAnalysis(plan, own, symptoms, outcomes, isPartial)));
   }
 
   private JudgedRules judged(int index) {
@@ -111,7 +118,8 @@ final class TuningAnalysis {
 
   Tuning tuning(String scenario, List<Tuning.Note> setupNotes) {
     Score overall = Score.of(outcomes, RuleRuns.alarmSources(rules));
-    List<RuleTuning> results = results();
+    List<RuleTuning> results =
+        isPartial ? results().stream().map(RuleTuning::unfinished).toList() : results();
     Optional<JudgedRules> old =
         evaluators.size() > RuleRuns.OLD ? Optional.of(judged(RuleRuns.OLD)) : Optional.empty();
     Optional<CoverageMap> map = maps.map(each -> each.of(judged));
@@ -137,7 +145,7 @@ final class TuningAnalysis {
         groups,
         scoreNotifications(page -> true),
         receivers(),
-        old.map(each -> comparison(overall, each)),
+        old.filter(each -> !isPartial).map(each -> comparison(overall, each)),
         detectionErrors(),
         scoreNotifications(SentNotification::isPaging),
         baseline(),
@@ -306,7 +314,8 @@ final class TuningAnalysis {
               .formatted(
                   each.scenario(), each.sourceAt(Long.MAX_VALUE), each.defect().orElseThrow()));
     }
-    if (!simulated.isEmpty()
+    if (!isPartial
+        && !simulated.isEmpty()
         && outcomes.stream().allMatch(each -> each.isIdle() || each.fault().isPresent())) {
       notes.add(
           "no routine events were run, so false positives are underestimated and no rule is tightened");

@@ -8,6 +8,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.ApplicableFault;
@@ -38,17 +39,23 @@ public final class TuningPlan {
   private final Adoption adoption;
   private final List<PlannedScenario> scenarios;
   private final List<String> named;
+  private final Optional<Shortcuts> shortcuts;
 
   private TuningPlan(Planner planner, Adoption adoption, List<String> named) {
-    this(planner, adoption, named, planner.scenarios(named));
+    this(planner, adoption, named, planner.scenarios(named), Optional.empty());
   }
 
   private TuningPlan(
-      Planner planner, Adoption adoption, List<String> named, List<PlannedScenario> scenarios) {
+      Planner planner,
+      Adoption adoption,
+      List<String> named,
+      List<PlannedScenario> scenarios,
+      Optional<Shortcuts> shortcuts) {
     this.planner = planner;
     this.adoption = adoption;
     this.scenarios = scenarios;
     this.named = named;
+    this.shortcuts = shortcuts;
   }
 
   /**
@@ -114,6 +121,23 @@ public final class TuningPlan {
     return planner instanceof SystemPlanner own ? Optional.of(own) : Optional.empty();
   }
 
+  /**
+   * The same faults on a quick coverage map, if the system and its model allow one. Call it after
+   * the faults have been selected.
+   */
+  public TuningPlan quick() {
+    Optional<Shortcuts> allowed =
+        systemPlanner()
+            .filter(own -> ModelFeature.QUICK_MAPS.isIn(own.system().model()))
+            .flatMap(Shortcuts::of);
+    return new TuningPlan(planner, adoption, named, scenarios, allowed);
+  }
+
+  /** Empty for an exhaustive plan. */
+  Optional<Shortcuts> shortcuts() {
+    return shortcuts;
+  }
+
   /** The faults that the user has named. */
   List<String> named() {
     return named;
@@ -155,7 +179,7 @@ public final class TuningPlan {
       return new TuningPlan(planner, adoption, shared);
     }
     List<String> all = Stream.concat(faults().map(PlannedFault::name), shared.stream()).toList();
-    return new TuningPlan(planner, adoption, List.of(), planner.scenarios(all));
+    return new TuningPlan(planner, adoption, List.of(), planner.scenarios(all), Optional.empty());
   }
 
   /** The routine events that apply to the team's system. */

@@ -18,6 +18,11 @@ public interface JobObserver extends InputMessages {
     return false;
   }
 
+  /** Whether a coverage map should stop, and report what it knows so far. Other jobs ignore it. */
+  default boolean isInterrupted() {
+    return false;
+  }
+
   /** Ends a canceled job with a {@link CancellationException}. */
   default void stopIfCanceled() {
     if (isCanceled()) {

@@ -1,6 +1,7 @@
 package dev.skew.alerts.coverage;
 
 import dev.skew.alerts.coverage.FaultResult.Outcome;
+import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.meter.RequestCounts;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param untested the alerts that may page, but that the runs could not evaluate
  * @param healthy the requests of a run without a fault
  * @param presumesPages whether it counts {@link PresumedPages}
+ * @param isPartial whether its tuning stopped before the last run
  */
 public record CoverageMap(
     String system,
@@ -28,7 +30,17 @@ public record CoverageMap(
     int unplanned,
     List<String> untested,
     RequestCounts.Count healthy,
-    boolean presumesPages) {
+    boolean presumesPages,
+    Method method,
+    boolean isPartial) {
+
+  /** How much of each fault is simulated. */
+  public enum Method implements Keyword {
+    /** Warm-ups and steady states are computed, and a second seed runs only if it is needed. */
+    QUICK,
+    EXHAUSTIVE
+  }
+
   private static final Comparator<Failure> WORST_FIRST =
       Comparator.comparing((Failure each) -> each.harm().level())
           .thenComparing(each -> Math.round(100 * each.harm().share()))

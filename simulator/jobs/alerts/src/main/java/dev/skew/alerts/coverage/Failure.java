@@ -12,6 +12,7 @@ import java.util.OptionalLong;
  *
  * @param harm the median of the runs with the worst level of harm
  * @param millis how long the fault lasted
+ * @param simulatedMillis how much of that was simulated; the rest continues a steady state
  * @param alerts those that it fired in any run, from the first to the last
  * @param burst the most separate pages within five minutes
  * @param alike the faults of equivalent components, which did not run
@@ -23,6 +24,7 @@ public record Failure(
     ApplicableFault fault,
     Harm harm,
     long millis,
+    long simulatedMillis,
     int runs,
     int pagedRuns,
     List<Alert> alerts,
@@ -83,12 +85,32 @@ public record Failure(
   /** The same result for the fault of an equivalent component. */
   Failure at(ApplicableFault other) {
     return new Failure(
-        other, harm, millis, runs, pagedRuns, alerts, burst, List.of(), catcher, ownAlert);
+        other,
+        harm,
+        millis,
+        simulatedMillis,
+        runs,
+        pagedRuns,
+        alerts,
+        burst,
+        List.of(),
+        catcher,
+        ownAlert);
   }
 
   Failure withCatcher(Optional<SymptomRule> rule) {
     return new Failure(
-        fault, harm, millis, runs, pagedRuns, alerts, burst, alike, rule, Optional.empty());
+        fault,
+        harm,
+        millis,
+        simulatedMillis,
+        runs,
+        pagedRuns,
+        alerts,
+        burst,
+        alike,
+        rule,
+        Optional.empty());
   }
 
   Failure withOwnAlert(String name) {
@@ -96,6 +118,7 @@ public record Failure(
         fault,
         harm,
         millis,
+        simulatedMillis,
         runs,
         pagedRuns,
         alerts,

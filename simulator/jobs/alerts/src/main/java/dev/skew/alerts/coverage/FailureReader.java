@@ -47,10 +47,13 @@ public record FailureReader(
     }
   }
 
-  /** The requests of a run without a fault. */
+  /** The requests of a run without a fault; none if the tuning stopped before that. */
   public RequestCounts.Count healthy() {
-    TrialOutcome idle = outcomes.stream().filter(TrialOutcome::isIdle).findFirst().orElseThrow();
-    return Harm.before(idle.requests(), idle.durationMillis());
+    return outcomes.stream()
+        .filter(TrialOutcome::isIdle)
+        .findFirst()
+        .map(idle -> Harm.before(idle.requests(), idle.durationMillis()))
+        .orElse(new RequestCounts.Count(0, 0, 0));
   }
 
   /**
@@ -95,6 +98,7 @@ public record FailureReader(
             fault,
             harm,
             millis,
+            runs.stream().mapToLong(FaultRun::simulatedMillis).max().orElseThrow(),
             runs.size(),
             pagedRuns,
             responses(fault, caused),

@@ -11,6 +11,7 @@ public final class FaultAccounting {
 
   private final List<ApplicableFault> planned;
   private final Components components;
+  private final boolean isPartial;
   private final Map<String, ApplicableFault> representatives;
   private final Map<String, List<FaultRun>> runs;
   private final Map<String, FaultResult> ran = new LinkedHashMap<>();
@@ -19,11 +20,14 @@ public final class FaultAccounting {
    * Reads the faults that ran.
    *
    * @param representatives by name, the fault that may run in the place of another
+   * @param isPartial whether the tuning stopped before its last run
    */
   public FaultAccounting(
       List<ApplicableFault> planned,
       Map<String, ApplicableFault> representatives,
-      FailureReader reader) {
+      FailureReader reader,
+      boolean isPartial) {
+    this.isPartial = isPartial;
     this.planned = planned;
     this.components = reader.components();
     this.representatives = representatives;
@@ -59,24 +63,25 @@ public final class FaultAccounting {
     if (!representative.name().equals(fault.name())) {
       return resultOf(representative).standingFor(fault);
     }
-    FaultResult larger = largerSizeWithoutHarm(fault);
+    FaultResult larger = largerSizeWithoutHarm(fault).orElse(null);
+    if (larger == null) {
+      if (!isPartial) {
+        throw new IllegalStateException(fault.name() + " was planned, but never ran");
+      }
+      return FaultResult.unmeasured(fault, FaultResult.Reason.NOT_RUN);
+    }
     return larger.reason() == FaultResult.Reason.SAMPLED
         ? larger.standingFor(fault)
         : new FaultResult(
             fault, FaultResult.Reason.SMALLER, Optional.empty(), Optional.of(larger.fault()));
   }
 
-  /**
-   * The result of a larger size of a fault that did no harm. It must exist, because that is the
-   * only remaining reason not to run a planned fault.
-   */
-  private FaultResult largerSizeWithoutHarm(ApplicableFault fault) {
+  private Optional<FaultResult> largerSizeWithoutHarm(ApplicableFault fault) {
     return ran.values().stream()
         .filter(FaultAccounting::showedNoHarm)
         .filter(each -> each.fault().fault().family().equals(fault.fault().family()))
         .filter(each -> each.fault().fault().size() > fault.fault().size())
-        .findFirst()
-        .orElseThrow(() -> new IllegalStateException(fault.name() + " was planned, but never ran"));
+        .findFirst();
   }
 
   private static boolean showedNoHarm(FaultResult result) {

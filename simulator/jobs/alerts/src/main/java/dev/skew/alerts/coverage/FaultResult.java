@@ -49,7 +49,9 @@ public record FaultResult(
     /** It showed no lasting harm, but near a limit that a sample of the requests can hide. */
     SAMPLED,
     /** It ran, but there were no requests that it could harm. */
-    NO_REQUESTS;
+    NO_REQUESTS,
+    /** The tuning stopped before it had a result. */
+    NOT_RUN;
 
     private boolean hasFailure() {
       return this == MEASURED || this == EQUIVALENT || this == NO_REQUESTS;
@@ -89,7 +91,7 @@ public record FaultResult(
     return switch (reason) {
       case MEASURED, EQUIVALENT -> outcomeOf(failure.orElseThrow());
       case SMALLER, REFUSED, ADDED -> Outcome.SKIPPED;
-      case RARE_JOB, ABORTED, SAMPLED, NO_REQUESTS -> Outcome.NOT_TESTED;
+      case RARE_JOB, ABORTED, SAMPLED, NO_REQUESTS, NOT_RUN -> Outcome.NOT_TESTED;
     };
   }
 

@@ -50,7 +50,7 @@ public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
     return outcome.trial().orElseThrow().scenario().timeline().get(0).window().from().toMillis();
   }
 
-  private long endMillis() {
+  public long endMillis() {
     return outcome.durationMillis() - PlanTiming.RECOVERY_MILLIS;
   }
 
@@ -62,6 +62,19 @@ public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
   /** The length of the fault. */
   public long millis() {
     return endMillis() - startMillis();
+  }
+
+  /** How much of the fault was simulated. The rest continues a steady state. */
+  public long simulatedMillis() {
+    return Math.min(endMillis(), outcome.simulatedUntilMillis()) - startMillis();
+  }
+
+  /**
+   * Whether the share of bad requests is so near the least that counts as harm that chance can
+   * decide.
+   */
+  public boolean isHarmMarginal() {
+    return Harm.isMarginal(outcome.requests(), startMillis(), endMillis());
   }
 
   public Harm harm() {
@@ -79,7 +92,7 @@ public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
   }
 
   /** The {@link #alerts} that were not firing at the same time in the run without a fault. */
-  List<RaisedAlert> caused(int ruleSet, TrialOutcome idle) {
+  public List<RaisedAlert> caused(int ruleSet, TrialOutcome idle) {
     List<RaisedAlert> idleAlerts = idle.results().get(ruleSet).alerts();
     return alerts(ruleSet).stream().filter(alert -> !firesAnyway(alert, idleAlerts)).toList();
   }

@@ -56,6 +56,14 @@ public record Harm(Level level, double share, boolean isMostlySlow) {
         : new Harm(Level.NONE, 0, isMostlySlow);
   }
 
+  static boolean isMarginal(RequestCounts requests, long fromMillis, long untilMillis) {
+    Count before = before(requests, fromMillis);
+    Count late = requests.between(fromMillis + BRIEF_MILLIS, untilMillis);
+    double rise =
+        Math.max(late.badShare() - before.badShare(), late.failedShare() - before.failedShare());
+    return rise > MIN_SHARE / 2 && (rise < 2 * MIN_SHARE || hurtShare(late, before) == 0);
+  }
+
   private static boolean addsMoreSlowThanFailed(Count during, Count before) {
     double usualDifference =
         (before.slow() - before.failed()) * (double) during.total() / Math.max(1, before.total());

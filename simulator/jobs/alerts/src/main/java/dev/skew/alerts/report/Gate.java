@@ -54,6 +54,10 @@ public record Gate(
     if (requirements.isEmpty()) {
       return List.of();
     }
+    if (tuning.isPartial()) {
+      MapGate gate = new MapGate(tuning, allowsUntested, allowsAssumed);
+      return requirements.stream().map(gate::evaluatePartial).toList();
+    }
     List<RuleTuning> evaluated = FaultResponse.evaluated(tuning.rules(), untested);
     List<RuleTuning> assumed =
         tuning.rules().stream()

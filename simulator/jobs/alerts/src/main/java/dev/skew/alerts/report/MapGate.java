@@ -39,6 +39,18 @@ record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
         result.subject(), status, result.measured(), violations(requirement, gaps));
   }
 
+  /** Further runs can break any requirement, but cannot close a gap that already breaks one. */
+  RequirementResult evaluatePartial(Requirement requirement) {
+    if (requirement.needsMap() && requirement.measure() != Requirement.Measure.COVERAGE) {
+      RequirementResult soFar = evaluate(requirement);
+      if (soFar.status() == Status.NOT_MET) {
+        return soFar;
+      }
+    }
+    return new RequirementResult(
+        requirement.text(), Status.NOT_TESTED, "the tuning stopped before its last run", List.of());
+  }
+
   private List<Failure> newGaps() {
     return tuning.mapChanges().orElseThrow().stream()
         .filter(change -> change.kind().opensGap())

@@ -17,6 +17,8 @@ import java.util.Optional;
 record MapJson(CoverageMap map, Optional<MapCommands> commands) {
   void write(JsonObject json, Optional<List<MapChange>> changes) {
     json.put("system", map.system())
+        .put("method", map.method().label())
+        .put("partial", map.isPartial())
         .put("summary", MapText.summary(map))
         .putObjects("components", MapComponent.all(map), MapJson::component)
         .putObjects(
@@ -79,6 +81,7 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
         .put("kind", failure.fault().kind())
         .put("description", failure.fault().fault().description())
         .put("seconds", failure.millis() / 1000)
+        .put("simulatedSeconds", failure.simulatedMillis() / 1000)
         .put("response", failure.response().label())
         .put("responseText", MapText.response(failure))
         .put("runs", failure.runs())

@@ -69,7 +69,8 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
     if (!unscraped.isEmpty()) {
       section.addParagraph("Prometheus does not scrape %s.".formatted(MapText.listing(unscraped)));
     }
-    if (gaps.stream().anyMatch(each -> each.catcher().isEmpty() && each.ownAlert().isEmpty())) {
+    if (!map.isPartial()
+        && gaps.stream().anyMatch(each -> each.catcher().isEmpty() && each.ownAlert().isEmpty())) {
       section.addParagraph(
           "-: no suggested rule fires for it. Consider a probe from outside, or a metric of the caller.");
     }

@@ -67,6 +67,9 @@ public final class MapText {
   private static String headline(CoverageMap map) {
     int hurting = map.harmful().size();
     int gaps = map.results(Outcome.GAP).size();
+    if (map.isPartial() && map.failures().isEmpty()) {
+      return "No fault has a result yet.";
+    }
     if (!map.hasRequests()) {
       return "The system has no workloads, so no harm to users can be measured.";
     }
@@ -133,6 +136,7 @@ public final class MapText {
               .formatted(result.fault().component());
       case ABORTED -> "a run ended early, or did not inject it";
       case SAMPLED -> "only a sample ran near a limit, which can hide harm";
+      case NOT_RUN -> "the tuning stopped before it had a result";
       case NO_REQUESTS -> "no requests to harm; " + response(result.failure().orElseThrow());
     };
   }

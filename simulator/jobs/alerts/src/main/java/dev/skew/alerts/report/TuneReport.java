@@ -128,6 +128,11 @@ public record TuneReport(
     return UntestedRule.despiteHistory(unsimulated, tuning);
   }
 
+  /** Whether a time budget or an interruption stopped the tuning before its last run. */
+  public boolean isPartial() {
+    return tuning.isPartial();
+  }
+
   /** Whether the gate passes. */
   public boolean isMet() {
     return gateResults.stream().allMatch(Requirement.RequirementResult::isMet);

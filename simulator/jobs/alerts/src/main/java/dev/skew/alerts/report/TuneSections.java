@@ -74,6 +74,10 @@ public final class TuneSections {
   List<TuneSection> answer(boolean isBrief) {
     List<TuneSection> all = new ArrayList<>(List.of(wiring()));
     map.map(MapSections::findings).ifPresent(all::addAll);
+    if (tuning.isPartial()) {
+      all.add(verdicts.requirements(isBrief));
+      return filled(all);
+    }
     all.addAll(
         List.of(
             verdicts.differences(),
@@ -93,6 +97,9 @@ public final class TuneSections {
 
   /** The sections that follow the matrix. */
   public List<TuneSection> evidence() {
+    if (tuning.isPartial()) {
+      return partialEvidence();
+    }
     if (map.isPresent() && !isDetailed) {
       return filled(
           List.of(undelivered(), untested(), findings(), map.get().skipped(), runNotes()));
@@ -125,10 +132,20 @@ public final class TuneSections {
 
   /** The evidence that a short report keeps. */
   List<TuneSection> brief() {
+    if (tuning.isPartial()) {
+      return partialEvidence();
+    }
     List<TuneSection> all = new ArrayList<>(List.of(groups(), gaps()));
     map.ifPresent(each -> all.addAll(List.of(each.all(), each.skipped())));
     all.addAll(List.of(noise(), undelivered(), untested()));
     return filled(all);
+  }
+
+  /** Statistics on some of the runs would mislead, so a partial report has none. */
+  private List<TuneSection> partialEvidence() {
+    MapSections sections = map.orElseThrow();
+    return filled(
+        List.of(isDetailed ? sections.all() : sections.skipped(), findings(), runNotes()));
   }
 
   /** The caveats of the runs, without those of history that went as planned. */

@@ -25,8 +25,14 @@ public final class TuneSummary {
   public static List<String> of(TuneReport report) {
     Tuning tuning = report.tuning();
     List<String> lines = new ArrayList<>(tuning.map().map(MapText::summary).orElse(List.of()));
-    lines.add(alerts(tuning));
-    tuning.history().map(HistorySections::summary).ifPresent(lines::addAll);
+    if (tuning.isPartial()) {
+      lines.add(0, "This map is partial: the tuning stopped before its last run.");
+      lines.add(
+          "Repeat the tuning for the rest of the map and the verdicts; it reuses the runs in its cache.");
+    } else {
+      lines.add(alerts(tuning));
+      tuning.history().map(HistorySections::summary).ifPresent(lines::addAll);
+    }
     report.wiring().flatMap(WiringReport::headline).ifPresent(line -> lines.add(0, line));
     if (!report.gateResults().isEmpty()) {
       lines.add(report.isMet() ? 1 : 0, requirements(report.gateResults()));
@@ -48,7 +54,7 @@ public final class TuneSummary {
                   faults(rows)));
     }
     long assumed = tuning.rules().stream().filter(Tuning.RuleTuning::isAssumed).count();
-    if (assumed > 0) {
+    if (assumed > 0 && !tuning.isPartial()) {
       lines.add(
           "%s on assumed bindings, which need your review."
               .formatted(

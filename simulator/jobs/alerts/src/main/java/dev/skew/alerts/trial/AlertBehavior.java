@@ -11,12 +11,13 @@ import java.util.Optional;
 /**
  * What an alert did in one run, before routing.
  *
+ * @param ownThreshold the index of the written threshold among the episodes
  * @param transitions those of the alert as it is written
  * @param episodes for each candidate threshold, the periods in which the condition was true
  * @param failure the first error of its evaluation
  */
 record AlertBehavior(
-    Candidates candidates,
+    int ownThreshold,
     List<AlertTransition> transitions,
     List<List<Episode>> episodes,
     ThresholdProximity proximity,
@@ -29,7 +30,7 @@ record AlertBehavior(
       Optional<String> failure,
       RunSeries run) {
     return new AlertBehavior(
-        candidates,
+        candidates.own(),
         transitions,
         episodesByThreshold(candidates, run.readOnly()),
         ThresholdProximity.of(candidates, transitions, run),
@@ -59,8 +60,7 @@ record AlertBehavior(
     if (identical.expressions().size() != 1) {
       return Optional.empty();
     }
-    List<Episode> asWritten = episodes.get(candidates.own());
-    return Optional.of(
-        new AlertBehavior(identical, transitions, List.of(asWritten), proximity, failure));
+    List<Episode> asWritten = episodes.get(ownThreshold);
+    return Optional.of(new AlertBehavior(0, transitions, List.of(asWritten), proximity, failure));
   }
 }

@@ -148,6 +148,18 @@ public record Experiment(
     return variant(scenario, timeline, scenario.duration().minus(saved), scenario.workloads());
   }
 
+  static TimelineEntry shifted(TimelineEntry entry, Duration by, boolean isBenign) {
+    TimelineEntry.Repeat repeat = entry.repeat();
+    return new TimelineEntry(
+        entry.id(),
+        new TimelineEntry.Window(entry.window().from().plus(by), entry.window().to().plus(by)),
+        repeat == null ? null : new TimelineEntry.Repeat(repeat.every(), repeat.until().plus(by)),
+        entry.script(),
+        entry.comment(),
+        isBenign,
+        entry.perWeek());
+  }
+
   /** A variant without auto-remediation, drill or measured expectations. */
   public static Scenario variant(
       Scenario scenario,

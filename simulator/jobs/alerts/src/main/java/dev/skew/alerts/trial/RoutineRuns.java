@@ -195,21 +195,6 @@ public record RoutineRuns(
   }
 
   private static List<TimelineEntry> shifted(List<TimelineEntry> entries, Duration by) {
-    List<TimelineEntry> shifted = new ArrayList<>();
-    for (TimelineEntry each : entries) {
-      TimelineEntry.Repeat repeat = each.repeat();
-      shifted.add(
-          new TimelineEntry(
-              each.id(),
-              new TimelineEntry.Window(each.window().from().plus(by), each.window().to().plus(by)),
-              repeat == null
-                  ? null
-                  : new TimelineEntry.Repeat(repeat.every(), repeat.until().plus(by)),
-              each.script(),
-              each.comment(),
-              true,
-              each.perWeek()));
-    }
-    return shifted;
+    return entries.stream().map(each -> Experiment.shifted(each, by, true)).toList();
   }
 }

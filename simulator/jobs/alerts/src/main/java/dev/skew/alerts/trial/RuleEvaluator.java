@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -38,10 +39,11 @@ public final class RuleEvaluator {
   private final List<Optional<String>> untested;
   private final List<Candidates> candidates;
   private final MetricDemand demand;
+  private final Map<String, Boolean> isRead = new ConcurrentHashMap<>(); // never iterated
   private final IdentityHashMap<Rule, Candidates> candidatesByAlert = new IdentityHashMap<>();
 
-  /** An alert that interacts with other alerts has no definition, and never shares its behavior. */
-  private final IdentityHashMap<Rule, AlertDefinition> definitions = new IdentityHashMap<>();
+  /** An alert that interacts with other alerts has no key, and never shares its behavior. */
+  private final IdentityHashMap<Rule, KnownBehaviors.Key> keys = new IdentityHashMap<>();
 
   /** Which selectors of an alert match the series of a run, and what it did if it was evaluated. */
   private record AlertResult(
@@ -77,13 +79,18 @@ public final class RuleEvaluator {
     this.demand = new MetricDemand(ruleSet.groups(), List.of());
 
     IdentityHashMap<Rule, Long> windows = new IdentityHashMap<>();
+    IdentityHashMap<Rule, AlertDefinition> definitions = new IdentityHashMap<>();
     for (RuleView view : views) {
       SelectorCoverage selectors = new SelectorCoverage(view.groups(), List.of());
       view.alerts().forEach(alert -> windows.put(alert, windowMillis(alert, selectors)));
       definitions.putAll(AlertDefinition.allIn(view, selectors));
     }
     this.candidates = candidatesOf(ruleSet, windows, variesThresholds);
-    candidates.forEach(each -> candidatesByAlert.put(each.rule(), each));
+    for (Candidates each : candidates) {
+      candidatesByAlert.put(each.rule(), each);
+      Optional.ofNullable(definitions.get(each.rule()))
+          .ifPresent(definition -> keys.put(each.rule(), KnownBehaviors.Key.of(definition, each)));
+    }
   }
 
   private static List<Candidates> candidatesOf(
@@ -135,22 +142,22 @@ public final class RuleEvaluator {
     return untested;
   }
 
-  /** The metrics that a run must keep for these rules. */
-  MetricDemand demand() {
-    return demand;
+  /** Whether a run must keep a metric for these rules. */
+  boolean reads(String metric) {
+    return isRead.computeIfAbsent(metric, demand::test);
   }
 
   /**
    * Evaluates the alerts that the series of a run can exercise, and routes those that fire.
    *
    * @param isLeftOut whether this run does not test an alert
-   * @param known what alerts of other rule sets did in this run. Identical alerts are not evaluated
-   *     again, and new ones are added.
+   * @param known what alerts are known to do in this run. Identical alerts are not evaluated again,
+   *     and new ones are added.
    */
   RuleSetResult evaluate(
       Predicate<Rule.Alerting> isLeftOut,
       Function<RuleView, RunSeries> seriesOf,
-      Map<AlertDefinition, AlertBehavior> known) {
+      KnownBehaviors known) {
     Set<Rule> excluded = excludedAlerts(isLeftOut);
     IdentityHashMap<Rule, AlertResult> results = new IdentityHashMap<>();
     for (RuleView view : views) {
@@ -210,10 +217,10 @@ public final class RuleEvaluator {
   private final class ViewEvaluation {
     private final RuleView view;
     private final RunSeries run;
-    private final Map<AlertDefinition, AlertBehavior> known;
+    private final KnownBehaviors known;
     private final SelectorCoverage selectors;
 
-    ViewEvaluation(RuleView view, RunSeries run, Map<AlertDefinition, AlertBehavior> known) {
+    ViewEvaluation(RuleView view, RunSeries run, KnownBehaviors known) {
       this.view = view;
       this.run = run;
       this.known = known;
@@ -252,12 +259,7 @@ public final class RuleEvaluator {
     }
 
     private Optional<AlertBehavior> knownBehaviorOf(Rule.Alerting alert) {
-      AlertDefinition definition = definitions.get(alert);
-      Candidates own = candidatesByAlert.get(alert);
-      if (definition == null || own == null) {
-        return Optional.empty();
-      }
-      return Optional.ofNullable(known.get(definition)).flatMap(same -> same.sharedWith(own));
+      return Optional.ofNullable(keys.get(alert)).flatMap(known::find);
     }
 
     /** The groups of the view, with only some alerts and the recording rules that they read. */
@@ -280,10 +282,7 @@ public final class RuleEvaluator {
               replayed.transitionsOf(alert),
               replayed.failureOf(alert, recordingsReadBy(alert, selectors)),
               run);
-      AlertDefinition definition = definitions.get(alert);
-      if (definition != null) {
-        known.putIfAbsent(definition, behavior);
-      }
+      Optional.ofNullable(keys.get(alert)).ifPresent(key -> known.add(key, behavior));
       return behavior;
     }
   }

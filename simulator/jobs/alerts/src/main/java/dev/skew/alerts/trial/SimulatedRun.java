@@ -10,10 +10,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The telemetry and ground truth of a trial, which do not depend on the thresholds of rules. */
+/**
+ * The telemetry and ground truth of a trial, which do not depend on the thresholds of rules.
+ *
+ * @param simulatedUntilMillis from when on it is computed
+ */
 record SimulatedRun(
     RunTelemetry telemetry,
     long nanos,
+    long simulatedUntilMillis,
     List<FaultWindow> faultWindows,
     Optional<String> defect,
     RequestCounts requests,
@@ -33,8 +38,9 @@ record SimulatedRun(
         new SimulatedRun(
             telemetry,
             in.number(),
+            in.number(),
             in.list(() -> new FaultWindow(in.number(), in.number(), in.number())),
-            in.list(in::text).stream().findFirst(),
+            in.optional(in::text),
             new RequestCounts(PERIOD_MILLIS),
             in.list(() -> new UnresolvedLimit(in.text(), in.number(), in.number())));
     for (long at = 0; at <= run.millis(); at += PERIOD_MILLIS) {
@@ -46,14 +52,14 @@ record SimulatedRun(
   byte[] toBytes() {
     Packed.Out out = new Packed.Out();
     telemetry.write(out);
-    out.number(nanos);
+    out.number(nanos).number(simulatedUntilMillis);
     out.list(
         faultWindows,
         each ->
             out.number(each.startMillis())
                 .number(each.clearedMillis())
                 .number(each.recoveredMillis()));
-    out.list(defect.stream().toList(), out::text);
+    out.optional(defect, out::text);
     out.list(
         unresolved,
         each -> out.text(each.resource()).number(each.firstNanos()).number(each.lastNanos()));

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The result of one run, with times in milliseconds from its start.
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param results one per rule set, in order
  * @param defect why a routine run is not evidence of normal operation
  * @param unresolved the limits near which only a sample of the requests was simulated
+ * @param simulatedUntilMillis its duration, or the time from which a steady state was computed
  */
 public record TrialOutcome(
     Optional<TuningTrial> trial,
@@ -28,7 +30,8 @@ public record TrialOutcome(
     List<RuleSetResult> results,
     Optional<String> defect,
     RequestCounts requests,
-    List<UnresolvedLimit> unresolved) {
+    List<UnresolvedLimit> unresolved,
+    long simulatedUntilMillis) {
   /** An outcome without the requests of users. */
   public TrialOutcome(
       Optional<TuningTrial> trial,
@@ -45,7 +48,8 @@ public record TrialOutcome(
         results,
         defect,
         new RequestCounts(1),
-        List.of());
+        List.of(),
+        durationMillis);
   }
 
   /** Without the firings, if its routine event only shows whether rules evaluate. */
@@ -61,7 +65,20 @@ public record TrialOutcome(
                         each.rules.stream().map(Observation::onlyFailure).toList(), List.of()))
             .toList();
     return new TrialOutcome(
-        trial, durationMillis, isComplete, faultWindows, failures, defect, requests, unresolved);
+        trial,
+        durationMillis,
+        isComplete,
+        faultWindows,
+        failures,
+        defect,
+        requests,
+        unresolved,
+        simulatedUntilMillis);
+  }
+
+  /** Whether its end is computed from a steady state. */
+  public boolean isContinued() {
+    return simulatedUntilMillis < durationMillis;
   }
 
   /** Pairs a fault run with the idle run that is identical up to the fault. */
@@ -115,6 +132,14 @@ public record TrialOutcome(
 
     public FaultWindow(long startMillis, long recoveredMillis) {
       this(startMillis, recoveredMillis, recoveredMillis);
+    }
+
+    FaultWindow later(long millis) {
+      LongUnaryOperator shift = time -> time == Long.MAX_VALUE ? time : time + millis;
+      return new FaultWindow(
+          startMillis + millis,
+          shift.applyAsLong(clearedMillis),
+          shift.applyAsLong(recoveredMillis));
     }
 
     boolean isDetectableAt(long atMillis) {

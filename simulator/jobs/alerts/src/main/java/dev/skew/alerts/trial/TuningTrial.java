@@ -15,13 +15,25 @@ import java.util.Optional;
  *
  * @param scenario with the exact timeline and duration of this run
  * @param isHeldOut whether it validates settings instead of selecting them
+ * @param shortcut empty to simulate all of it
  */
 public record TuningTrial(
     Scenario scenario,
     long seed,
     boolean isHeldOut,
     Optional<NamedFault> fault,
-    Optional<Event> event) {
+    Optional<Event> event,
+    Optional<Shortcut> shortcut) {
+
+  /** A trial that is simulated from its start to its end. */
+  public TuningTrial(
+      Scenario scenario,
+      long seed,
+      boolean isHeldOut,
+      Optional<NamedFault> fault,
+      Optional<Event> event) {
+    this(scenario, seed, isHeldOut, fault, event, Optional.empty());
+  }
 
   /**
    * An occurrence of a routine event.
@@ -39,6 +51,10 @@ public record TuningTrial(
 
     public Event(String label, double perWeek, long fromMillis, List<String> missedScrapes) {
       this(label, perWeek, fromMillis, missedScrapes, Optional.empty());
+    }
+
+    Event startingAt(long millis) {
+      return new Event(label, perWeek, millis, missedScrapes, aimed);
     }
 
     /** Whether it is from a catalog, and shows this about a rule. */
@@ -80,16 +96,20 @@ public record TuningTrial(
     return fault.isEmpty() && event.isEmpty();
   }
 
+  public TuningTrial with(Optional<Shortcut> other) {
+    return new TuningTrial(scenario, seed, isHeldOut, fault, event, other);
+  }
+
+  public TuningTrial withScenario(Scenario other) {
+    return new TuningTrial(other, seed, isHeldOut, fault, event, shortcut);
+  }
+
   public TuningTrial withProfile(MonitoringProfile profile) {
-    return new TuningTrial(scenario.withMonitoring(profile), seed, isHeldOut, fault, event);
+    return withScenario(scenario.withMonitoring(profile));
   }
 
   public TuningTrial withDuration(Duration duration) {
-    return new TuningTrial(
-        Experiment.variant(scenario, scenario.timeline(), duration, scenario.workloads()),
-        seed,
-        isHeldOut,
-        fault,
-        event);
+    return withScenario(
+        Experiment.variant(scenario, scenario.timeline(), duration, scenario.workloads()));
   }
 }

@@ -85,7 +85,7 @@ public final class RuleShape {
   }
 
   /** Whether it asks if something is so, as {@code == 0} and {@code > 0} do, and not how much. */
-  boolean testsState() {
+  public boolean testsState() {
     if (threshold.isEmpty()) {
       return true;
     }
@@ -286,7 +286,7 @@ public final class RuleShape {
   }
 
   /** The metrics whose current values are compared, not their rates, differences or number. */
-  Stream<String> rawMetrics() {
+  public Stream<String> rawMetrics() {
     boolean isDifference = nodes(measured).anyMatch(RuleShape::isSubtraction);
     return isDifference || calls(measured, CHANGES + "|count_over_time|absent.*")
         ? Stream.empty()

@@ -100,7 +100,8 @@ record PlannedSite(RuleSet rules, TuningPlan plan) {
         effects.contains(Effect.PAGES) ? List.of(pageAt(start + 60_000)) : idle().results(),
         Optional.empty(),
         requests,
-        List.of());
+        List.of(),
+        scenario.duration().toMillis());
   }
 
   private static TrialOutcome.RuleSetResult pageAt(long millis) {

@@ -51,7 +51,14 @@ class SystemFaultsTest {
     return new ApplicableFault(
         fault,
         new CatalogEntry(
-            fault, List.of(), Optional.empty(), List.of(), onEveryMap, Optional.empty(), List.of()),
+            fault,
+            List.of(),
+            Optional.empty(),
+            List.of(),
+            onEveryMap,
+            Optional.empty(),
+            false,
+            List.of()),
         target);
   }
 }

@@ -40,6 +40,7 @@ public final class Maps {
         fault("a"),
         harm,
         600_000,
+        600_000,
         1,
         alerts.size(),
         alerts,
@@ -65,6 +66,14 @@ public final class Maps {
   @SuppressWarnings("NullAway") // a comparison does not read the components
   public static CoverageMap map(List<FaultResult> results, List<String> untestedAlerts) {
     return new CoverageMap(
-        "s", null, results, 0, untestedAlerts, new RequestCounts.Count(1, 0, 0), false);
+        "s",
+        null,
+        results,
+        0,
+        untestedAlerts,
+        new RequestCounts.Count(1, 0, 0),
+        false,
+        CoverageMap.Method.EXHAUSTIVE,
+        false);
   }
 }

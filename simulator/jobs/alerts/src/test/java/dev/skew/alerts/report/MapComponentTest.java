@@ -58,7 +58,15 @@ class MapComponentTest {
     RequestCounts.Count healthy = new RequestCounts.Count(100, 0, 0);
     CoverageMap map =
         new CoverageMap(
-            "own", new Components(system, faults), results, 0, List.of(), healthy, false);
+            "own",
+            new Components(system, faults),
+            results,
+            0,
+            List.of(),
+            healthy,
+            false,
+            CoverageMap.Method.EXHAUSTIVE,
+            false);
 
     assertThat(MapComponent.all(map))
         .map(each -> each.name() + each.like() + each.shown().stream().map(each::text).toList())
@@ -70,6 +78,7 @@ class MapComponentTest {
     return new Failure(
         fault(name),
         new Harm(level, 0.2, false),
+        600_000,
         600_000,
         2,
         pagedRuns,

@@ -127,6 +127,7 @@ class MapGateTest {
                 fault("a"),
                 OUTAGE,
                 600_000,
+                600_000,
                 1,
                 1,
                 List.of(page),

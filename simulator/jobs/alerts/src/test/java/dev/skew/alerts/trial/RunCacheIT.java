@@ -15,6 +15,7 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.PlanTiming;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.PlannedSystem;
@@ -189,7 +190,7 @@ class RunCacheIT {
             live.millisAt(0),
             live.millisAt(0) + warm.durationMillis());
     assertThat(warm.results())
-        .containsExactly(evaluator.evaluate(rule -> false, view -> direct, new HashMap<>()));
+        .containsExactly(evaluator.evaluate(rule -> false, view -> direct, new KnownBehaviors()));
     assertThat(warm.results().get(0).rules().get(0).alarms()).isNotEmpty();
   }
 
@@ -197,7 +198,8 @@ class RunCacheIT {
   void theWarningsAboutHistoryAreStored() {
     TuningTrial trial =
         trial(SCENARIO.replace("name: config,", "name: config, start: 1m,") + "history: 1h", 1);
-    TrialRunner runner = new TrialRunner(new Simulation(), List.of(), (rule, each) -> false, cache);
+    TrialRunner runner =
+        new TrialRunner(RunSources.of(new Simulation(), cache), List.of(), (rule, each) -> false);
 
     List<String> cold = runner.historyWarnings(trial);
 
@@ -312,14 +314,12 @@ class RunCacheIT {
   }
 
   private TrialOutcome run(TuningTrial trial, List<RuleEvaluator> evaluators) {
-    return new TrialRunner(
-            (request, listener) -> {
-              simulated++;
-              return new Simulation().run(request, listener);
-            },
-            evaluators,
-            (rule, each) -> false,
-            cache)
+    SimulationRunner counting =
+        (request, listener) -> {
+          simulated++;
+          return new Simulation().run(request, listener);
+        };
+    return new TrialRunner(RunSources.of(counting, cache), evaluators, (rule, each) -> false)
         .run(trial);
   }
 }

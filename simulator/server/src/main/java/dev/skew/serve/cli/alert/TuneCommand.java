@@ -260,6 +260,7 @@ public final class TuneCommand extends CliCommand {
         seeds == null
             ? Seeds.of(1, target.defaultSeedCount())
             : Seeds.of(seeds.first(), seeds.last()),
+        TuneRequest.Effort.DEFAULT,
         new TuneRequest.NoiseSources(
             rates(),
             Optional.ofNullable(quietSeeds).map(each -> Seeds.of(each.first(), each.last())),

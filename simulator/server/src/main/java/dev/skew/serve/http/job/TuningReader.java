@@ -65,6 +65,7 @@ record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, History
             body.uploads().orElseGet(() -> selection.files().audited(monitoring)),
             target,
             body.seeds(target),
+            TuneRequest.Effort.DEFAULT,
             new TuneRequest.NoiseSources(body.rates(), body.quietSeeds(), history, body.policy()),
             body.gate(monitoring.routing().isPresent()),
             OptionStyle.FIELDS);

@@ -6,12 +6,14 @@
   needs: second
   description: one member is down
   command: chaos node crash --nodes follower${ofRole}
+  settles: true
 - name: etcd-quorum-loss
   on: etcd
   at: etcd
   mapped: true
   description: a majority of the members is down
   command: chaos node crash --nodes majority${ofRole}
+  settles: true
   hurtsUsers: true
   incident:
     on: etcd-majority
@@ -24,6 +26,7 @@
   at: etcd
   description: a minority of the members cannot reach the others
   command: chaos network partition --nodes minority${ofRole}
+  settles: true
 - name: etcd-leader-flapping
   on: etcd
   at: etcd
@@ -45,6 +48,7 @@
   at: etcd
   description: 200ms of latency on the peer links of one follower
   command: chaos network delay --latency 200ms --nodes follower${ofRole} --peers role:etcd
+  settles: true
 - name: etcd-packet-loss
   on: etcd
   at: etcd
@@ -79,4 +83,5 @@
   risk: alerts lose their data
   description: service discovery loses all targets of the job
   command: chaos scrape drop --job etcd
+  settles: true
   aims: [{ job: etcd, when: absent }]

@@ -4,6 +4,7 @@
   at: api-gw
   description: one host is down
   command: chaos node crash --nodes ${first}
+  settles: true
   aims: [{ metric: up|scrape_.* }]
   incident:
     on: single
@@ -16,6 +17,7 @@
   mapped: true
   description: one host is down for 45s every 2m
   command: chaos node crash --nodes ${first} --duration 45s
+  settles: true
   every: 2m
   aims: [{ metric: up|node_boot_time_seconds|process_start_time_seconds }, { metric: process_.*, when: changes }]
 - name: host-vanished
@@ -24,6 +26,7 @@
   risk: alerts lose their data
   description: service discovery loses the targets of one host
   command: chaos scrape drop --node ${first}
+  settles: true
   blindSpotOf: host-down
   aims: [{ when: absent }]
 - name: hosts-vanished
@@ -32,6 +35,7 @@
   risk: alerts lose their data
   description: service discovery loses all targets
   command: chaos scrape drop
+  settles: true
   aims: [{ when: absent }]
 
 - family: host-cpu
@@ -39,6 +43,7 @@
   at: api-gw
   description: a runaway process keeps ${what} of one host busy
   command: chaos host cpu-hog --threads ${threads} --nodes ${first}
+  settles: true
   sizes:
     - { name: host-cpu-busy, what: three quarters of the CPUs, threads: "${0.75*cores}" }
     - { name: host-cpu-saturated, what: all CPUs, threads: "${4*cores}" }
@@ -82,6 +87,7 @@
       mapped: true
       description: one server leaks memory and is killed about every minute
       command: chaos host memory-leak --process server --rate 1GiB/s --nodes ${first}
+      settles: true
       moves: node_vmstat_oom_kill|node_systemd_service_restart_total|process_(start_time|resident_memory).*
   aims: [{ metric: "${moves}" }]
 - name: host-unit-failed
@@ -89,6 +95,7 @@
   at: api-gw
   description: the server of one host is killed and stays down
   command: chaos node crash --kind kill --nodes ${first}
+  settles: true
   aims: [{ metric: node_systemd_unit_state }]
   incident:
     on: single
@@ -134,6 +141,7 @@
   at: api-gw
   description: a backup saturates the disk of one host
   command: chaos host io-hog --nodes ${first}
+  settles: true
   aims:
     - { metric: node_disk_(io|read).*|node_pressure_io_.*|node_procs_blocked }
     - { metric: node_cpu_seconds_total, selects: { mode: iowait }, rejects: { mode: user } }
@@ -142,6 +150,7 @@
   at: api-gw
   description: 256 reads wait for the disk of one host, and each takes 0.5s
   command: chaos host io-hog --depth 256 --nodes ${first}
+  settles: true
   aims: [{ metric: node_disk_(io_now|io_time_weighted.*|read_time.*) }]
 
 - family: host-files
@@ -166,4 +175,5 @@
   at: api-gw
   description: the interface of one host loses 5% of its frames
   command: chaos host nic-errors --nodes ${first}
+  settles: true
   aims: [{ metric: node_network_.*_errs_total|node_netstat_Tcp_(InErrs|RetransSegs) }]

@@ -31,6 +31,7 @@
   mapped: true
   description: a workload is deleted
   command: chaos kube break --object ${object}${namespace} --with deletion
+  settles: true
   hurtsUsers: true
   blindSpotOf: deployment-down
   aims:
@@ -47,6 +48,7 @@
   mapped: true
   description: a service selects no pod
   command: chaos kube break --object ${object}${namespace} --with wrong-selector
+  settles: true
   hurtsUsers: true
   aims: [{ metric: kube_endpoint_address }, { metric: kube_endpoint_address, when: absent }]
   incident:
@@ -195,6 +197,7 @@
   mapped: true
   description: the pods hold a revoked credential
   command: chaos kube break --object ${object}${namespace} --with stale-secret
+  settles: true
   hurtsUsers: true
   aims: []
   incident:
@@ -359,5 +362,6 @@
   risk: alerts lose their data
   description: service discovery loses all targets of the job ${job}
   command: chaos scrape drop --job ${job}
+  settles: true
   variants: [{ job: kube-state-metrics }, { job: kubelet }, { job: cadvisor }]
   aims: [{ job: "${job}", when: absent }]

@@ -5,6 +5,7 @@
   mapped: true
   description: mysqld is down on the primary
   command: chaos node crash --kind kill --nodes ${first}
+  settles: true
   hurtsUsers: true
   incident:
     on: mysql-first
@@ -17,11 +18,13 @@
   mapped: true
   description: mysqld is down on one replica
   command: chaos node crash --kind kill --nodes ${second}
+  settles: true
 - name: mysql-host-down
   on: mysql
   at: mysql
   description: a replica's host is down, and its exporter with it
   command: chaos node crash --nodes ${second}
+  settles: true
 - name: mysql-sql-stopped
   on: mysql
   at: mysql
@@ -29,12 +32,14 @@
   risk: a replica serves stale data
   description: the SQL thread of one replica stops
   command: chaos replication stop --thread sql --nodes ${second}
+  settles: true
 - name: mysql-partition
   on: mysql
   at: mysql
   risk: a replica serves stale data
   description: one replica cannot reach the primary
   command: chaos network partition --nodes ${second}
+  settles: true
 - name: mysql-replica-lag
   on: mysql
   at: mysql
@@ -46,12 +51,14 @@
   at: mysql
   description: mysqld is frozen on one replica
   command: chaos node pause --nodes ${second}
+  settles: true
 - name: mysql-primary-frozen
   on: mysql
   at: mysql
   mapped: true
   description: mysqld is frozen on the primary
   command: chaos node pause --nodes ${first}
+  settles: true
   hurtsUsers: true
   incident:
     on: mysql-first
@@ -71,6 +78,7 @@
   mapped: true
   description: an idle transaction locks half of the rows on the primary
   command: chaos mysql long-transaction --rows 50% --nodes ${first}
+  settles: true
   hurtsUsers: true
   incident:
     on: mysql-first
@@ -83,4 +91,5 @@
   risk: alerts lose their data
   description: service discovery loses all targets of the job
   command: chaos scrape drop --job mysql
+  settles: true
   aims: [{ job: mysql, when: absent }]

@@ -6,6 +6,7 @@
   mapped: true
   description: Patroni, PostgreSQL and PgBouncer are down on one standby
   command: chaos node crash --kind kill --nodes ${second}
+  settles: true
   aims:
     - { metric: (pg|pgbouncer)_up|pg_exporter_last_scrape_error }
     - { metric: up|scrape_.*, job: patroni }
@@ -16,6 +17,7 @@
   at: postgres
   description: a standby's host is down, and its exporters with it
   command: chaos node crash --nodes ${second}
+  settles: true
   blindSpotOf: postgres-standby-down
   aims: [{ metric: up|scrape_.* }]
 - name: postgres-restart-loop
@@ -23,6 +25,7 @@
   at: postgres
   description: PostgreSQL is killed every 2m on one standby, and Patroni starts it again
   command: chaos postgres kill-postmaster --nodes ${second}
+  settles: true
   every: 2m
   aims: [{ metric: pg_postmaster_start_time_seconds|patroni_postmaster_start_time|patroni_postgres_running }]
 - name: postgres-start-failing
@@ -38,6 +41,7 @@
   needs: second
   description: the primary's host is down
   command: chaos node crash --nodes ${first}
+  settles: true
   hurtsUsers: true
   aims:
     - { metric: pg_replication_is_replica|pg_settings_in_hot_standby|patroni_(primary|master|replica), when: changes }
@@ -59,6 +63,7 @@
   mapped: true
   description: PostgreSQL is down on all hosts
   command: chaos node crash --kind kill --nodes ${nodes}
+  settles: true
   hurtsUsers: true
   aims:
     - { metric: (pg|pgbouncer)_up }
@@ -74,6 +79,7 @@
   mapped: true
   description: PostgreSQL accepts connections, but does not answer
   command: chaos node pause --nodes ${nodes}
+  settles: true
   hurtsUsers: true
   aims: []
 - name: postgres-read-only
@@ -81,6 +87,7 @@
   at: postgres
   description: etcd loses its quorum, and Patroni demotes the primary
   command: chaos node crash --nodes ${etcd_majority}
+  settles: true
   hurtsUsers: true
   always: true
   aims:
@@ -218,6 +225,7 @@
   mapped: true
   description: all statements on the primary queue behind an ALTER TABLE that waits for a lock
   command: chaos postgres lock-queue
+  settles: true
   hurtsUsers: true
   always: true
   buildUp: 1m
@@ -246,6 +254,7 @@
   mapped: true
   description: each statement of the application scans the table for 2s
   command: chaos postgres bad-plan --takes 2s
+  settles: true
   hurtsUsers: true
   aims:
     - { metric: pg_stat_user_tables_(seq_scan|idx_scan) }
@@ -260,6 +269,7 @@
   at: postgres
   description: ${share} of the writes violate a constraint
   command: chaos postgres failing-statements --share ${share}
+  settles: true
   hurtsUsers: true
   sizes:
     - { name: postgres-some-rollbacks, share: 20% }
@@ -270,6 +280,7 @@
   at: postgres
   description: the sessions of a batch job deadlock 30 times per minute
   command: chaos postgres deadlocks --rate 0.5/s
+  settles: true
   aims: [{ metric: pg_stat_database_deadlocks }]
 - name: postgres-bulk-load
   on: postgres
@@ -303,5 +314,6 @@
   risk: alerts lose their data
   description: service discovery loses all targets of the job
   command: chaos scrape drop --job ${job}
+  settles: true
   variants: [{ job: postgres }, { job: patroni }, { job: pgbouncer }]
   aims: [{ job: "${job}", when: absent }]

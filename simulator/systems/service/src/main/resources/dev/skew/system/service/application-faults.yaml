@@ -5,6 +5,7 @@
   mapped: requests
   description: a release fails ${what}
   command: chaos service release --service ${service} --version ${version} --fail ${share}
+  settles: true
   hurtsUsers: true
   choice: status
   variants: [{ status: 500, class: 5 }]
@@ -28,6 +29,7 @@
   mapped: true
   description: a release fails all requests for ${endpoint}
   command: chaos service release --service ${service} --version ${version} --fail 100% --endpoint '${endpoint}'
+  settles: true
   hurtsUsers: true
   aims: [{ signal: request_duration, part: count, selects: { status: 500 }, rejects: { status: 200 }, fallback: true }]
   incident:
@@ -51,6 +53,7 @@
   needs: requests second
   description: one instance fails all requests, and passes its health checks
   command: chaos service release --service ${service} --version ${version} --fail 100% --canary 1
+  settles: true
   hurtsUsers: true
   aims: [{ signal: *requests, part: count, selects: { status: 500 }, rejects: { status: 200 }, when: rises, as: share }]
 - family: app-status-${status}
@@ -58,6 +61,7 @@
   at: web
   description: a release answers ${what} requests with ${status}
   command: chaos service release --service ${service} --version ${version} --fail ${share} --status ${status}
+  settles: true
   hurtsUsers: true
   choice: status
   variants:
@@ -76,6 +80,7 @@
   mapped: requests
   description: a release takes ${time} for each request
   command: chaos service release --service ${service} --version ${version} --slow ${factor}
+  settles: true
   hurtsUsers: true
   sizes:
     - { name: app-slow, time: 600ms, factor: "${600/work}", times: 30 }
@@ -96,6 +101,7 @@
   at: prober
   description: the path to the site adds ${time} to each probe
   command: chaos network delay --latency ${latency} --nodes ${first}
+  settles: true
   sizes:
     - { name: app-path-slow, time: 1.5s, latency: 750ms }
     - { name: app-path-very-slow, time: 4s, latency: 2s }
@@ -113,6 +119,7 @@
   at: system
   description: traffic rises to ${factor} times its usual rate
   command: chaos workload --factor ${factor}
+  settles: true
   sizes:
     - { name: app-traffic-high, factor: 3 }
     - { name: app-traffic-surge, factor: 10 }
@@ -123,6 +130,7 @@
   mapped: true
   description: its name no longer resolves
   command: chaos service dns --name ${host}
+  settles: true
   hurtsUsers: true
   blindSpotOf: app-errors
   buildUp: 1m
@@ -146,6 +154,7 @@
   mapped: requests
   description: ${what} down
   command: chaos node crash --nodes ${down}
+  settles: true
   sizes:
     - { name: app-backend-down, what: one instance is, down: "${first}", needs: second }
     - { name: app-backends-down, what: all instances are, down: "${nodes}", hurtsUsers: true }
@@ -164,6 +173,7 @@
   mapped: requests
   description: one instance is down for 20s every 2m
   command: chaos node crash --kind kill --nodes ${first} --duration 20s
+  settles: true
   every: 2m
   aims: [{ metric: up|process_.*, job: service, when: changes }]
 - name: app-site-down
@@ -172,6 +182,7 @@
   mapped: true
   description: all instances of the ingress are down
   command: chaos node crash --nodes ${nodes}
+  settles: true
   hurtsUsers: true
   aims: [{ signal: probe_success|probe_status|probe_tls }]
   incident:
@@ -186,6 +197,7 @@
   risk: users cannot connect once it expires
   description: the certificate of the ingress expires in ${what}
   command: chaos service certificate --service ${service} --expires-in ${time}
+  settles: true
   sizes:
     - { name: app-certificate-aging, what: 20 days, time: 20d }
     - { name: app-certificate-due, what: 8 days, time: 8d }
@@ -198,6 +210,7 @@
   mapped: true
   description: the certificate of the ingress has expired
   command: chaos service certificate --service ${service} --expires-in 0s
+  settles: true
   hurtsUsers: true
   aims: [{ signal: ingress_certificate_expiry|probe_tls }]
   incident:
@@ -212,6 +225,7 @@
   mapped: external
   description: a dependency fails ${what} calls
   command: chaos service fail --service ${service} --share ${share}
+  settles: true
   hurtsUsers: true
   choice: call-status
   variants: [{ status: 500, class: 5 }]
@@ -233,6 +247,7 @@
   at: orders
   description: a dependency answers all calls with ${status}
   command: chaos service fail --service ${service} --status ${status}
+  settles: true
   hurtsUsers: true
   choice: call-status
   variants:
@@ -246,6 +261,7 @@
   at: orders
   description: a dependency takes 1.5s to answer
   command: chaos service slow --service ${service} --factor ${1500/work}
+  settles: true
   hurtsUsers: true
   aims:
     - { signal: call_duration, part: duration, selects: *ok }
@@ -262,6 +278,7 @@
   mapped: external
   description: a dependency takes 30s to answer
   command: chaos service slow --service ${service} --factor ${30000/work}
+  settles: true
   hurtsUsers: true
   aims:
     - { signal: call_duration, part: duration }
@@ -278,6 +295,7 @@
   at: orders
   description: a dependency refuses connections
   command: chaos node crash --kind kill --nodes ${nodes}
+  settles: true
   hurtsUsers: true
   choice: call-status
   aims:
@@ -287,6 +305,7 @@
   mapped: true
   description: an external service lowers its rate limit, and answers 429
   command: chaos service rate-limit --service payments --to ${0.15*rate}/s
+  settles: true
   hurtsUsers: true
   aims: []
   incident:
@@ -301,6 +320,7 @@
   at: web:orders
   description: a setting limits the calls to ${dependency} to 1ms
   command: chaos service configure --service ${service} --set ${prefix}_TIMEOUT=1ms
+  settles: true
   hurtsUsers: true
   aims: []
   incident:
@@ -316,6 +336,7 @@
   mapped: true
   description: a setting has the wrong address for ${dependency}
   command: chaos service configure --service ${service} --set ${prefix}_HOST=${dependency}-old --wrong address --dependency ${dependency}
+  settles: true
   hurtsUsers: true
   aims: []
   incident:
@@ -343,6 +364,7 @@
   at: mysql
   description: the database answers after 1s
   command: chaos network delay --latency 500ms --nodes ${nodes}
+  settles: true
   hurtsUsers: true
   aims: [{ signal: query_duration|pool_use_duration, part: duration }]
 - name: app-database-down
@@ -350,6 +372,7 @@
   at: mysql
   description: the database is down
   command: chaos node crash --nodes ${nodes}
+  settles: true
   hurtsUsers: true
   aims:
     - { signal: query_duration, selects: { error: timeout }, rejects: { error: "" } }
@@ -360,6 +383,7 @@
   mapped: true
   description: the database refuses connections
   command: chaos node crash --kind kill --nodes ${nodes}
+  settles: true
   hurtsUsers: true
   runtime: spring-boot
   buildUp: 1m
@@ -380,6 +404,7 @@
   mapped: true
   description: the database accepts connections, but does not answer
   command: chaos node pause --nodes ${nodes}
+  settles: true
   hurtsUsers: true
   aims: [{ signal: pool_(active|pending|timeouts)|worker_busy|request_in_flight }]
   incident:
@@ -394,6 +419,7 @@
   mapped: true
   description: the cache is flushed every 2m
   command: chaos service flush --service ${service}
+  settles: true
   every: 2m
   aims:
     - { signal: cache_entries, when: falls }
@@ -407,6 +433,7 @@
   risk: messages are not processed
   description: all consumers of the queue are down
   command: chaos node crash --nodes ${nodes}
+  settles: true
   aims:
     - &depth { signal: queue_depth, when: rises, growsPerRequest: 0.25 }
     - &age { signal: queue_oldest_age, when: rises, growsPerSecond: 1 }
@@ -433,6 +460,7 @@
   risk: messages are not processed
   description: the consumer fails ${what} deliveries
   command: chaos service release --service ${service} --version ${version} --fail ${share}
+  settles: true
   sizes:
     - { name: app-messages-failing, what: 30% of the, share: 30% }
     - { name: app-messages-rejected, what: all, share: 100% }
@@ -464,6 +492,7 @@
   risk: the job does no work
   description: every run of the job ${job} fails
   command: chaos service release --service ${service} --version ${version} --fail 100% --endpoint ${job}
+  settles: true
   buildUp: 4m
   aims:
     - { signal: job_runs, selects: { result: failure }, rejects: { result: success } }
@@ -505,6 +534,7 @@
   risk: alerts lose their data
   description: service discovery loses all ${what}
   command: chaos scrape drop --job ${job}
+  settles: true
   blindSpotOf: ${of}
   variants:
     - { what: instances, job: service, of: app-backends-down }
@@ -516,4 +546,5 @@
   risk: alerts lose their data
   description: the instances answer scrapes, but no longer export their metrics
   command: chaos scrape drop --job service --keep-targets
+  settles: true
   aims: [{ metric: (?!up$).*, job: service, when: absent }]

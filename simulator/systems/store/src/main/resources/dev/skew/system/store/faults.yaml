@@ -6,12 +6,14 @@
   needs: second
   description: one node is down
   command: chaos node crash --nodes 1${ofRole}
+  settles: true
 - name: store-quorum-loss
   on: store
   at: store
   mapped: true
   description: a majority of the nodes is down
   command: chaos node crash --nodes majority${ofRole}
+  settles: true
   hurtsUsers: true
   incident:
     on: store-majority
@@ -24,6 +26,7 @@
   at: store
   description: a minority of the nodes cannot reach the others
   command: chaos network partition --nodes minority${ofRole}
+  settles: true
 - name: store-slow-disk
   on: store
   at: store
@@ -62,4 +65,5 @@
   risk: alerts lose their data
   description: service discovery loses all targets of the job
   command: chaos scrape drop --job store
+  settles: true
   aims: [{ job: store, when: absent }]

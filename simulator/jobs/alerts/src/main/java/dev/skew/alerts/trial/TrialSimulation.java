@@ -1,0 +1,151 @@
+package dev.skew.alerts.trial;
+
+import dev.skew.alerts.trial.TrialOutcome.FaultWindow;
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.meter.RequestCounts;
+import dev.skew.rehearse.meter.RequestCounts.Count;
+import dev.skew.rehearse.monitor.Calibration;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RunTelemetry;
+import dev.skew.rehearse.monitor.SteadyTelemetry;
+import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.world.sampling.UnresolvedLimit;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Simulates one trial, or as much of it as its {@link Shortcut} requires. */
+final class TrialSimulation {
+
+  private final TuningTrial part;
+  private final long skippedMillis;
+
+  /** The requests that fill the skipped warm-up, by period. */
+  private final List<Count> healthy;
+
+  private final Monitoring monitoring;
+  private final RunTelemetry.Recorder recorder;
+  private final TrialListener listener;
+
+  private TrialSimulation(
+      TuningTrial part, long skippedMillis, List<Count> healthy, Predicate<String> demand) {
+    this.part = part;
+    this.skippedMillis = skippedMillis;
+    this.healthy = healthy;
+    this.monitoring = part.monitoring();
+    this.recorder = new RunTelemetry.Recorder(part.request(), monitoring, demand);
+    this.listener = new TrialListener(part, monitoring);
+  }
+
+  /**
+   * A system that keeps changing even without a fault has no history that could replace its
+   * warm-up, so it gets no shortcut.
+   *
+   * @param demand selects the metrics to keep
+   */
+  static SimulatedRun run(TuningTrial trial, Predicate<String> demand, SimulationRunner runner) {
+    if (trial.shortcut().isPresent()) {
+      Shortcut shortcut = trial.shortcut().get();
+      TuningTrial part = shortcut.applyTo(trial);
+      Calibration calibration = Calibration.of(part.scenario(), part.seed(), runner);
+      if (calibration.isSteady()) {
+        TrialSimulation simulation =
+            new TrialSimulation(
+                part, shortcut.skippedMillis(), calibration.requestsBySlot(), demand);
+        return shortcut.end().isPresent()
+            ? simulation.untilSteady(shortcut, calibration, runner)
+            : simulation.toEnd(runner);
+      }
+    }
+    return new TrialSimulation(trial, 0, List.of(), demand).toEnd(runner);
+  }
+
+  private SimulatedRun toEnd(SimulationRunner runner) {
+    return asSimulated(runner.run(part.request(), listener).virtualNanos());
+  }
+
+  private SimulatedRun untilSteady(
+      Shortcut shortcut, Calibration calibration, SimulationRunner runner) {
+    long jobCycleMillis = shortcut.end().orElseThrow().jobCycleMillis();
+    SteadyEnd end =
+        new SteadyEnd(
+            part,
+            shortcut,
+            new SteadyRequests(
+                listener.requests(), healthy.stream().reduce(new Count(0, 0, 0), Count::plus)),
+            () -> new SteadyTelemetry(monitoring, calibration, recorder.isRead(), jobCycleMillis));
+    listener.expectFaultUntil(end.latestMillis());
+
+    long nanos = runner.run(part.request(), new Listeners(List.of(listener, end))).virtualNanos();
+    return end.hasEndedRun() ? continued(end, nanos) : asSimulated(nanos);
+  }
+
+  private SimulatedRun asSimulated(long nanos) {
+    Optional<String> defect =
+        nanos >= part.scenario().duration().toNanos()
+            ? part.event().flatMap(each -> listener.defect(each, nanos))
+            : part.event().map(each -> "an invariant was violated");
+    long millis = nanos / SimTime.MILLISECOND;
+    return new SimulatedRun(
+        recorder.finish(skippedMillis, RunTelemetry.Continuation.NONE),
+        nanos + skippedNanos(),
+        millis + skippedMillis,
+        listener.faultWindows().stream().map(each -> each.later(skippedMillis)).toList(),
+        defect,
+        afterWarmUp(listener.requests(), millis),
+        unresolvedLimits());
+  }
+
+  /** A recovery cannot be computed, so a fault continues to the end of its trial. */
+  private SimulatedRun continued(SteadyEnd end, long nanos) {
+    Duration duration = part.scenario().duration();
+    return new SimulatedRun(
+        recorder.finish(skippedMillis, end.seriesUntil(duration.toMillis())),
+        duration.toNanos() + skippedNanos(),
+        nanos / SimTime.MILLISECOND + skippedMillis,
+        listener.faultWindows().stream()
+            .map(each -> new FaultWindow(each.startMillis() + skippedMillis, Long.MAX_VALUE))
+            .toList(),
+        part.event().flatMap(each -> listener.defect(each, nanos)),
+        afterWarmUp(end.requestsUntil(duration.toMillis()), duration.toMillis()),
+        unresolvedLimits());
+  }
+
+  /**
+   * Puts healthy requests before those of the simulation, and in the place of those of its start.
+   */
+  private RequestCounts afterWarmUp(RequestCounts simulated, long millis) {
+    if (skippedMillis == 0) {
+      return simulated;
+    }
+    long period = SimulatedRun.PERIOD_MILLIS;
+    RequestCounts all = new RequestCounts(period);
+    for (long at = 0; at <= skippedMillis + millis; at += period) {
+      long own = at - skippedMillis;
+      boolean isStarting = own < Calibration.LATEST_START.toMillis();
+      all.add(
+          at,
+          isStarting
+              ? healthy.get((int) (at / period % healthy.size()))
+              : simulated.between(own, own + period));
+    }
+    return all;
+  }
+
+  private List<UnresolvedLimit> unresolvedLimits() {
+    return listener.unresolvedLimits().stream()
+        .map(
+            each ->
+                new UnresolvedLimit(
+                    each.resource(),
+                    each.firstNanos() + skippedNanos(),
+                    each.lastNanos() + skippedNanos()))
+        .toList();
+  }
+
+  private long skippedNanos() {
+    return skippedMillis * SimTime.MILLISECOND;
+  }
+}
