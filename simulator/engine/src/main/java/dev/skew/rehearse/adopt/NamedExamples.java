@@ -40,6 +40,7 @@ final class NamedExamples {
   private final List<RuleGroup> groups;
   private final Naming naming;
   private @Nullable SelectorCoverage analysis;
+  private volatile @Nullable List<Reading> knownReadings;
 
   NamedExamples(Shared shared, Set<Selection> selections, List<RuleGroup> groups, Naming naming) {
     this.shared = shared;
@@ -95,6 +96,15 @@ final class NamedExamples {
   }
 
   List<Reading> readings() {
+    List<Reading> known = knownReadings;
+    if (known == null) {
+      known = List.copyOf(findReadings());
+      knownReadings = known;
+    }
+    return known;
+  }
+
+  private List<Reading> findReadings() {
     List<Reading> readings = new ArrayList<>();
     for (Selection selection : selections) {
       Map<List<Object>, Reading> byJob = new LinkedHashMap<>();

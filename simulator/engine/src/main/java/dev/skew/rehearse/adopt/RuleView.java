@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -25,6 +26,11 @@ public final class RuleView {
   private final List<Rule.Alerting> alerts;
   private final List<RuleGroup> groups;
   private final Predicate<String> isRead;
+
+  /** The runs of a tuning have mostly the same series. Never iterated. */
+  private final Map<Scraped, Labels> knownNames = new ConcurrentHashMap<>();
+
+  private record Scraped(Labels series, ScrapedTarget target) {}
 
   RuleView(Naming naming, List<Rule.Alerting> alerts, List<RuleGroup> groups) {
     this.naming = naming;
@@ -109,7 +115,12 @@ public final class RuleView {
   }
 
   private Labels named(Labels series, ScrapedTarget.Index run) {
-    return run.targetOf(series).map(target -> naming.apply(series, target)).orElse(series);
+    return run.targetOf(series)
+        .map(
+            target ->
+                knownNames.computeIfAbsent(
+                    new Scraped(series, target), key -> naming.apply(series, target)))
+        .orElse(series);
   }
 
   private record Renamed(Labels labels, Series series) implements Series {

@@ -54,6 +54,9 @@ final class KeptSeries implements Series {
 
   private @Nullable Samples unpacked;
 
+  /** The stored values of history, until a query needs one. */
+  private byte @Nullable [] packedPast;
+
   private KeptSeries(
       Labels labels, RegularPast.Times times, boolean neverFalls, byte[] packed, PastValues ofRun) {
     this.labels = labels;
@@ -80,9 +83,7 @@ final class KeptSeries implements Series {
   static KeptSeries read(Labels labels, Packed.In in, PastValues ofRun) {
     RegularPast.Times times = new RegularPast.Times(in.number(), in.number(), in.count());
     KeptSeries kept = new KeptSeries(labels, times, in.flag(), in.bytes(), ofRun);
-    for (int left = in.count(); left > 0; left--) {
-      kept.pastValues.put(in.number(), Double.longBitsToDouble(in.number()));
-    }
+    kept.packedPast = in.bytes();
     return kept;
   }
 
@@ -90,9 +91,9 @@ final class KeptSeries implements Series {
   void write(Packed.Out out) {
     out.number(times.firstMillis()).number(times.intervalMillis()).number(times.count());
     out.flag(past.neverFalls()).bytes(packed);
-    out.list(
-        new TreeMap<>(pastValues).entrySet(),
-        each -> out.number(each.getKey()).number(Double.doubleToRawLongBits(each.getValue())));
+    Samples read = new Samples(pastValues.size());
+    new TreeMap<>(pastValues()).forEach(read::add);
+    out.bytes(pack(read));
   }
 
   /**
@@ -116,26 +117,42 @@ final class KeptSeries implements Series {
     return out.toBytes();
   }
 
+  private static Samples unpack(byte[] bytes) {
+    Packed.In in = new Packed.In(bytes);
+    int count = in.count();
+    Samples samples = new Samples(count);
+    long millis = 0;
+    long interval = 0;
+    long bits = 0;
+    for (int i = 0; i < count; i++) {
+      interval ^= in.number();
+      millis += interval;
+      bits ^= Long.reverseBytes(in.number());
+      samples.add(millis, Double.longBitsToDouble(bits));
+    }
+    return samples;
+  }
+
   private Samples samples() {
     if (unpacked == null) {
-      Packed.In in = new Packed.In(packed);
-      int count = in.count();
-      unpacked = new Samples(count);
-      long millis = 0;
-      long interval = 0;
-      long bits = 0;
-      for (int i = 0; i < count; i++) {
-        interval ^= in.number();
-        millis += interval;
-        bits ^= Long.reverseBytes(in.number());
-        unpacked.add(millis, Double.longBitsToDouble(bits));
-      }
+      unpacked = unpack(packed);
     }
     return unpacked;
   }
 
+  private Map<Long, Double> pastValues() {
+    if (packedPast != null) {
+      Samples stored = unpack(packedPast);
+      for (int i = 0; i < stored.size(); i++) {
+        pastValues.put(stored.millisAt(i), stored.valueAt(i));
+      }
+      packedPast = null;
+    }
+    return pastValues;
+  }
+
   private double pastValue(long atMillis) {
-    Double known = pastValues.get(atMillis);
+    Double known = pastValues().get(atMillis);
     if (known != null) {
       return known;
     }

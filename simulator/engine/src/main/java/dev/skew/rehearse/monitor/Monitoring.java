@@ -262,6 +262,11 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
             .or(metrics));
   }
 
+  /** Computes a past only for the metrics that the scraper keeps. Call it before the run. */
+  void restrictHistory() {
+    scraper.demand().ifPresent(history::restrictTo);
+  }
+
   static PromqlEngine newEngine() {
     return new PromqlEngine(PromqlOptions.of(Mode.V3));
   }

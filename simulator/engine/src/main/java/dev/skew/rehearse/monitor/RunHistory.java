@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** The healthy history that precedes a run in its monitoring system; empty unless requested. */
 final class RunHistory {
@@ -104,6 +105,10 @@ final class RunHistory {
             new RecordedHistory.Settings(options, phases, past.firstMillis(), startMillis));
     recorded.add(outputs);
     return outputs.forQueries();
+  }
+
+  void restrictTo(Predicate<String> isRead) {
+    scraped.ifPresent(past -> past.restrictTo(isRead));
   }
 
   /** Lets a command during the boot end history, which would hide its effect. */

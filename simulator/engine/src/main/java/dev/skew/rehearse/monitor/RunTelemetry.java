@@ -22,10 +22,12 @@ import dev.skew.rehearse.simulation.RunRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -77,18 +79,18 @@ public final class RunTelemetry implements ScrapedTarget.Index {
       monitoring.restrictTo(List.of(), isRead);
     }
 
+    /** Also computes a past only for the metrics in demand. */
+    public void restrictHistory() {
+      monitoring.restrictHistory();
+    }
+
     /** The metrics in demand. A stored run is valid for any rules that give the same answers. */
     public Predicate<String> isRead() {
       return isRead;
     }
 
-    /** Call it after the run. */
-    public RunTelemetry finish() {
-      return finish(0, Continuation.NONE);
-    }
-
     /**
-     * The same for a run that stands for a longer one.
+     * Call it after the run, which can stand for a longer one.
      *
      * @param earlierMillis how much of its history counts as the beginning of the run
      */
@@ -104,6 +106,8 @@ public final class RunTelemetry implements ScrapedTarget.Index {
         }
       }
       run.series.addAll(monitoring.failureSeries());
+      Set<String> listed = new HashSet<>(); // never iterated
+      run.series.removeIf(each -> !isRead.test(each.metric()) && !listed.add(each.metric()));
       monitoring.allTargets().forEach(run::add);
       return run;
     }
@@ -200,7 +204,10 @@ public final class RunTelemetry implements ScrapedTarget.Index {
     return startMillis;
   }
 
-  /** The scraped series, and those that the targets export only during a failure. */
+  /**
+   * The scraped series, and those that the targets export only during a failure. A metric that no
+   * rule reads has only one of its series.
+   */
   public List<Labels> series() {
     return series;
   }

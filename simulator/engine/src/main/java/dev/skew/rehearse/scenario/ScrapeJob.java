@@ -87,10 +87,16 @@ public record ScrapeJob(
 
   /** The jobs whose targets are instances of named services. */
   public static List<ScrapeJob> ofServices() {
-    return SystemSchema.all().stream()
-        .filter(SystemSchema::runsServices)
-        .map(each -> named(each.name()))
-        .toList();
+    return OfServices.JOBS;
+  }
+
+  /** Initialized on first use, when all jobs exist. */
+  private static final class OfServices {
+    static final List<ScrapeJob> JOBS =
+        SystemSchema.all().stream()
+            .filter(SystemSchema::runsServices)
+            .map(each -> named(each.name()))
+            .toList();
   }
 
   public static ScrapeJob named(String label) {

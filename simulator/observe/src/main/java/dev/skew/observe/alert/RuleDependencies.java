@@ -19,7 +19,22 @@ final class RuleDependencies {
 
   static boolean mayRead(Rule reader, Rule writer) {
     return hasTemplateQueries(reader)
-        || outputs(writer).anyMatch(output -> selects(reader.expression(), output));
+        || (mayName(reader.expression(), writer)
+            && outputs(writer).anyMatch(output -> selects(reader.expression(), output)));
+  }
+
+  /** A quick test by metric names alone, which most pairs of rules fail. */
+  private static boolean mayName(Expr expression, Rule writer) {
+    if (expression instanceof VectorSelector selector) {
+      String metric = selector.metric();
+      return metric.isEmpty() || metric.equals(writer.name()) || metric.startsWith("ALERTS");
+    }
+    for (Expr child : expression.children()) {
+      if (mayName(child, writer)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -4,8 +4,10 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
+import dev.skew.observe.telemetry.SeriesSelection;
 import dev.skew.observe.telemetry.SeriesSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,7 +19,7 @@ import java.util.TreeMap;
 public final class RuleOutputOverlay implements SeriesSource, SampleAppender {
 
   private final SeriesSource underlying;
-  private final Map<Labels, Samples> written = new TreeMap<>();
+  private final Map<String, Map<Labels, Written>> writtenByName = new TreeMap<>();
 
   public RuleOutputOverlay(SeriesSource underlying) {
     this.underlying = underlying;
@@ -25,7 +27,11 @@ public final class RuleOutputOverlay implements SeriesSource, SampleAppender {
 
   @Override
   public void append(Labels series, long atMillis, double value) {
-    Samples samples = written.computeIfAbsent(series, key -> new Samples());
+    Samples samples =
+        writtenByName
+            .computeIfAbsent(series.metric(), name -> new LinkedHashMap<>())
+            .computeIfAbsent(series, key -> new Written(key, new Samples()))
+            .samples;
     if (samples.isEmpty() || samples.millisAt(samples.size() - 1) < atMillis) {
       samples.add(atMillis, value);
     }
@@ -37,12 +43,7 @@ public final class RuleOutputOverlay implements SeriesSource, SampleAppender {
     underlying
         .select(matchers, fromMillis, toMillis)
         .forEach(each -> selected.put(each.labels(), each));
-    written.forEach(
-        (labels, samples) -> {
-          if (matchers.stream().allMatch(each -> each.matches(labels))) {
-            selected.put(labels, new Written(labels, samples));
-          }
-        });
+    SeriesSelection.of(writtenByName, matchers).forEach(each -> selected.put(each.labels, each));
     return new ArrayList<>(selected.values());
   }
 
@@ -50,7 +51,8 @@ public final class RuleOutputOverlay implements SeriesSource, SampleAppender {
 
     @Override
     public void read(long fromMillis, long toMillis, Samples into) {
-      for (int i = samples.countUpTo(fromMillis - 1); i < samples.countUpTo(toMillis); i++) {
+      int end = samples.countUpTo(toMillis);
+      for (int i = samples.countUpTo(fromMillis - 1); i < end; i++) {
         into.add(samples.millisAt(i), samples.valueAt(i));
       }
     }

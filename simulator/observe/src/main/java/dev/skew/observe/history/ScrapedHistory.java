@@ -2,6 +2,7 @@ package dev.skew.observe.history;
 
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
+import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
@@ -11,6 +12,7 @@ import dev.skew.observe.telemetry.Scraper;
 import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.SeriesSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,11 +24,19 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.LongToDoubleFunction;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** The scraped series of a run, preceded by healthy history. */
 public final class ScrapedHistory implements SeriesSource {
 
   private static final int SERIES_BYTES = 250;
+
+  /** The metrics that show a restart even if no counter that is read has counted anything. */
+  private static final Pattern SHOWS_RESTART =
+      Pattern.compile("process_(cpu|start)|uptime|boot_time");
+
+  private static final List<String> HISTOGRAM_SUFFIXES = List.of("_bucket", "_sum", "_count");
 
   private final Seams store;
   private final HealthyRun own;
@@ -35,6 +45,7 @@ public final class ScrapedHistory implements SeriesSource {
   private final long firstMillis;
   private final PastIndex index = new PastIndex();
   private final Set<Labels> added = new HashSet<>(); // never iterated
+  private Optional<Predicate<String>> demand = Optional.empty();
   private long joinMillis;
   private long estimatedBytes;
 
@@ -67,6 +78,11 @@ public final class ScrapedHistory implements SeriesSource {
         resampling.estimatedBytes() + runs.stream().mapToLong(HealthyRun::estimatedBytes).sum();
   }
 
+  /** Gives a past only to the metrics that are read. Call it before any target is added. */
+  public void restrictTo(Predicate<String> isRead) {
+    demand = Optional.of(isRead);
+  }
+
   /**
    * Adds the past of a target, if it was always up in the healthy run. A successor with the same
    * identity has none.
@@ -81,9 +97,13 @@ public final class ScrapedHistory implements SeriesSource {
       return target;
     }
     ScrapeAnswer answer = Objects.requireNonNull(own.targets().get(target.identity())).answer();
+    Exporter continued =
+        demand.isPresent() && metrics.get().isEmpty()
+            ? target.exporter()
+            : new ContinuedExporter(target.exporter(), metrics.get(), own, clock, () -> joinMillis);
     return new ScrapeTarget(
         target.labels(),
-        new ContinuedExporter(target.exporter(), metrics.get(), own, clock, () -> joinMillis),
+        continued,
         () -> clock.getAsLong() < joinMillis ? answer : target.request().get(),
         target.config());
   }
@@ -103,7 +123,7 @@ public final class ScrapedHistory implements SeriesSource {
       return Optional.empty();
     }
     List<MetricHistory> metrics = new ArrayList<>();
-    for (Reading reading : healthy.readings().values()) {
+    for (Reading reading : needed(healthy.readings().values(), target)) {
       MetricHistory metric = historyOf(reading, target.identity(), schedule);
       if (metric.behavior() == Behavior.CUMULATIVE || reading.isUsual()) {
         metrics.add(metric);
@@ -116,6 +136,26 @@ public final class ScrapedHistory implements SeriesSource {
       return Optional.empty(); // Relabeling fails every scrape.
     }
     return Optional.of(metrics);
+  }
+
+  private Collection<Reading> needed(Collection<Reading> all, ScrapeTarget target) {
+    if (demand.isEmpty() || target.config().orElseThrow().metricRelabeling().isPresent()) {
+      return all;
+    }
+    if (all.stream().noneMatch(this::isRead)) {
+      return List.of();
+    }
+    return all.stream()
+        .filter(each -> isRead(each) || SHOWS_RESTART.matcher(each.metric().name()).find())
+        .toList();
+  }
+
+  private boolean isRead(Reading reading) {
+    String name = reading.metric().name();
+    Predicate<String> isRead = demand.orElseThrow();
+    return reading.isHistogram()
+        ? HISTOGRAM_SUFFIXES.stream().anyMatch(suffix -> isRead.test(name + suffix))
+        : isRead.test(name);
   }
 
   /** Ends history at a time since the epoch, if it still replaces the boot then. */

@@ -4,6 +4,7 @@ import dev.skew.observe.telemetry.Samples;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The last samples of a series in a run. If their two halves are alike, the series is in a steady
@@ -14,6 +15,8 @@ public final class SeriesTail {
   /** How the second half differs from the first. */
   public enum Course {
     STEADY,
+    /** A gauge has had the same value for most of the time, and has it now. */
+    RESTING,
     /** A gauge rises at a constant rate, as the age of a stuck message does. */
     GROWING,
     /** The series disappears or is reset in both halves, as in a restart loop. */
@@ -39,6 +42,8 @@ public final class SeriesTail {
 
   /** The largest part of its value by which a gauge that only drifts changes in a tail. */
   private static final double MAX_DRIFT = 0.001;
+
+  private static final double MIN_RESTING_SHARE = 0.75;
 
   /**
    * One sample of the tail.
@@ -173,23 +178,31 @@ public final class SeriesTail {
 
   private Course courseOfGauge(List<Step> early, List<Step> late) {
     DoubleSummaryStatistics all = levels(steps);
-    if (all.getMax() - all.getMin() <= healthy.range()) {
+    double negligible = Math.max(healthy.range(), MAX_DRIFT * Math.abs(lastValue));
+    if (all.getMax() - all.getMin() <= negligible) {
       return Course.STEADY;
+    }
+
+    if (changes(early) != changes(late)) {
+      long resting =
+          steps.stream().filter(each -> Double.compare(each.value, lastValue) == 0).count();
+      return resting >= MIN_RESTING_SHARE * steps.size() ? Course.RESTING : Course.CHANGING;
     }
 
     DoubleSummaryStatistics before = levels(early);
     DoubleSummaryStatistics after = levels(late);
-    if (after.getMin() > before.getMax() && growAlike(early, late)) {
+    if (growAlike(early, late)) {
       return Course.GROWING;
     }
     boolean overlap = after.getMin() < before.getMax() && before.getMin() < after.getMax();
-    return overlap && changes(early) == changes(late) ? Course.STEADY : Course.CHANGING;
+    return overlap ? Course.STEADY : Course.CHANGING;
   }
 
   private boolean growAlike(List<Step> early, List<Step> late) {
     double before = increments(early).getSum();
     double after = increments(late).getSum();
-    return increments(steps).getMin() > 0
+    return increments(steps).getMin() >= 0
+        && Stream.of(early, late).allMatch(half -> half.stream().filter(Step::changes).count() > 1)
         && Math.abs(after - before) < GROWTH_TOLERANCE * Math.max(before, after);
   }
 
@@ -198,12 +211,15 @@ public final class SeriesTail {
   }
 
   private static DoubleSummaryStatistics increments(List<Step> part) {
-    return part.stream().mapToDouble(Step::change).summaryStatistics();
+    DoubleSummaryStatistics all = new DoubleSummaryStatistics();
+    part.forEach(each -> all.accept(each.change()));
+    return all;
   }
 
   /** Appends repetitions of the tail to the samples of its series, up to a time since the epoch. */
   public void repeatUntil(long untilMillis, Samples into) {
-    boolean addsUp = healthy.accumulates() || course() == Course.GROWING || drifts();
+    Course course = healthy.accumulates() ? Course.STEADY : course();
+    boolean addsUp = healthy.accumulates() || course == Course.GROWING || drifts();
     double value = lastValue;
     for (long shift = lengthMillis;
         endMillis - lengthMillis + shift < untilMillis;
@@ -214,6 +230,8 @@ public final class SeriesTail {
         }
         if (each.isStale()) {
           into.add(each.atMillis + shift, Samples.STALE);
+        } else if (course == Course.RESTING) {
+          into.add(each.atMillis + shift, lastValue);
         } else {
           value = addsUp ? accumulated(value, each) : repeated(value, each, shift);
           into.add(each.atMillis + shift, value);

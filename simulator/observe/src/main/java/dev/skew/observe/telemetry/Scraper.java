@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -53,6 +54,11 @@ public final class Scraper {
       Map<String, Boolean> cache = new HashMap<>();
       isRead = name -> cache.computeIfAbsent(name, demand::test);
     }
+  }
+
+  /** The metrics that it is restricted to; empty if it stores all. */
+  public Optional<Predicate<String>> demand() {
+    return Optional.ofNullable(isRead);
   }
 
   /**

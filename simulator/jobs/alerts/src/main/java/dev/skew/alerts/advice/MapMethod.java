@@ -32,8 +32,7 @@ interface MapMethod {
 
     @Override
     public TrialOutcome run(TuningTrial trial, Map<TrialOutcome.Key, TrialOutcome> idle) {
-      TrialOutcome outcome = runner.run(trial);
-      return order.longer(outcome, idle).map(runner::run).orElse(outcome);
+      return runner.run(trial, outcome -> order.longer(outcome, idle));
     }
 
     @Override

@@ -19,20 +19,21 @@ import java.util.Optional;
 public record SettingSweep(
     List<ScoredVariant> tried, List<ScoredVariant> front, Optional<ScoredVariant> best) {
 
-  /** A variant with its score. */
-  public record ScoredVariant(RuleVariant variant, Score score) {
+  /** A variant with its score, and the two figures of that score by which variants are compared. */
+  public record ScoredVariant(
+      RuleVariant variant, Score score, double undetectedSeconds, double falsePositivesPerWeek) {
+
+    public ScoredVariant(RuleVariant variant, Score score) {
+      this(
+          variant,
+          score,
+          score.undetectedSeconds(),
+          score.noise().stream().mapToDouble(each -> each.firings() / each.weeks()).sum());
+    }
 
     private boolean isNoWorseThan(ScoredVariant other) {
       return undetectedSeconds() <= other.undetectedSeconds()
           && falsePositivesPerWeek() <= other.falsePositivesPerWeek();
-    }
-
-    private double undetectedSeconds() {
-      return score.undetectedSeconds();
-    }
-
-    private double falsePositivesPerWeek() {
-      return score.noise().stream().mapToDouble(each -> each.firings() / each.weeks()).sum();
     }
   }
 

@@ -27,7 +27,16 @@ final class VerdictRuns {
 
   private final List<Alert> alerts = new ArrayList<>();
 
+  /** The metrics whose type is known from their signal. Never iterated. */
+  private final Set<String> typedMetrics;
+
   VerdictRuns(SystemPlanner planner) {
+    this.typedMetrics =
+        planner.rules().testable().stream()
+            .flatMap(alert -> alert.readings().stream())
+            .filter(reading -> reading.signal().isPresent())
+            .map(reading -> reading.selector().metric())
+            .collect(Collectors.toSet());
     planner
         .rules()
         .versions()
@@ -44,9 +53,13 @@ final class VerdictRuns {
   /** Only a recovery shows whether an alert on what may be a raw counter ever resolves. */
   Set<String> faultsWithRecovery() {
     return alerts.stream()
-        .filter(alert -> alert.shape.rawMetrics().anyMatch(COUNTER_NAME.asMatchPredicate()))
+        .filter(alert -> alert.shape.rawMetrics().anyMatch(this::mayBeCounter))
         .flatMap(alert -> alert.aimed.stream())
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private boolean mayBeCounter(String metric) {
+    return COUNTER_NAME.matcher(metric).matches() && !typedMetrics.contains(metric);
   }
 
   /** The faults on whose second seed the new settings of noisy alerts are validated. */

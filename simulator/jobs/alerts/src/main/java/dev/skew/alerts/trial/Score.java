@@ -68,7 +68,11 @@ public record Score(
   public record Detection(List<Double> delaySeconds, List<Double> undetectedSeconds, int alarms) {
 
     public int detectedCount() {
-      return (int) delaySeconds.stream().filter(Double::isFinite).count();
+      int count = 0;
+      for (double each : delaySeconds) {
+        count += Double.isFinite(each) ? 1 : 0;
+      }
+      return count;
     }
 
     public int total() {

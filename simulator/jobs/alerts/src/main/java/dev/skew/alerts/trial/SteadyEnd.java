@@ -102,7 +102,7 @@ final class SteadyEnd implements RunListener {
     long unitMillis = 2 * terms.periodMillis();
     long fewest = (terms.minMillis() + unitMillis - 1) / unitMillis;
     long most = (nowMillis - fromMillis) / unitMillis;
-    return LongStream.of(most, Math.max(fewest, most * 2 / 3))
+    return LongStream.of(most, Math.max(fewest, most * 2 / 3), fewest)
         .distinct()
         .filter(units -> fewest <= units && units <= most)
         .mapToObj(units -> new Tail(nowMillis, units * unitMillis))

@@ -7,6 +7,7 @@ import dev.skew.rehearse.monitor.Packed;
 import dev.skew.rehearse.monitor.RunCoverage;
 import dev.skew.rehearse.monitor.RunTelemetry;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,12 +39,29 @@ public record TrialRunner(
 
   /** A routine run that ends with a pending alert is repeated until that alert could have fired. */
   public TrialOutcome run(TuningTrial trial) {
-    TrialOutcome outcome = outcomeOf(trial).counted();
+    return run(trial, outcome -> Optional.empty());
+  }
+
+  /**
+   * The same for a trial whose fault may have to last longer.
+   *
+   * @param longer gives the same trial with a longer fault, if an outcome calls for it
+   */
+  public TrialOutcome run(TuningTrial trial, Function<TrialOutcome, Optional<TuningTrial>> longer) {
+    Function<TuningTrial, SimulatedRun> simulation = new Simulations()::of;
+    TrialOutcome outcome = outcomeOf(trial, simulation).counted();
+    return extended(trial, outcome)
+        .or(() -> longer.apply(outcome))
+        .map(each -> outcomeOf(each, simulation))
+        .orElse(outcome);
+  }
+
+  private Optional<TuningTrial> extended(TuningTrial trial, TrialOutcome outcome) {
     long extension =
         trial.event().isPresent() && outcome.defect().isEmpty() ? extensionMillis(outcome) : 0;
     return extension == 0
-        ? outcome
-        : outcomeOf(trial.withDuration(trial.scenario().duration().plusMillis(extension)));
+        ? Optional.empty()
+        : Optional.of(trial.withDuration(trial.scenario().duration().plusMillis(extension)));
   }
 
   private long extensionMillis(TrialOutcome outcome) {
@@ -93,26 +111,28 @@ public record TrialRunner(
   public Optional<byte[]> runFor(TrialOrder order) {
     return keyOf("run", order.trial())
         .filter(order.digest()::equals)
-        .flatMap(key -> resultOf(order.trial(), key).entry());
+        .flatMap(key -> resultOf(order.trial(), key, new Simulations()::of).entry());
   }
 
-  private TrialOutcome outcomeOf(TuningTrial trial) {
+  private TrialOutcome outcomeOf(
+      TuningTrial trial, Function<TuningTrial, SimulatedRun> simulation) {
     boolean sharesRuns =
         !sources.cache().equals(RunCache.NONE) || !sources.remote().equals(RemoteRuns.NONE);
     Optional<String> key = sharesRuns ? keyOf("run", trial) : Optional.empty();
     return key.isPresent()
-        ? resultOf(trial, key.get()).outcome()
-        : evaluate(trial, simulate(trial), new KnownBehaviors());
+        ? resultOf(trial, key.get(), simulation).outcome()
+        : evaluate(trial, simulation.apply(trial), new KnownBehaviors());
   }
 
   /** A run that needs no work is returned even if the tuning must stop. */
-  private Result resultOf(TuningTrial trial, String key) {
+  private Result resultOf(
+      TuningTrial trial, String key, Function<TuningTrial, SimulatedRun> simulation) {
     Optional<byte[]> stored = sources.cache().read(key).filter(bytes -> bytes.length > 0);
     Result result =
         stored
             .flatMap(bytes -> fromEntry(trial, bytes))
             .or(() -> fromRemote(trial, key))
-            .orElseGet(() -> fromSimulation(trial));
+            .orElseGet(() -> fromSimulation(trial, simulation.apply(trial)));
 
     // An empty entry replaces a stored run that lacks history which the rules now read.
     byte[] none = {};
@@ -146,8 +166,7 @@ public record TrialRunner(
         .flatMap(bytes -> fromEntry(trial, bytes));
   }
 
-  private Result fromSimulation(TuningTrial trial) {
-    SimulatedRun run = simulate(trial);
+  private Result fromSimulation(TuningTrial trial, SimulatedRun run) {
     KnownBehaviors behaviors = new KnownBehaviors();
     TrialOutcome outcome = evaluate(trial, run, behaviors);
     return new Result(
@@ -157,9 +176,22 @@ public record TrialRunner(
             : Optional.empty());
   }
 
-  private SimulatedRun simulate(TuningTrial trial) {
-    sources.stopIfRequired();
-    return TrialSimulation.run(trial, this::isInDemand, sources.stoppableRunner());
+  /**
+   * Simulates a trial, and then any longer version of it unless the first reached a steady state.
+   */
+  private final class Simulations {
+    private Optional<Function<Duration, SimulatedRun>> steady = Optional.empty();
+
+    SimulatedRun of(TuningTrial trial) {
+      sources.stopIfRequired();
+      if (steady.isPresent()) {
+        return steady.get().apply(trial.scenario().duration());
+      }
+      TrialSimulation.Finished finished =
+          TrialSimulation.run(trial, TrialRunner.this::isInDemand, sources.stoppableRunner());
+      steady = finished.continuedFor();
+      return finished.run();
+    }
   }
 
   private boolean isInDemand(String metric) {

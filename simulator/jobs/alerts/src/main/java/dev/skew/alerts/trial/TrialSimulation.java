@@ -14,6 +14,7 @@ import dev.skew.world.sampling.UnresolvedLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Simulates one trial, or as much of it as its {@link Shortcut} requires. */
@@ -28,6 +29,13 @@ final class TrialSimulation {
   private final Monitoring monitoring;
   private final RunTelemetry.Recorder recorder;
   private final TrialListener listener;
+
+  /**
+   * A finished simulation.
+   *
+   * @param continuedFor if it ended early, gives the same run for a trial of a longer duration
+   */
+  record Finished(SimulatedRun run, Optional<Function<Duration, SimulatedRun>> continuedFor) {}
 
   private TrialSimulation(
       TuningTrial part, long skippedMillis, List<Count> healthy, Predicate<String> demand) {
@@ -45,7 +53,7 @@ final class TrialSimulation {
    *
    * @param demand selects the metrics to keep
    */
-  static SimulatedRun run(TuningTrial trial, Predicate<String> demand, SimulationRunner runner) {
+  static Finished run(TuningTrial trial, Predicate<String> demand, SimulationRunner runner) {
     if (trial.shortcut().isPresent()) {
       Shortcut shortcut = trial.shortcut().get();
       TuningTrial part = shortcut.applyTo(trial);
@@ -54,6 +62,7 @@ final class TrialSimulation {
         TrialSimulation simulation =
             new TrialSimulation(
                 part, shortcut.skippedMillis(), calibration.requestsBySlot(), demand);
+        simulation.recorder.restrictHistory();
         return shortcut.end().isPresent()
             ? simulation.untilSteady(shortcut, calibration, runner)
             : simulation.toEnd(runner);
@@ -62,11 +71,12 @@ final class TrialSimulation {
     return new TrialSimulation(trial, 0, List.of(), demand).toEnd(runner);
   }
 
-  private SimulatedRun toEnd(SimulationRunner runner) {
-    return asSimulated(runner.run(part.request(), listener).virtualNanos());
+  private Finished toEnd(SimulationRunner runner) {
+    return new Finished(
+        asSimulated(runner.run(part.request(), listener).virtualNanos()), Optional.empty());
   }
 
-  private SimulatedRun untilSteady(
+  private Finished untilSteady(
       Shortcut shortcut, Calibration calibration, SimulationRunner runner) {
     long jobCycleMillis = shortcut.end().orElseThrow().jobCycleMillis();
     SteadyEnd end =
@@ -79,7 +89,12 @@ final class TrialSimulation {
     listener.expectFaultUntil(end.latestMillis());
 
     long nanos = runner.run(part.request(), new Listeners(List.of(listener, end))).virtualNanos();
-    return end.hasEndedRun() ? continued(end, nanos) : asSimulated(nanos);
+    if (!end.hasEndedRun()) {
+      return new Finished(asSimulated(nanos), Optional.empty());
+    }
+    return new Finished(
+        continued(end, nanos, part.scenario().duration()),
+        Optional.of(longer -> continued(end, nanos, longer.minusMillis(skippedMillis))));
   }
 
   private SimulatedRun asSimulated(long nanos) {
@@ -99,8 +114,7 @@ final class TrialSimulation {
   }
 
   /** A recovery cannot be computed, so a fault continues to the end of its trial. */
-  private SimulatedRun continued(SteadyEnd end, long nanos) {
-    Duration duration = part.scenario().duration();
+  private SimulatedRun continued(SteadyEnd end, long nanos, Duration duration) {
     return new SimulatedRun(
         recorder.finish(skippedMillis, end.seriesUntil(duration.toMillis())),
         duration.toNanos() + skippedNanos(),

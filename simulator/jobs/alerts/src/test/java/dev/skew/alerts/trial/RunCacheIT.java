@@ -235,7 +235,7 @@ class RunCacheIT {
     Monitoring live = trial.monitoring();
     RunTelemetry.Recorder recorder = new RunTelemetry.Recorder(trial.request(), live, name -> true);
     new Simulation().run(trial.request(), live);
-    RunTelemetry recorded = recorder.finish();
+    RunTelemetry recorded = recorder.finish(0, RunTelemetry.Continuation.NONE);
     List<Object> expected = samplesOf(live.hindsight());
 
     assertThat(samplesOf(recorded.hindsight(List.of(), each -> each))).isEqualTo(expected);
