@@ -12,6 +12,9 @@ import java.util.Map;
  * {@code /api/v1/export/prometheus} of VictoriaMetrics write them.
  */
 final class SampleLines {
+  /** In 2001. An earlier time has lost a digit, as in the last line of an interrupted dump. */
+  private static final long EARLIEST_MILLIS = 1_000_000_000_000L;
+
   private final String file;
   private final SampleCollector target;
   private final Map<String, SampleCollector.Appender> series = new HashMap<>(); // never iterated
@@ -48,7 +51,7 @@ final class SampleLines {
     try {
       long atMillis = Long.parseLong(line.substring(timeStart));
       double value = SampleText.value(rest.substring(valueStart));
-      if (!SampleText.isMillis((double) atMillis)) {
+      if (atMillis < EARLIEST_MILLIS || !SampleText.isMillis((double) atMillis)) {
         throw invalidLine();
       }
       series

@@ -87,7 +87,8 @@ final class SeriesColumns {
     }
     Labels labels = parse(SheetTable.text(row, nameColumn));
     for (int each : labelColumns) {
-      labels = labels.with(table.headers().get(each), SheetTable.text(row, each));
+      String value = SheetTable.text(row, each);
+      labels = value.isEmpty() ? labels : labels.with(table.headers().get(each), value);
     }
     return labels;
   }

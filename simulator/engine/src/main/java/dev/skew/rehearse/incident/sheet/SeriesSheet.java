@@ -12,8 +12,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -49,6 +49,9 @@ public final class SeriesSheet {
   private int linesRead;
   private boolean hasLocalTimes;
 
+  /** A row with the columns of its table. */
+  private record DataRow(List<Cell> cells, SeriesColumns layout) {}
+
   /** Creates a reader that takes times without a zone to be in the given one. */
   public SeriesSheet(String file, ZoneId zone, SampleCollector target) {
     this.file = file;
@@ -65,11 +68,10 @@ public final class SeriesSheet {
       if (source.unterminated().isPresent()) {
         throw error(source.unterminated().get(), "unterminated quote; add the closing quote");
       }
-      List<List<Cell>> rows =
-          filledRows(source).stream().filter(row -> lineOf(row.get(0)) > headerLine).toList();
+      List<DataRow> rows = dataRows(source);
       rows.forEach(this::learn);
-      for (List<Cell> row : rows) {
-        readRow(row);
+      for (DataRow row : rows) {
+        addSamples(row.cells, row.layout);
       }
     }
   }
@@ -132,21 +134,36 @@ public final class SeriesSheet {
     columns = null;
   }
 
-  private void learn(List<Cell> row) {
-    Optional<Timestamp> time = Timestamp.parse(row.get(0).text());
-    time.ifPresent(times::learn);
-    for (Cell cell : row.subList(time.isPresent() ? 1 : 0, row.size())) {
-      if (!numbers.isPlain(cell.text())) {
-        numbers.learn(cell.text().strip());
+  /** Only values show the decimal mark: a label such as 10.0.0.1 looks like a grouped number. */
+  private void learn(DataRow row) {
+    SheetTable table = row.layout.table();
+    for (int column : table.columns(SheetTable.Role.TIME)) {
+      Timestamp.parse(table.time(row.cells, column)).ifPresent(times::learn);
+    }
+    for (SeriesColumns.Column column : row.layout.values()) {
+      String cell = SheetTable.text(row.cells, column.index());
+      if (!numbers.isPlain(cell)) {
+        numbers.learn(cell);
       }
     }
   }
 
-  private void readRow(List<Cell> row) throws BadFileException {
-    if (SheetTable.repeatsTime(header, row)) {
-      startTable(row);
-      return;
+  private List<DataRow> dataRows(CsvSource source) throws BadFileException {
+    List<DataRow> rows = new ArrayList<>();
+    for (List<Cell> row : filledRows(source)) {
+      if (lineOf(row.get(0)) <= headerLine) {
+        continue;
+      }
+      if (SheetTable.repeatsTime(header, row)) {
+        startTable(row);
+      } else {
+        rows.add(new DataRow(row, layoutOf(row)));
+      }
     }
+    return rows;
+  }
+
+  private SeriesColumns layoutOf(List<Cell> row) throws BadFileException {
     for (Cell extra : row.subList(Math.min(row.size(), header.size()), row.size())) {
       if (!extra.text().isBlank()) {
         throw error(
@@ -156,7 +173,7 @@ public final class SeriesSheet {
     if (columns == null) {
       columns = columnsAbove(row);
     }
-    addSamples(row, columns);
+    return columns;
   }
 
   private SeriesColumns columnsAbove(List<Cell> row) throws BadFileException {
@@ -166,7 +183,7 @@ public final class SeriesSheet {
       throw error(row.get(0), MetricsSheet.EXPECTED);
     }
     try {
-      return new SeriesColumns(table);
+      return new SeriesColumns(table.withTimesByHeader());
     } catch (IllegalArgumentException e) {
       throw new BadFileException(
           List.of(new Problem(file, headerLine, 1, "", String.valueOf(e.getMessage()))));

@@ -173,6 +173,18 @@ record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows)
     return ((hasDate ? text(row, column - 1) + " " : "") + text(row, column)).strip();
   }
 
+  /** If a header says which column has the times, other columns that look like times are labels. */
+  SheetTable withTimesByHeader() {
+    List<Integer> times = columns(Role.TIME);
+    List<Integer> unnamed = times.stream().filter(i -> !namesTime(headers.get(i))).toList();
+    if (unnamed.size() == times.size()) {
+      return this;
+    }
+    List<Role> changed = new ArrayList<>(roles);
+    unnamed.forEach(i -> changed.set(i, Role.LABEL));
+    return new SheetTable(headers, changed, rows);
+  }
+
   List<Integer> columns(Role role) {
     return IntStream.range(0, roles.size()).filter(i -> roles.get(i) == role).boxed().toList();
   }

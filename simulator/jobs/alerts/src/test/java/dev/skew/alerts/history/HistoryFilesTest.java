@@ -33,6 +33,28 @@ class HistoryFilesTest {
     assertThat(samples.millisAt(0)).isEqualTo(1_717_372_800_000L);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"10.0.0.1", "1.2.3", "2024-01-01T08:00:00Z"})
+  void aLabelIsNeitherANumberNorATime(String label) {
+    Series series = onlySeries("Time,__name__,build,Value\n1717372800,x," + label + ",1.234");
+
+    assertThat(series.labels().get("build")).isEqualTo(label);
+    assertThat(samplesOf(series).values()).containsExactly(1.234);
+    assertThat(samplesOf(series).millisAt(0)).isEqualTo(1_717_372_800_000L);
+  }
+
+  @Test
+  void anEmptyCellKeepsTheLabelInTheName() {
+    assertThat(onlySeries("Time,series,job,Value\n1717372800,x{job=\"a\"},,1").labels())
+        .hasToString("x{job=\"a\"}");
+  }
+
+  @Test
+  void aTimeThatLostItsLastDigitIsRefused() {
+    assertThatThrownBy(() -> onlySeries("x 1 1717372800000\nx 1 171737286000"))
+        .hasMessageStartingWith("f:2: ");
+  }
+
   @Test
   void sortsALongTableWithTheNewestRowFirst() {
     String padding = " ".repeat(500);
