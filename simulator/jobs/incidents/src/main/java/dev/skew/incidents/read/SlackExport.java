@@ -85,7 +85,12 @@ public final class SlackExport {
   }
 
   private static String channel(Member member) {
-    Matcher day = DAY.matcher(member.path().replace('\\', '/'));
+    return channelOf(member.path());
+  }
+
+  /** Empty unless the path is like that of a day. */
+  static String channelOf(String path) {
+    Matcher day = DAY.matcher(path.replace('\\', '/'));
     return day.find() ? day.group(1) : "";
   }
 
@@ -113,7 +118,8 @@ public final class SlackExport {
     if (members.size() > MAX_FILES || bytesInAll > TimelineReader.MAX_BYTES) {
       String fix =
           wanted.size() > 1
-              ? "select one channel with --incident: " + listed
+              ? "pass the directory of one channel, or in an import, select one channel with --incident: "
+                  + listed
               : "export a shorter time range";
       throw DecodedText.refusal(
           name,

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TimelineFile(String name, String text, boolean isEncodingGuessed, String channel) {
 
+  private static final Pattern SLACK_TIME = Pattern.compile("\"ts\"\\s*:\\s*\"\\d+\\.\\d{6}\"");
   private static final Pattern COLOR = Pattern.compile("\\x1b\\[[0-9;]{0,32}m");
 
   public TimelineFile(String name, String text) {
@@ -39,6 +40,15 @@ public record TimelineFile(String name, String text, boolean isEncodingGuessed, 
   /** Whether it must be read together with the other files of a Slack export. */
   public boolean isFromSlackExport() {
     return !channel.isEmpty() || SlackExport.isNameList(name);
+  }
+
+  /**
+   * Recognizes a day of a Slack channel whose directory was given without the rest of the export.
+   */
+  public TimelineFile withChannelOfPath() {
+    return channel.isEmpty() && SLACK_TIME.matcher(text).find()
+        ? new TimelineFile(name, text, isEncodingGuessed, SlackExport.channelOf(name))
+        : this;
   }
 
   /** Decodes one text file. */

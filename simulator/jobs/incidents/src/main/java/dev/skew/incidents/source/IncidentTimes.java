@@ -57,7 +57,7 @@ public final class IncidentTimes {
    */
   public void addFiles(List<TimelineFile> files) {
     List<TimelineFile> export = new ArrayList<>();
-    for (TimelineFile file : files) {
+    for (TimelineFile file : files.stream().map(TimelineFile::withChannelOfPath).toList()) {
       List<KnownIncident> listed = IncidentLines.of(file.name(), file.text());
       if (file.isFromSlackExport()) {
         export.add(file);

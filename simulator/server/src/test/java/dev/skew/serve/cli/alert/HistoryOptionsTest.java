@@ -78,6 +78,17 @@ class HistoryOptionsTest {
     assertThat(firing.path("excluded").asBoolean()).isEqualTo(isExcluded);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"slack", "slack/inc-jam"})
+  void theDaysOfASlackChannelAreOneIncident(String directory) {
+    Terminal.Answer answer = backtest(CSV, "--incidents=" + FILES.resolve(directory));
+
+    assertThat(answer.err())
+        .containsOnlyOnce("read the incident")
+        .contains("2024-06-02T23:50:00Z..2024-06-03T00:08:00Z # inc-jam");
+    assertThat(answer.out()).contains("fired 1 time (1 in known incidents)");
+  }
+
   @Test
   void readsIncidentsFromDocuments() {
     assertThat(backtest(CSV, "--incidents=" + FILES.resolve("incidents")).err())
