@@ -70,7 +70,12 @@ function RuleEntry(props: { rule: Rule; startsOpen: boolean; budgetPerWeek: numb
         <div className={styles.evidence}>
           <p>{reason}</p>
           {history.charts.map((chart, i) => (
-            <ThresholdChart key={i} chart={chart} budgetPerWeek={props.budgetPerWeek} />
+            <ThresholdChart
+              key={i}
+              chart={chart}
+              budgetPerWeek={props.budgetPerWeek}
+              recommendedExpr={history.options.find((option) => option.recommended)?.expr}
+            />
           ))}
           {remarks.map((text, i) => (
             <p key={i}>{text}</p>

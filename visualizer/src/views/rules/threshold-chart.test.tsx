@@ -59,6 +59,15 @@ test.each(['{job="a"} > 1', 'x{a="b: c"} > 1', 'x{a="b #c"} > 1', "x\n> 1"])(
   },
 );
 
+test("the recommended setting is copied with the old condition that it keeps", () => {
+  const chart = { ...chartOf([1], [5, 7]), recommended: { threshold: 1, duration: 0 } };
+  const html = (shown: Chart) =>
+    render(<ThresholdChart chart={shown} budgetPerWeek={2} recommendedExpr="old or new" />);
+
+  expect(html({ ...chart, current: null })).toContain("expr: old or new");
+  expect(html(chart)).toContain("expr: queue &gt; 5");
+});
+
 test("without a threshold, only `for` moves", () => {
   const html = render(<ThresholdChart chart={chartOf([1, null, 1], [0])} budgetPerWeek={2} />);
 

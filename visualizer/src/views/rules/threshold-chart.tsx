@@ -26,11 +26,17 @@ interface Control {
 }
 
 /** Lets the user move a rule's threshold and `for` over its history, and shows the result. */
-export function ThresholdChart(props: { chart: Chart; budgetPerWeek: number }) {
+export function ThresholdChart(props: {
+  chart: Chart;
+  budgetPerWeek: number;
+  /** Unlike the chart's expressions, it can keep the old condition beside the new one. */
+  recommendedExpr?: string | undefined;
+}) {
   const { chart } = props;
   const [position, setPosition] = useState(chart.current ?? chart.recommended ?? MOST_SENSITIVE);
   const setting = settingAt(chart, position);
-  const yaml = settingYaml(setting);
+  const expr = isAt(position, chart.recommended) ? props.recommendedExpr : undefined;
+  const yaml = settingYaml({ ...setting, expr: expr ?? setting.expr });
   return (
     <div role="group" aria-label={`Chart of ${chart.title}`} className={styles.chart}>
       <div className={styles.bar}>
@@ -59,12 +65,16 @@ export function ThresholdChart(props: { chart: Chart; budgetPerWeek: number }) {
   );
 }
 
+function isAt(position: Position, mark: Position | null): boolean {
+  return mark?.threshold === position.threshold && mark.duration === position.duration;
+}
+
 function Jump(props: Omit<Control, "chart"> & { to: Position | null; children: string }) {
   const { to, position } = props;
   if (to === null) {
     return null;
   }
-  const isThere = to.threshold === position.threshold && to.duration === position.duration;
+  const isThere = isAt(position, to);
   return (
     <Button
       size="compact-xs"
