@@ -3,6 +3,7 @@ package dev.skew.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NumericNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,15 +118,7 @@ PlateWorn       | noisy             | ALERTS shows 24 firings of about 4m
     for (JsonNode rule : report.get("rules")) {
       JsonNode chart = rule.at("/history/charts/0");
       if (!chart.isMissingNode()) {
-        JsonNode outcome =
-            chart
-                .get("outcomes")
-                .get(
-                    chart
-                        .get("outcomeOf")
-                        .get(chart.at("/current/threshold").asInt())
-                        .get(chart.at("/current/duration").asInt())
-                        .asInt());
+        JsonNode outcome = currentOutcome(chart);
         assertThat(outcome.get("falsePages")).isEqualTo(rule.at("/history/whole/falsePages"));
         assertThat(outcome.get("caught")).hasSize(rule.at("/history/whole/caught").asInt());
       }
@@ -223,6 +216,42 @@ PlateWorn       | noisy             | ALERTS shows 24 firings of about 4m
         .hasSize(2)
         .isSorted()
         .doesNotHaveDuplicates();
+    for (JsonNode rule : result.get("rules")) {
+      JsonNode chart = rule.at("/history/charts/0");
+      assertThat(chart.get("expressions").get(chart.at("/recommended/threshold").asInt()))
+          .isEqualTo(rule.at("/advice/expr"));
+    }
+  }
+
+  @Test
+  void aReportHasOneRateOfFalsePages() {
+    for (String name : List.of("AlreadyFiring", "OneUnlisted", "OneLabel", "EveryNight")) {
+      assertThat(rule(name).at("/score/falseAlarmsPerWeek/value"))
+          .as(name)
+          .isEqualTo(rule(name).at("/history/whole/falsePagesPerWeek"));
+    }
+    assertThat(report.at("/history/paged/falsePagesPerWeek"))
+        .isInstanceOf(NumericNode.class)
+        .isEqualTo(report.at("/paged/falseAlarmsPerWeek/value"))
+        .isEqualTo(report.at("/all/falseAlarmsPerWeek/value"));
+  }
+
+  @Test
+  void theChartShowsTheExactResultOfAForBetweenItsSteps() throws IOException {
+    files.rules("short.yml", "alert: Q, expr: press_q > 100, for: 3m30s");
+    JsonNode history =
+        files
+            .tune("short.yml")
+            .history(new PressHistory().with("press_q", PressHistory::blips), List.of())
+            .json()
+            .at("/rules/0/history");
+
+    assertThat(currentOutcome(history.at("/charts/0")).get("falsePages").asInt()).isEqualTo(24);
+  }
+
+  private static JsonNode currentOutcome(JsonNode chart) {
+    JsonNode byDuration = chart.get("outcomeOf").get(chart.at("/current/threshold").asInt());
+    return chart.get("outcomes").get(byDuration.get(chart.at("/current/duration").asInt()).asInt());
   }
 
   private static TuneCase waiting(double inIncidents) {

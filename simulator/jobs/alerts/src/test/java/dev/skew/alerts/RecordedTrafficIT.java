@@ -35,4 +35,46 @@ class RecordedTrafficIT {
             "page-recall>=1 for the recorded incidents: met",
             "page-recall>=1 for failing requests in web: not-met");
   }
+
+  @Test
+  void aMapCountsNeitherARefutedPageNorAnUnsimulatedRuleAsTested(@TempDir Path directory)
+      throws IOException {
+    CaseFiles files = new CaseFiles(directory);
+    files.write(
+        "shop.yaml",
+        """
+        name: shop
+        duration: 5m
+        topology: {nodes: [{role: service, service: web}]}
+        services: {graph: [{name: web}]}
+        workloads: [{name: users, target: services, open: {rate: 2/s}}]
+        """);
+    files.write(
+        "profile.yaml",
+        "metrics: [{name: http_requests_total, signal: request_duration, labels: {status: '${status}'}}]");
+    files.rules(
+        "rules.yml",
+        "alert: Errors, expr: 'sum(rate(http_requests_total{status=~\"5..\"}[2m])) > 1.2', labels: {severity: critical}",
+        "alert: Waiting, expr: press_waiting_sheets > 200, labels: {severity: critical}");
+    PressHistory history =
+        PressHistory.traffic()
+            .with("press_waiting_sheets", m -> PressHistory.isIncident(m) ? 600 : 40);
+
+    JsonNode report =
+        files
+            .tune("rules.yml")
+            .onSystem("shop.yaml")
+            .profile("profile.yaml")
+            .faults("app-outage-web")
+            .history(history, PressHistory.INCIDENTS)
+            .require("coverage>=1")
+            .json();
+
+    assertThat(report.get("rules").findValuesAsText("verdict"))
+        .containsExactly("missed", "detects");
+    assertThat(report.at("/map/untested")).hasToString("[\"Waiting\"]");
+    assertThat(report.at("/required/0/status").asText()).isEqualTo("not-tested");
+    assertThat(report.at("/required/0").toString()).contains("pages only on assumed");
+    assertThat(report.get("summary").toString()).contains("even if a simulated one pages: Errors");
+  }
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class TestCaller implements JobObserver {
 
   final List<String> messages = new CopyOnWriteArrayList<>();
+  public final List<String> activities = new CopyOnWriteArrayList<>();
   final AtomicInteger simulations = new AtomicInteger();
   volatile boolean cancels;
 
@@ -35,6 +36,11 @@ public final class TestCaller implements JobObserver {
   @Override
   public void note(Object message) {
     messages.add("note: " + message);
+  }
+
+  @Override
+  public void onActivity(String text) {
+    activities.add(text);
   }
 
   @Override

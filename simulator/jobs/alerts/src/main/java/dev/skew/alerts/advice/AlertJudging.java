@@ -1,6 +1,5 @@
 package dev.skew.alerts.advice;
 
-import dev.skew.alerts.threshold.RuleHistory;
 import dev.skew.alerts.trial.RuleRuns;
 import dev.skew.alerts.verdict.AlertFacts;
 import dev.skew.alerts.verdict.Judge;
@@ -53,12 +52,6 @@ final class AlertJudging {
       judgment = withMissingName(judgment, alert);
     }
     return withAssumptions(judgment, alert);
-  }
-
-  /** The same for a tuning with history. */
-  Judgment judge(RuleRuns runs, RuleShape shape, RuleHistory history) {
-    RuleRuns simulated = runs.withoutHistory();
-    return new HistoryJudging(simulated, shape, history).combinedWith(judge(simulated, shape));
   }
 
   /** Nothing is assumed or adopted for an alert that the runs did not evaluate. */

@@ -5,6 +5,9 @@ import dev.skew.alerts.backtest.Firing;
 import dev.skew.alerts.backtest.History;
 import dev.skew.alerts.backtest.RuleResult;
 import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.threshold.DeliveredAlerts;
+import dev.skew.alerts.threshold.FalsePages;
+import dev.skew.alerts.threshold.HistoryStudies;
 import dev.skew.alerts.threshold.HistoryStudy;
 import dev.skew.alerts.trial.Episode;
 import dev.skew.alerts.trial.FiringPeriod;
@@ -20,19 +23,17 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.pager.Page;
 import dev.skew.observe.pager.PagingPolicy;
-import dev.skew.observe.pager.Routing;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Threshold;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** Presents a backtest as one more fault-free run, with times since the epoch. */
@@ -94,19 +95,16 @@ final class HistoryEvidence {
   static Findings of(Tuner.Recorded recorded, List<RuleEvaluator> evaluators, Tuner.Setup setup) {
     List<RuleSetResult> results = new ArrayList<>();
     Map<Integer, HistoryStudy> studies = new TreeMap<>();
+    HistoryStudies studying =
+        new HistoryStudies(setup.adoption(), recorded.policy(), recorded.observer());
     for (int set = 0; set < evaluators.size(); set++) {
       recorded.observer().onActivity("evaluating rules on the history");
       HistoryEvidence evidence = new HistoryEvidence(recorded, evaluators.get(set));
       results.add(evidence.evaluate());
-      if (set == RuleRuns.TUNED || set == RuleRuns.OLD) {
-        studies.put(
-            set,
-            HistoryStudy.of(
-                evidence.backtest,
-                evidence.rules.ruleSet(),
-                setup.adoption(),
-                recorded.policy(),
-                recorded.observer()));
+      if (set == RuleRuns.TUNED) {
+        studies.put(set, studying.withAdvice(evidence.backtest, evidence.rules.ruleSet()));
+      } else if (set == RuleRuns.OLD) {
+        studies.put(set, studying.withoutAdvice(evidence.backtest, evidence.rules.ruleSet()));
       }
     }
     long millis =
@@ -138,16 +136,11 @@ final class HistoryEvidence {
       episodes.add(probe.map(found -> episodes(found.falsePositives())).orElse(unknown));
       incidents.add(probe.map(found -> episodes(found.incidentFirings())).orElse(List.of()));
     }
-    List<FiringPeriod> alarms =
-        result.falsePositives().stream()
-            .map(Firing::range)
-            .map(
-                range -> new FiringPeriod(range.fromMillis(), range.toMillis(), range.fromMillis()))
-            .toList();
+    FalsePages pages = FalsePages.of(backtest.history(), result);
     return new Observation(
         new RuleCoverage(true, false, List.of()),
-        result.evidenceMillis(),
-        FiringPeriod.merged(alarms),
+        pages.exposureMillis(),
+        pages.times().stream().map(at -> new FiringPeriod(at, at + 1, at)).toList(),
         episodes,
         incidents,
         new ThresholdProximity(worst(rule), Double.NaN, 0, false, false, false),
@@ -181,35 +174,41 @@ final class HistoryEvidence {
         firing.labels(), firing.range().fromMillis(), firing.range().toMillis(), isUnfinished);
   }
 
-  /** The first notification of each false positive to each receiver. */
+  /** The false pages of each rule that reached each receiver. */
   private List<SentNotification> notifications() {
-    Map<List<Object>, Integer> ruleOf = new HashMap<>();
-    List<Rule.Alerting> alerts = rules.ruleSet().alerts();
-    for (int i = 0; i < alerts.size(); i++) {
-      Optional<RuleResult> result =
-          backtest.of(alerts.get(i)).filter(each -> !ExpressionTraits.isHeartbeat(each.rule()));
-      for (Firing each : result.map(RuleResult::falsePositives).orElse(List.of())) {
-        ruleOf.put(
-            List.of(backtest.withExternalLabels(each.labels()), each.range().fromMillis()), i);
+    List<Page> pages = backtest.notifications(rules.ruleSet().routing());
+    List<SentNotification> sent = new ArrayList<>();
+    for (String receiver : pages.stream().map(Page::receiver).distinct().toList()) {
+      sent.addAll(sentTo(receiver, true, pages));
+      sent.addAll(sentTo(receiver, false, pages));
+    }
+    sent.sort(Comparator.comparingLong(SentNotification::atMillis));
+    return sent;
+  }
+
+  private List<SentNotification> sentTo(String receiver, boolean isPaging, List<Page> pages) {
+    RuleSet ruleSet = rules.ruleSet();
+    DeliveredAlerts delivered =
+        new DeliveredAlerts(
+            backtest,
+            ruleSet,
+            pages,
+            (name, alert) ->
+                name.equals(receiver)
+                    && PagingPolicy.isPaging(ruleSet.routing(), name, alert) == isPaging);
+    List<Rule.Alerting> alerts = ruleSet.alerts();
+    List<SentNotification> sent = new ArrayList<>();
+    for (int rule = 0; rule < alerts.size(); rule++) {
+      List<Long> times =
+          backtest
+              .of(alerts.get(rule))
+              .filter(each -> each.isEvidence() && !ExpressionTraits.isHeartbeat(each.rule()))
+              .map(each -> delivered.falsePagesOf(each).times())
+              .orElse(List.of());
+      for (long at : times) {
+        sent.add(new SentNotification(receiver, at, rule, rule, at, at, isPaging));
       }
     }
-    Routing routing = rules.ruleSet().routing();
-    Set<List<Object>> sent = new HashSet<>();
-    List<SentNotification> sentNotifications = new ArrayList<>();
-    for (Page page : backtest.notifications(routing)) {
-      for (Page.Alert alert : page.alerts()) {
-        long fired = Math.max(alert.startedAtMillis(), backtest.history().range().fromMillis());
-        Integer rule = ruleOf.get(List.<Object>of(alert.labels(), fired));
-        if (alert.isFiring()
-            && rule != null
-            && sent.add(List.of(page.receiver(), alert.labels(), fired))) {
-          boolean isPaging = PagingPolicy.isPaging(routing, page.receiver(), alert.labels());
-          sentNotifications.add(
-              new SentNotification(
-                  page.receiver(), page.atMillis(), rule, rule, fired, fired, isPaging));
-        }
-      }
-    }
-    return sentNotifications;
+    return sent;
   }
 }

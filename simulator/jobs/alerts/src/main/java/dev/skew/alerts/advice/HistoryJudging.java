@@ -31,6 +31,9 @@ record HistoryJudging(RuleRuns runs, RuleShape shape, RuleHistory history) {
    */
   private static final double NEGLIGIBLE_SHARE = 0.1;
 
+  /** A team's own system stands for its usual traffic, and not for that of every hour. */
+  private static final double MIN_FIRED_SHARE_AT_OWN_LOAD = 0.5;
+
   Judgment combinedWith(Judgment simulated) {
     Verdict own = simulated.verdict();
     Verdict recorded = history.verdict();
@@ -45,7 +48,7 @@ record HistoryJudging(RuleRuns runs, RuleShape shape, RuleHistory history) {
     if (!runs.isSimulated()) {
       return new Judgment(simulated.facts().measured(), recorded);
     }
-    if (isContradicted(own) || isOverruled(simulated)) {
+    if (isContradicted(simulated)) {
       boolean isAssumed = history.response().filter(RuleResponse::isAssumed).isPresent();
       return new Judgment(
           isAssumed ? simulated.facts() : simulated.facts().measured(),
@@ -61,9 +64,9 @@ record HistoryJudging(RuleRuns runs, RuleShape shape, RuleHistory history) {
   }
 
   /** Whether the simulated verdict rests on series or levels that the history does not have. */
-  private boolean isContradicted(Verdict simulated) {
+  private boolean isContradicted(Judgment simulated) {
     if (history.verdict().kind() == Kind.CANNOT_FIRE
-        || simulated.credit() == RuleRuns.Credit.NONE) {
+        || simulated.verdict().credit() == RuleRuns.Credit.NONE) {
       return true;
     }
     if (!history.isTested()) {
@@ -71,24 +74,20 @@ record HistoryJudging(RuleRuns runs, RuleShape shape, RuleHistory history) {
     }
     boolean firesOnlyThere =
         runs.score().isAlwaysFiring() && history.verdict().kind() != Kind.ALWAYS_FIRES;
-    return firesOnlyThere
-        || (!simulated.isLogicError() && shape.dependsOnSize() && hasOtherLevel());
+    return firesOnlyThere || (!simulated.verdict().isLogicError() && hasOtherLoad(simulated));
   }
 
-  /**
-   * Whether faults on the recorded traffic replace the simulated ones. A team's own system stands
-   * for its usual traffic, so it is overruled only if the rule is blind for most of the time.
-   */
-  private boolean isOverruled(Judgment simulated) {
-    if (history.response().isEmpty() || simulated.verdict().isLogicError()) {
-      return false;
+  /** Whether the recorded load differs from the simulated one in a way that matters to the rule. */
+  private boolean hasOtherLoad(Judgment simulated) {
+    boolean isOwnLoad = simulated.facts().isOnOwnSystem() || !simulated.facts().isPlanned();
+    double minFiredShare = isOwnLoad ? MIN_FIRED_SHARE_AT_OWN_LOAD : 1;
+    if (history.response().filter(each -> each.firedShare() < minFiredShare).isPresent()) {
+      return true;
     }
-    double firedShare = history.response().get().firedShare();
-    if (simulated.facts().isOnOwnSystem() || !simulated.facts().isPlanned()) {
-      return firedShare < 0.5
-          || (shape.dependsOnSize() && simulated.verdict().detected().isEmpty());
-    }
-    return firedShare < 1 || shape.dependsOnSize();
+    // Faults on recorded traffic replace simulated ones, except a detection at the team's load.
+    boolean isReplaced =
+        history.response().isPresent() && (!isOwnLoad || simulated.verdict().detected().isEmpty());
+    return shape.dependsOnSize() && (isReplaced || hasOtherLevel());
   }
 
   private boolean hasOtherLevel() {

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * The alerts of a rule set with their verdicts, by index.
  *
  * @param runs the runs of each alert, with only the detections that its verdict credits
+ * @param simulated the judgments before any history is taken into account
  */
 record JudgedRules(
     RuleSet ruleSet,
@@ -35,6 +36,7 @@ record JudgedRules(
     List<AlertFacts> facts,
     List<RuleShape> shapes,
     List<Verdict> verdicts,
+    List<Judgment> simulated,
     Runtimes runtimes,
     Adoption adoption,
     Optional<HistoryStudy> study) {
@@ -59,19 +61,25 @@ record JudgedRules(
     List<RuleShape> shapes = RuleShape.of(ruleSet);
 
     AlertJudging judging = new AlertJudging(ruleSet, setup, adoption, runtimes);
+    List<Judgment> simulated = new ArrayList<>();
     List<Judgment> judgments = new ArrayList<>();
     for (RuleRuns each : all) {
       RuleShape shape = shapes.get(each.index());
+      RuleRuns runs = each.withoutHistory();
+      Judgment own = judging.judge(runs, shape);
+      simulated.add(own);
       judgments.add(
-          study.isEmpty()
-              ? judging.judge(each, shape)
-              : judging.judge(each, shape, study.get().rules().get(each.index())));
+          study
+              .map(found -> found.rules().get(each.index()))
+              .map(history -> new HistoryJudging(runs, shape, history).combinedWith(own))
+              .orElse(own));
     }
     List<AlertFacts> facts = judgments.stream().map(Judgment::facts).toList();
     List<Verdict> verdicts = judgments.stream().map(Judgment::verdict).toList();
     List<RuleRuns> credited =
         all.stream().map(each -> each.with(verdicts.get(each.index()).credit())).toList();
-    return new JudgedRules(ruleSet, credited, facts, shapes, verdicts, runtimes, adoption, study);
+    return new JudgedRules(
+        ruleSet, credited, facts, shapes, verdicts, simulated, runtimes, adoption, study);
   }
 
   Optional<RuleHistory> history(int index) {

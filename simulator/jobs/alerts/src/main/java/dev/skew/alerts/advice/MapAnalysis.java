@@ -89,16 +89,26 @@ record MapAnalysis(
         && !ExpressionTraits.isHeartbeat(alert.rule());
   }
 
+  /** Whether the pages of an alert rest on series or traffic that the history does not have. */
+  private static boolean isRefutedByHistory(JudgedRules rules, int index) {
+    Verdict verdict = rules.verdicts().get(index);
+    return rules.history(index).isPresent()
+        && verdict.credit() == RuleRuns.Credit.NONE
+        && (verdict.kind() == Verdict.Kind.MISSED || verdict.kind() == Verdict.Kind.CANNOT_FIRE);
+  }
+
   /** The map of one version of the rules. */
   CoverageMap of(JudgedRules rules) {
     List<String> names = rules.ruleSet().names();
     List<String> untested = new ArrayList<>();
     Set<String> assumed = new TreeSet<>();
     for (int i = 0; i < names.size(); i++) {
-      if (isUntestedPage(rules.runs().get(i), rules.verdicts().get(i))) {
+      // A verdict from the history does not show whether an alert pages for the faults of a map.
+      AlertJudging.Judgment simulated = rules.simulated().get(i);
+      if (isUntestedPage(rules.runs().get(i), simulated.verdict())) {
         untested.add(names.get(i));
       }
-      if (!rules.facts().get(i).assumed().isEmpty()) {
+      if (!simulated.facts().assumed().isEmpty() || isRefutedByHistory(rules, i)) {
         assumed.add(names.get(i));
       }
     }

@@ -60,6 +60,7 @@ final class RuleAdvisor {
   private final Candidates candidates;
   private final BenignEvidence evidence;
   private final Score score;
+  private final boolean hasSimulatedNoise;
   private final Optional<SilenceDiagnosis> diagnosis;
   private final Map<Setting, ScoredVariant> tried = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
@@ -82,6 +83,7 @@ final class RuleAdvisor {
     this.candidates = runs.candidates();
     this.evidence = new BenignEvidence(runs);
     this.score = runs.score();
+    this.hasSimulatedNoise = runs.withoutHistory().score().baselineFalsePositives() > 0;
     this.diagnosis =
         (score.isSilent() && runs.credit() != RuleRuns.Credit.NONE) || !runs.isSimulated()
             ? Optional.of(SilenceDiagnosis.of(runs))
@@ -103,8 +105,11 @@ final class RuleAdvisor {
         .anyMatch(each -> each.startsWith("ALERTS"));
   }
 
+  /** The repeats of an alert that outlasts its incident are no reason to loosen a rule. */
   private boolean isNoisy() {
-    return score.baselineFalsePositives() > 0;
+    return hasSimulatedNoise
+        || (score.baselineFalsePositives() > 0
+            && history.stream().anyMatch(each -> !each.result().falsePositives().isEmpty()));
   }
 
   /**
@@ -114,31 +119,46 @@ final class RuleAdvisor {
    * @param discarded routine runs that gave no usable result
    */
   List<Advice> options(List<RuleAdvisor> all, List<TrialOutcome> discarded) {
-    List<Advice> simulated = runs.isSimulated() ? simulatedOptions(all, discarded) : List.of();
     if (history.isEmpty() || facts.proof().isPresent()) {
-      return simulated;
+      return simulatedOptions(all, discarded);
     }
-    notes.addAll(history.get().notes());
-    List<Advice> recorded =
-        HistoryAdvice.of(history.get(), verdict.credit() == RuleRuns.Credit.FULL);
+    RuleHistory recorded = history.get();
+    notes.addAll(recorded.notes());
     // Only a simulated setting is known to be silent both on the history and in routine events.
-    if (!simulated.isEmpty()
-        && (recorded.isEmpty() || runs.withoutHistory().score().baselineFalsePositives() > 0)) {
-      if (history.get().verdict().kind() == Verdict.Kind.MISSED && isNoisy()) {
-        leaveNoisy("it fires without a fault, but already misses failures on the history");
-        return List.of();
-      }
-      return simulated;
+    if (!recorded.proposals().isEmpty() && !canStopSimulatedNoise(all)) {
+      return HistoryAdvice.of(recorded, verdict.credit() == RuleRuns.Credit.FULL);
     }
-    if (!recorded.isEmpty()) {
-      whyNotLoosened.ifPresent(notes::remove);
+    List<Advice> simulated = simulatedOptions(all, discarded);
+    if (simulated.isEmpty()) {
+      whyNotLoosened = HistoryAdvice.obstacle(recorded).or(() -> whyNotLoosened);
+    } else if (recorded.verdict().kind() == Verdict.Kind.MISSED && isNoisy()) {
+      leaveNoisy("it fires without a fault, but already misses failures on the history");
+      return List.of();
     }
-    whyNotLoosened = HistoryAdvice.obstacle(history.get()).or(() -> whyNotLoosened);
-    return recorded;
+    return simulated;
+  }
+
+  private boolean canStopSimulatedNoise(List<RuleAdvisor> all) {
+    List<RuleAdvisor> others = othersAmong(all);
+    return takesSimulatedAdvice()
+        && hasSimulatedNoise
+        && !isWindowUnfilled()
+        && changes(1).filter(evidence::isSilent).anyMatch(each -> keepsDetection(each, others));
+  }
+
+  private boolean takesSimulatedAdvice() {
+    return runs.isSimulated()
+        && !isHeartbeat()
+        && runs.credit() != RuleRuns.Credit.NONE
+        && !hasOtherDefect();
+  }
+
+  private List<RuleAdvisor> othersAmong(List<RuleAdvisor> all) {
+    return all.stream().filter(each -> each != this && isInGroup(each)).toList();
   }
 
   private List<Advice> simulatedOptions(List<RuleAdvisor> all, List<TrialOutcome> discarded) {
-    if (isHeartbeat() || runs.credit() == RuleRuns.Credit.NONE || hasOtherDefect()) {
+    if (!takesSimulatedAdvice()) {
       return List.of();
     }
     if (runs.outcomes().stream()
@@ -149,8 +169,7 @@ final class RuleAdvisor {
       notes.add("not varied: it reads the state of alerts");
       return List.of();
     }
-    List<RuleAdvisor> others =
-        all.stream().filter(each -> each != this && isInGroup(each)).toList();
+    List<RuleAdvisor> others = othersAmong(all);
     if (isNoisy()) {
       return loosened(others);
     }

@@ -80,6 +80,21 @@ public record History(
     return incidents.times();
   }
 
+  /** Other samples, or a part of the time, under the same conditions. */
+  public History with(SeriesSource samples, TimeRange reported) {
+    return new History(
+        source,
+        samples,
+        reported,
+        settings,
+        gaps,
+        incomplete,
+        missing,
+        incidents,
+        warnings,
+        memory);
+  }
+
   public History with(IncidentList known) {
     return new History(
         source, series, range, settings, gaps, incomplete, missing, known, warnings, memory);

@@ -48,10 +48,6 @@ public record RuleResult(
     return !evidence.isEmpty();
   }
 
-  public long evidenceMillis() {
-    return evidence.millis();
-  }
-
   /** The firings in tested time that belong to no known incident. */
   public List<Firing> falsePositives() {
     return firings.stream()

@@ -13,6 +13,7 @@ import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 
 /** Routes the alerts of a fault. */
 final class AlertDelivery {
@@ -23,12 +24,13 @@ final class AlertDelivery {
   private final RuleSet rules;
   private final Routing routing;
 
-  /** The furthest that any alert got, in ascending order. */
-  enum Result {
-    NOT_FIRED,
-    FIRED,
-    NOTIFIED,
-    PAGED
+  /**
+   * The seconds from the start of a fault until the first alert got that far; infinite if none did.
+   */
+  record Delays(double fired, double notified, double paged) {
+    boolean isPaged() {
+      return Double.isFinite(paged);
+    }
   }
 
   AlertDelivery(RuleSet rules, Labels externalLabels) {
@@ -38,15 +40,17 @@ final class AlertDelivery {
     this.routing = rules.routing().withExternalLabels(Labels.of(labels));
   }
 
-  Result of(List<AlertTransition> alerts) {
-    if (alerts.isEmpty()) {
-      return Result.NOT_FIRED;
-    }
-    List<Page> notifications = notifications(alerts);
-    if (notifications.isEmpty()) {
-      return Result.FIRED;
-    }
-    return notifications.stream().anyMatch(this::isPage) ? Result.PAGED : Result.NOTIFIED;
+  Delays of(long startMillis, List<AlertTransition> alerts) {
+    List<Page> sent = alerts.isEmpty() ? List.of() : notifications(alerts);
+    return new Delays(
+        secondsUntilFirst(startMillis, alerts.stream().mapToLong(AlertTransition::atMillis)),
+        secondsUntilFirst(startMillis, sent.stream().mapToLong(Page::atMillis)),
+        secondsUntilFirst(
+            startMillis, sent.stream().filter(this::isPage).mapToLong(Page::atMillis)));
+  }
+
+  private static double secondsUntilFirst(long startMillis, LongStream times) {
+    return times.mapToDouble(at -> (at - startMillis) / 1e3).min().orElse(Double.POSITIVE_INFINITY);
   }
 
   /** Takes at least one transition, in time order. */

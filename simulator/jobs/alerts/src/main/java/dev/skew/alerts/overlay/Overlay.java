@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,10 +27,14 @@ public final class Overlay {
   private final boolean isAssumed;
 
   /**
-   * @param delaySeconds until the first alert fires; NaN if none does
-   * @param smallest the index of the smallest size that pages, or {@link #NO_PAGE}
+   * @param delays in the largest fault
+   * @param paging the indexes of the sizes that page, in ascending order
    */
-  record Trial(long startMillis, AlertDelivery.Result result, double delaySeconds, int smallest) {}
+  record Trial(long startMillis, AlertDelivery.Delays delays, List<Integer> paging) {
+    int smallest() {
+      return paging.isEmpty() ? NO_PAGE : paging.get(0);
+    }
+  }
 
   Overlay(
       RecordedService service,
@@ -54,24 +59,39 @@ public final class Overlay {
   }
 
   public int fired() {
-    return reached(AlertDelivery.Result.FIRED);
+    return secondsToFire().size();
   }
 
   public int notified() {
-    return reached(AlertDelivery.Result.NOTIFIED);
+    return secondsToNotify().size();
   }
 
   public int paged() {
-    return reached(AlertDelivery.Result.PAGED);
+    return secondsToPage().size();
   }
 
-  private int reached(AlertDelivery.Result result) {
-    return (int) trials.stream().filter(each -> each.result.compareTo(result) >= 0).count();
+  /** Whether a fault of any size pages at any time. */
+  public boolean hasPage() {
+    return trials.stream().anyMatch(each -> !each.paging.isEmpty());
   }
 
   /** From the start of each fault that fired an alert until it did, shortest first. */
-  public List<Double> delaySeconds() {
-    return trials.stream().map(Trial::delaySeconds).filter(Double::isFinite).sorted().toList();
+  public List<Double> secondsToFire() {
+    return seconds(AlertDelivery.Delays::fired);
+  }
+
+  /** The same until any receiver was notified. */
+  public List<Double> secondsToNotify() {
+    return seconds(AlertDelivery.Delays::notified);
+  }
+
+  /** The same until the first page. */
+  public List<Double> secondsToPage() {
+    return seconds(AlertDelivery.Delays::paged);
+  }
+
+  private List<Double> seconds(Function<AlertDelivery.Delays, Double> stage) {
+    return trials.stream().map(Trial::delays).map(stage).filter(Double::isFinite).sorted().toList();
   }
 
   /** Whether the meaning of a metric is a guess. */
@@ -87,19 +107,32 @@ public final class Overlay {
   /** One sentence. */
   public String summary() {
     List<Long> missed =
-        trials.stream().filter(each -> each.smallest == NO_PAGE).map(Trial::startMillis).toList();
+        trials.stream().filter(each -> !each.delays.isPaged()).map(Trial::startMillis).toList();
     if (missed.isEmpty()) {
-      int size = trials.stream().mapToInt(Trial::smallest).max().orElseThrow();
+      int size = smallestThatAlwaysPages();
       return "In %s, %s pages at every time tried."
           .formatted(service.name(), effect.describe(effect.sizes().get(size)));
     }
     String fault = effect.describe(effect.largest());
     String times =
         new MissedTimes(trials.stream().map(Trial::startMillis).toList(), missed).describe();
+    boolean smallerPages =
+        trials.stream().anyMatch(each -> !each.delays.isPaged() && !each.paging.isEmpty());
+    String band = smallerPages ? ", although a smaller fault can page" : "";
     return isComplete
-        ? "In %s, %s pages nobody %s.".formatted(service.name(), fault, times)
-        : "In %s, the rules tried do not page for %s %s; other rules may."
-            .formatted(service.name(), fault, times);
+        ? "In %s, %s pages nobody %s%s.".formatted(service.name(), fault, times, band)
+        : "In %s, the rules tried do not page for %s %s%s; other rules may."
+            .formatted(service.name(), fault, times, band);
+  }
+
+  /** The index from which all sizes page, above any gap between two bands. */
+  private int smallestThatAlwaysPages() {
+    int largestMissed =
+        IntStream.range(0, effect.sizes().size())
+            .filter(size -> trials.stream().anyMatch(each -> !each.paging.contains(size)))
+            .max()
+            .orElse(-1);
+    return largestMissed + 1;
   }
 
   /** The headings of {@link #rows}. */

@@ -47,7 +47,11 @@ final class OverlayPlan {
   private double workPerStart;
 
   /** An effect on a service, with the rules that watch for it. */
-  record Target(RecordedService service, Effect effect, List<WatchedTraffic> watchers) {}
+  record Target(RecordedService service, Effect effect, List<Suitability> watchers) {
+    Stream<RequestRule> rules() {
+      return watchers.stream().map(each -> each.traffic().rule());
+    }
+  }
 
   OverlayPlan(List<RequestRule> rules, TimeRange range) {
     this.range = range;
@@ -98,7 +102,7 @@ final class OverlayPlan {
   }
 
   private static long readyAt(Target target, long startMillis) {
-    return target.watchers.stream().filter(each -> each.rule().canStartAt(startMillis)).count();
+    return target.rules().filter(each -> each.canStartAt(startMillis)).count();
   }
 
   private int startsAt(int stride) {
@@ -125,21 +129,22 @@ final class OverlayPlan {
       return;
     }
     for (Effect effect : Effect.values()) {
-      List<WatchedTraffic> suited =
+      List<Suitability> suited =
           watchers.getOrDefault(service, List.of()).stream()
-              .filter(each -> suits(each, effect))
+              .map(each -> suitability(each, effect))
+              .filter(Suitability::holds)
               .toList();
       if (!suited.isEmpty()) {
         targets.add(new Target(service, effect, suited));
-        workPerStart += workOfStart(suited);
+        workPerStart += workOfStart(suited.stream().map(Suitability::traffic).toList());
       }
     }
   }
 
-  private boolean suits(WatchedTraffic traffic, Effect effect) {
+  private Suitability suitability(WatchedTraffic traffic, Effect effect) {
     List<Long> probes =
         spreadStarts(traffic.rule()).filter(traffic::canStartAt).limit(PROBES).toList();
-    return new Suitability(traffic, effect, probes).holds();
+    return new Suitability(traffic, effect, probes);
   }
 
   private double workOfBacktest(RequestRule rule) {

@@ -8,6 +8,7 @@ import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +21,18 @@ public final class Overlays {
 
   private final Backtest backtest;
   private final RuleSet rules;
-  private final List<Overlay> overlays = new ArrayList<>();
+  private final List<ServiceTrials> services = new ArrayList<>();
 
   /** For each rule, the service and effect that it detects best. */
   private final IdentityHashMap<Rule.Alerting, ResponseJudge> best = new IdentityHashMap<>();
 
   private final IdentityHashMap<Rule.Alerting, Optional<RuleResponse>> responses =
       new IdentityHashMap<>();
+
+  private final Map<Variant, Optional<ResponseJudge>> variants = new HashMap<>(); // never iterated
+
+  /** Another version of the rule of some trials. */
+  private record Variant(RuleTrials original, Rule.Alerting rule) {}
 
   private Overlays(Backtest backtest, RuleSet rules) {
     this.backtest = backtest;
@@ -88,14 +94,12 @@ public final class Overlays {
   private ServiceTrials run(OverlayPlan.Target target, OverlayPlan plan) {
     List<Long> starts = plan.startsOf(target);
     List<RuleTrials> trials =
-        target.watchers().stream()
-            .map(each -> RuleTrials.run(each, target.effect(), starts))
-            .toList();
+        target.watchers().stream().map(each -> RuleTrials.run(each, starts)).toList();
     List<Rule.Alerting> understood =
         plan.targets().stream()
             .filter(each -> each.service().equals(target.service()))
-            .flatMap(each -> each.watchers().stream())
-            .map(each -> each.rule().rule())
+            .flatMap(OverlayPlan.Target::rules)
+            .map(RequestRule::rule)
             .toList();
     AlertDelivery delivery =
         new AlertDelivery(rules, backtest.history().settings().externalLabels());
@@ -114,15 +118,15 @@ public final class Overlays {
                 next.trials().firedShare() > first.trials().firedShare() ? next : first);
       }
     }
-    Overlay overlay = service.overlay();
-    if (overlay.trials() > 0) {
-      overlays.add(overlay);
-    }
+    services.add(service);
   }
 
-  /** One for each service and kind of fault that a rule watches for. */
+  /**
+   * One for each service and kind of fault that a rule watches for. Each call tries the smaller
+   * faults again.
+   */
   public List<Overlay> list() {
-    return List.copyOf(overlays);
+    return services.stream().map(ServiceTrials::overlay).filter(each -> each.trials() > 0).toList();
   }
 
   /**
@@ -133,7 +137,7 @@ public final class Overlays {
         rule, key -> Optional.ofNullable(best.get(key)).flatMap(ResponseJudge::confirmed));
   }
 
-  /** The response of a variant to the faults of its rule. Each call evaluates them again. */
+  /** The response of a variant to the faults of its rule. */
   public Optional<RuleResponse> responseOf(Rule.Alerting original, Rule.Alerting variant) {
     return judgeOf(original, variant).map(ResponseJudge::asTried);
   }
@@ -148,6 +152,11 @@ public final class Overlays {
     if (judge == null || variant.equals(original)) {
       return Optional.ofNullable(judge);
     }
+    return variants.computeIfAbsent(
+        new Variant(judge.trials(), variant), key -> repeat(judge, variant));
+  }
+
+  private Optional<ResponseJudge> repeat(ResponseJudge judge, Rule.Alerting variant) {
     return Optional.of(judge.trials().rule().variant(variant))
         .filter(rule -> rule.isOverlayable(backtest))
         .map(judge.trials()::repeatWith)

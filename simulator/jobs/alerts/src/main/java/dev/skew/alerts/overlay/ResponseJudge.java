@@ -20,7 +20,8 @@ record ResponseJudge(RuleTrials trials, ServiceTrials service) {
 
   /** Empty if the misses may be due to the faults that were chosen, and not to the rule. */
   Optional<RuleResponse> confirmed() {
-    if (!trials.missed().isEmpty() && !trials.rule().isWindowFilled()) {
+    if (!trials.missed().isEmpty()
+        && (!trials.rule().isWindowFilled() || trials.missesByDesign())) {
       return Optional.empty();
     }
     return trials.firedShare() > 0 ? Optional.of(asTried()) : confirmNever();

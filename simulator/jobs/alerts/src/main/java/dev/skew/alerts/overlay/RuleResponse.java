@@ -20,6 +20,11 @@ public record RuleResponse(
     boolean isAssumed,
     String reason) {
 
+  /** Whether it misses the fault at times when no other rule stands in for it. */
+  public boolean isBlind() {
+    return reach != Reach.ALWAYS && !isCoveredByOthers;
+  }
+
   /** At which start times the fault fires the rule. */
   public enum Reach {
     ALWAYS,

@@ -15,12 +15,19 @@ final class RuleTrials {
   private final RequestRule rule;
   private final WatchedTraffic traffic;
   private final Effect effect;
+  private final boolean mayBeBand;
 
   /** The alerts in the largest fault, by its start. */
   private final Map<Long, List<AlertTransition>> largest = new TreeMap<>();
 
-  private RuleTrials(RequestRule rule, WatchedTraffic traffic, Effect effect, List<Long> starts) {
+  private RuleTrials(
+      RequestRule rule,
+      WatchedTraffic traffic,
+      Effect effect,
+      boolean mayBeBand,
+      List<Long> starts) {
     this.rule = rule;
+    this.mayBeBand = mayBeBand;
     this.traffic = traffic;
     this.effect = effect;
     for (long start : starts) {
@@ -28,9 +35,14 @@ final class RuleTrials {
     }
   }
 
-  static RuleTrials run(WatchedTraffic traffic, Effect effect, List<Long> starts) {
+  static RuleTrials run(Suitability watcher, List<Long> starts) {
+    WatchedTraffic traffic = watcher.traffic();
     return new RuleTrials(
-        traffic.rule(), traffic, effect, starts.stream().filter(traffic::canStartAt).toList());
+        traffic.rule(),
+        traffic,
+        watcher.effect(),
+        watcher.mayBeBand(),
+        starts.stream().filter(traffic::canStartAt).toList());
   }
 
   /** Tries a variant at the same times, except those at which it fires without a fault. */
@@ -39,6 +51,7 @@ final class RuleTrials {
         variant,
         traffic,
         effect,
+        mayBeBand,
         starts().stream()
             .filter(
                 start -> variant.canStartAt(start) && variant.isQuietIn(variant.faultFrom(start)))
@@ -77,10 +90,22 @@ final class RuleTrials {
     return (double) (largest.size() - missed().size()) / largest.size();
   }
 
-  /** A smaller fault is tried only where the largest one fires the rule. */
+  boolean mayBeBand() {
+    return mayBeBand;
+  }
+
+  /** Whether a smaller fault fires the rule at a time when the largest does not. */
+  boolean missesByDesign() {
+    return missed().stream()
+        .anyMatch(
+            start -> effect.sizes().stream().anyMatch(size -> !alertsAt(start, size).isEmpty()));
+  }
+
+  /** Except for a band, a smaller fault is tried only where the largest one fires the rule. */
   List<AlertTransition> alertsAt(long startMillis, double size) {
     List<AlertTransition> alerts = largest.getOrDefault(startMillis, List.of());
-    return alerts.isEmpty() || size == effect.largest()
+    boolean mayFire = mayBeBand ? wasTriedAt(startMillis) : !alerts.isEmpty();
+    return !mayFire || size == effect.largest()
         ? alerts
         : rule.alertsIn(fault(size, startMillis)).orElse(List.of());
   }
@@ -121,18 +146,7 @@ final class RuleTrials {
 
   private FaultExample exampleOf(OverlaidFault fault) {
     History recorded = rule.requests().history();
-    History overlaid =
-        new History(
-            recorded.source(),
-            new FaultedSource(rule.requests(), fault),
-            recorded.range(),
-            recorded.settings(),
-            recorded.gaps(),
-            recorded.incomplete(),
-            recorded.missing(),
-            recorded.incidents(),
-            recorded.warnings(),
-            recorded.memory());
+    History overlaid = recorded.with(new FaultedSource(rule.requests(), fault), recorded.range());
     String description =
         "%s in %s, laid over the traffic of %s"
             .formatted(

@@ -5,6 +5,7 @@ import dev.skew.rehearse.tune.rule.Severity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * All rules that watch for one effect on one service.
@@ -50,22 +51,31 @@ record ServiceTrials(
 
   Overlay overlay() {
     List<Overlay.Trial> trials = new ArrayList<>();
-    int smallest = target.effect().sizes().size() / 2;
+    int guess = target.effect().sizes().size() / 2;
     for (long start :
         rules.stream().flatMap(each -> each.starts().stream()).distinct().sorted().toList()) {
-      List<AlertTransition> alerts = alertsAt(start, target.effect().largest());
-      AlertDelivery.Result result = delivery.of(alerts);
-      double delaySeconds =
-          alerts.isEmpty() ? Double.NaN : (alerts.get(0).atMillis() - start) / 1e3;
-      if (result == AlertDelivery.Result.PAGED) {
-        smallest = smallestThatPages(start, smallest);
-        trials.add(new Overlay.Trial(start, result, delaySeconds, smallest));
-      } else if (arePagingRulesTriedAt(start)) {
-        trials.add(new Overlay.Trial(start, result, delaySeconds, Overlay.NO_PAGE));
+      AlertDelivery.Delays delays = delaysAt(start, target.effect().largest());
+      if (delays.isPaged() || arePagingRulesTriedAt(start)) {
+        List<Integer> paging = sizesThatPage(start, delays.isPaged(), guess);
+        trials.add(new Overlay.Trial(start, delays, paging));
+        guess = paging.isEmpty() ? guess : paging.get(0);
       }
     }
     boolean isAssumed = rules.stream().anyMatch(each -> each.rule().isAssumed());
     return new Overlay(target.service(), target.effect(), trials, isComplete, isAssumed);
+  }
+
+  private List<Integer> sizesThatPage(long startMillis, boolean largestPages, int guess) {
+    List<Double> sizes = target.effect().sizes();
+    if (rules.stream().anyMatch(RuleTrials::mayBeBand)) {
+      return IntStream.range(0, sizes.size())
+          .filter(index -> pages(startMillis, sizes.get(index)))
+          .boxed()
+          .toList();
+    }
+    return largestPages
+        ? IntStream.range(smallestThatPages(startMillis, guess), sizes.size()).boxed().toList()
+        : List.of();
   }
 
   /** Searches from the index that was found at the previous start, which is usually right again. */
@@ -87,7 +97,11 @@ record ServiceTrials(
   }
 
   private boolean pages(long startMillis, double size) {
-    return delivery.of(alertsAt(startMillis, size)) == AlertDelivery.Result.PAGED;
+    return delaysAt(startMillis, size).isPaged();
+  }
+
+  private AlertDelivery.Delays delaysAt(long startMillis, double size) {
+    return delivery.of(startMillis, alertsAt(startMillis, size));
   }
 
   private List<AlertTransition> alertsAt(long startMillis, double size) {

@@ -1,5 +1,7 @@
 package dev.skew.alerts.overlay;
 
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.telemetry.Labels;
@@ -9,7 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether a rule watches for an effect: the largest fault must bring each of its conditions
- * closer to being true, except those that only require traffic.
+ * closer to being true, except those that only require traffic. A rule on a band of values must
+ * fire for some size instead.
  *
  * @param probes the start times at which the fault is tried
  */
@@ -18,7 +21,41 @@ record Suitability(WatchedTraffic traffic, Effect effect, List<Long> probes) {
   private static final double TOLERANCE = 1e-7;
 
   boolean holds() {
-    return !probes.isEmpty() && suits(traffic.rule().rule().expression());
+    return !probes.isEmpty()
+        && (suits(traffic.rule().rule().expression()) || (mayBeBand() && firesAtSomeSize()));
+  }
+
+  /** Whether a fault may be too large for the rule, as for the lower of two severity tiers. */
+  boolean mayBeBand() {
+    return effect.sizes().size() > 1 && mayBeBand(traffic.rule().rule().expression());
+  }
+
+  private boolean mayBeBand(Expr condition) {
+    if (limitsIn(condition) < 2) {
+      return false;
+    }
+    if (ExprTrees.stripParens(condition) instanceof Expr.Binary set && set.operator().isSet()) {
+      return mayBeBand(set.left()) || mayBeBand(set.right()) || !suits(set);
+    }
+    return true;
+  }
+
+  /** Counts the comparisons of values that the effect changes, also in recording rules. */
+  private long limitsIn(Expr condition) {
+    Stream<Expr> recorded =
+        traffic.rule().requests().reads().recordingsOf(condition).stream().map(Rule::expression);
+    return Stream.concat(Stream.of(condition), recorded)
+        .flatMap(each -> ExprTrees.walk(each, Expr.Binary.class))
+        .filter(
+            each ->
+                each.operator().isComparison() && readsOf(each).stream().anyMatch(this::seesEffect))
+        .count();
+  }
+
+  private boolean firesAtSomeSize() {
+    return probes.stream()
+        .flatMap(start -> effect.sizes().stream().map(size -> traffic.fault(effect, size, start)))
+        .anyMatch(traffic.rule()::firesIn);
   }
 
   private boolean suits(Expr condition) {

@@ -25,12 +25,15 @@ record HistoryGate(HistoryStudy study, Gate gate) {
   }
 
   private Requirement.RequirementResult withFault(Requirement requirement, Overlay overlay) {
-    int detected = counted(requirement, overlay.fired(), overlay.notified(), overlay.paged());
+    List<Double> delays =
+        counted(
+            requirement,
+            overlay.secondsToFire(),
+            overlay.secondsToNotify(),
+            overlay.secondsToPage());
     Requirement.RequirementResult result =
-        requirement.evaluate(
-            overlay.name(),
-            detection(overlay.delaySeconds().subList(0, detected), overlay.trials()));
-    if (detected == overlay.trials()) {
+        requirement.evaluate(overlay.name(), detection(delays, overlay.trials()));
+    if (delays.size() == overlay.trials()) {
       return result;
     }
     return result.isMet() || overlay.isComplete()

@@ -45,7 +45,7 @@ final class HistoryJson {
     json.putObject("recorded", history.recorded(), HistoryJson::tally)
         .put("heldOut", rule.proposal().map(Proposal::isHeldOut).orElse(null))
         .putObjects("options", history.options(), (fields, each) -> option(fields, each, rule))
-        .put("charts", history.charts());
+        .put("charts", history.charts(rule.proposal()));
   }
 
   private static void option(JsonObject json, RuleOption option, RuleTuning rule) {

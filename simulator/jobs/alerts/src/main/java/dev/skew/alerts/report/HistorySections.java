@@ -6,6 +6,7 @@ import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.alerts.backtest.TimeText;
 import dev.skew.alerts.overlay.Overlay;
+import dev.skew.alerts.overlay.RuleResponse;
 import dev.skew.alerts.threshold.HistoryStudy;
 import dev.skew.alerts.threshold.ProbableIncident;
 import dev.skew.alerts.threshold.RuleHistory;
@@ -35,6 +36,17 @@ record HistorySections(Tuning tuning, HistoryStudy study, TuneVerdicts verdicts)
     lines.add(
         "On %s of history, all rules together: %s."
             .formatted(TimeText.duration(study.history().range().millis()), study.fired().text()));
+    List<String> blind =
+        study.rules().stream()
+            .filter(each -> each.response().filter(RuleResponse::isBlind).isPresent())
+            .map(each -> each.result().rule().name())
+            .distinct()
+            .toList();
+    if (!blind.isEmpty()) {
+      lines.add(
+          "Blind to a fault on the recorded traffic, even if a simulated one pages: %s."
+              .formatted(Listing.of(blind, MAX_NAMES)));
+    }
     long uncounted =
         study.history().incidents().list().stream()
             .filter(each -> !each.isMaintenance() && !study.incidents().contains(each))
@@ -57,7 +69,7 @@ record HistorySections(Tuning tuning, HistoryStudy study, TuneVerdicts verdicts)
     all.add(faults);
     for (Overlay each : study.overlays()) {
       faults.addParagraph(each.summary());
-      if (verdicts.isDetailed() || (each.paged() > 0 && each.paged() < each.trials())) {
+      if (verdicts.isDetailed() || (each.hasPage() && each.paged() < each.trials())) {
         all.add(byHour(each));
       }
     }
@@ -66,11 +78,12 @@ record HistorySections(Tuning tuning, HistoryStudy study, TuneVerdicts verdicts)
 
   /** The name of the service is the user's text, and so stays out of the title. */
   private static TuneSection byHour(Overlay overlay) {
+    String others = overlay.isComplete() ? "" : " Rules that were not tried may page too.";
     return new TuneSection(
         "The smallest failure that pages",
         overlay.columns(),
         overlay.rows(),
-        List.of("For " + overlay.name() + ". A dash marks an hour that was not tried."),
+        List.of("For " + overlay.name() + ". A dash marks an hour that was not tried." + others),
         List.of());
   }
 

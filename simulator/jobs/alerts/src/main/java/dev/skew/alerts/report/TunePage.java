@@ -64,7 +64,7 @@ final class TunePage {
     return new RuleCharts(
         rule.name(),
         rule.history().stream()
-            .flatMap(history -> history.charts().stream())
+            .flatMap(history -> history.charts(rule.proposal()).stream())
             .map(ThresholdPlot::of)
             .toList());
   }

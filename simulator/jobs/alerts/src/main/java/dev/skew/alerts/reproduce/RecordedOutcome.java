@@ -81,18 +81,7 @@ record RecordedOutcome(
             whole.series().select(matchers, fromMillis, toMillis).stream()
                 .<Series>map(each -> new Excerpt.Clipped(each, times))
                 .toList();
-    History part =
-        new History(
-            whole.source(),
-            clipped,
-            range,
-            whole.settings(),
-            whole.gaps(),
-            whole.incomplete(),
-            whole.missing(),
-            whole.incidents(),
-            whole.warnings(),
-            whole.memory());
+    History part = whole.with(clipped, range);
     return Backtest.run(part, inputs.groups(), each -> List.of(), each -> {});
   }
 }

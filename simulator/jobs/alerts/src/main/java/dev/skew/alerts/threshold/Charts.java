@@ -15,19 +15,23 @@ import java.util.stream.Stream;
 record Charts(
     RuleContext context,
     Optional<Threshold> threshold,
-    Sweep.Setting current,
-    Optional<Sweep.Setting> recommended) {
+    Trial current,
+    Optional<Trial> recommended) {
 
   private static final int MAX_MARKS = 60;
 
   /** One for the rule as it is, and one more if the recommendation has another form. */
   List<ThresholdChart> all() {
-    return Stream.concat(Stream.of(current), recommended.stream())
-        .map(Sweep.Setting::sweep)
+    return evaluated()
+        .map(each -> each.setting().sweep())
         .distinct()
         .filter(each -> each.ladder().profile().series() > 0)
         .map(this::of)
         .toList();
+  }
+
+  private Stream<Trial> evaluated() {
+    return Stream.concat(Stream.of(current), recommended.stream());
   }
 
   private ThresholdChart of(Sweep sweep) {
@@ -59,8 +63,8 @@ record Charts(
         rungs.stream().map(Ladder.Rung::threshold).toList(),
         rungs.stream().map(each -> PromqlEngine.format(each.expression())).toList(),
         sweep.durations().stream().map(millis -> millis / 1000.0).toList(),
-        position(current, sweep).orElse(null),
-        recommended.flatMap(each -> position(each, sweep)).orElse(null),
+        position(current.setting(), sweep).orElse(null),
+        recommended.flatMap(each -> position(each.setting(), sweep)).orElse(null),
         List.copyOf(outcomes.keySet()),
         outcomeOf);
   }
@@ -81,12 +85,17 @@ record Charts(
         : Optional.empty();
   }
 
-  private static ThresholdChart.Outcome outcome(Sweep.Setting setting) {
-    Tally tally = setting.card().whole();
+  /** A sweep is approximate, so a setting that the rule engine evaluated shows that result. */
+  private ThresholdChart.Outcome outcome(Sweep.Setting setting) {
+    Scorecard card =
+        evaluated()
+            .filter(each -> each.setting().equals(setting))
+            .map(Trial::card)
+            .findFirst()
+            .orElse(setting.card());
+    Tally tally = card.whole();
     int[] buckets =
-        setting
-            .card()
-            .falsePageTimes()
+        card.falsePageTimes()
             .mapToInt(setting.sweep().ladder().profile()::bucketOf)
             .distinct()
             .toArray();
@@ -97,7 +106,7 @@ record Charts(
             .toList(),
         tally.caught() == 0 ? null : tally.medianSeconds(),
         tally.falsePages(),
-        Math.rint(100 * tally.falsePagesPerWeek()) / 100,
+        tally.falsePagesPerWeek(),
         IntStream.range(0, marks).mapToObj(i -> buckets[i * buckets.length / marks]).toList());
   }
 }

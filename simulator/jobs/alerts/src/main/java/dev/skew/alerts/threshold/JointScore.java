@@ -1,19 +1,15 @@
 package dev.skew.alerts.threshold;
 
 import dev.skew.alerts.backtest.Backtest;
-import dev.skew.alerts.backtest.BacktestDelivery;
 import dev.skew.alerts.backtest.Firing;
 import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.RuleResult;
-import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.observe.pager.Page;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
@@ -26,10 +22,12 @@ final class JointScore {
   private final RuleSet ruleSet;
   private final List<RuleContext> rules;
   private final Scoring scoring;
+  private final List<Page> notifications;
 
   JointScore(Backtest backtest, RuleSet ruleSet, List<RuleContext> all) {
     this.backtest = backtest;
     this.ruleSet = ruleSet;
+    this.notifications = backtest.notifications(ruleSet.routing());
     this.rules =
         all.stream()
             .filter(
@@ -46,7 +44,7 @@ final class JointScore {
   }
 
   Tally fired() {
-    return tally(RuleResult::firings);
+    return tally(RuleResult::firings, result -> FalsePages.of(backtest.history(), result));
   }
 
   Tally notified() {
@@ -59,49 +57,21 @@ final class JointScore {
   }
 
   private Tally delivered(BiPredicate<String, Labels> counts) {
-    Map<Labels, NavigableSet<Long>> times =
-        BacktestDelivery.notificationTimes(backtest.notifications(ruleSet.routing()), counts);
-    return tally(
-        result ->
-            ruleSet.unsent().containsKey(result.rule().name())
-                ? List.of()
-                : result.firings().stream()
-                    .flatMap(each -> fromDelivery(each, times).stream())
-                    .toList());
+    DeliveredAlerts alerts = new DeliveredAlerts(backtest, ruleSet, notifications, counts);
+    return tally(alerts::firingsOf, alerts::falsePagesOf);
   }
 
-  /** The part of a firing after its first notification; empty if it had none. */
-  private Optional<Firing> fromDelivery(Firing firing, Map<Labels, NavigableSet<Long>> times) {
-    TimeRange range = firing.range();
-    return Optional.ofNullable(times.get(backtest.withExternalLabels(firing.labels())))
-        .map(each -> each.ceiling(range.fromMillis()))
-        .filter(at -> at <= range.toMillis())
-        .map(
-            at ->
-                new Firing(
-                    firing.labels(),
-                    new TimeRange(at, range.toMillis()),
-                    firing.wasAlreadyFiring(),
-                    firing.end(),
-                    firing.value(),
-                    Map.of(),
-                    firing.isExcluded()));
-  }
-
-  private Tally tally(Function<RuleResult, List<Firing>> counted) {
+  private Tally tally(
+      Function<RuleResult, List<Firing>> firings, Function<RuleResult, FalsePages> noise) {
     Scorecard all = new Scorecard(scoring);
-    int falsePages = 0;
-    double perWeek = 0;
-    for (RuleContext each : rules) {
-      List<Firing> firings = counted.apply(each.result());
-      all.addAll(each.rule(), firings);
-      Tally own = each.tally(each.exposure(), firings);
-      falsePages += own.falsePages();
-      perWeek += own.falsePagesPerWeek();
-    }
+    rules.forEach(each -> all.addAll(each.rule(), firings.apply(each.result())));
     Tally joint = all.whole();
-    // The rates add up, so that a new metric is not diluted by the time before it.
-    double weeks = falsePages == 0 ? joint.weeks() : falsePages / perWeek;
-    return new Tally(joint.incidents(), joint.catches(), falsePages, weeks);
+    List<FalsePages> pages = rules.stream().map(RuleContext::result).map(noise).toList();
+    long millis = FalsePages.jointExposureMillis(pages).orElse(scoring.tested().millis());
+    return new Tally(
+        joint.incidents(),
+        joint.catches(),
+        pages.stream().mapToInt(each -> each.times().size()).sum(),
+        (double) millis / Scorecard.WEEK_MILLIS);
   }
 }

@@ -11,12 +11,11 @@ final class OverlayVerdict {
   private OverlayVerdict() {}
 
   static Verdict of(Verdict recorded, RuleResponse response) {
-    boolean isBlind =
-        response.reach() != RuleResponse.Reach.ALWAYS && !response.isCoveredByOthers();
+
     List<Verdict.Detected> detected = new ArrayList<>(recorded.detected());
     List<String> missed = new ArrayList<>(recorded.missed());
     Verdict.Kind kind = Verdict.Kind.NOT_REACHED;
-    if (isBlind) {
+    if (response.isBlind()) {
       kind = Verdict.Kind.MISSED;
       missed.add(response.fault());
     } else if (response.firedShare() > 0) {

@@ -9,7 +9,11 @@ import java.util.List;
  * @param caveats what it costs, and what it rests on
  */
 public record Proposal(
-    RuleOption option, boolean isHeldOut, List<String> caveats, List<Moment> moments) {
+    RuleOption option,
+    boolean isHeldOut,
+    List<String> caveats,
+    List<ThresholdChart> charts,
+    List<Moment> moments) {
 
   /** The result of a setting in the period on which this proposal is judged. */
   public Tally reported(RuleOption setting) {

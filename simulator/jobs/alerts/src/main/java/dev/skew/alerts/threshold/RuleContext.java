@@ -10,7 +10,6 @@ import dev.skew.alerts.context.JobObserver;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.telemetry.Labels;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,8 +20,6 @@ record RuleContext(
     Periods periods,
     SearchPolicy policy,
     JobObserver observer) {
-
-  private static final long STEADY_MILLIS = Duration.ofHours(12).toMillis();
 
   Rule.Alerting rule() {
     return result.rule();
@@ -48,17 +45,8 @@ record RuleContext(
     return Scoring.of(history(), tested, incident -> alerts.stream().anyMatch(incident::concerns));
   }
 
-  /**
-   * The time in which its pages are counted. A series that exists only now and then, as for a
-   * failure, was quiet for the rest of the history.
-   */
   TimeRanges exposure() {
-    TimeRanges tested = result.tested();
-    TimeRanges running = history().recordedTimes();
-    boolean isSteady =
-        tested.millis() >= Math.min(STEADY_MILLIS, running.millis() / 2)
-            && 2 * tested.millis() >= running.intersect(tested.coalesce(Long.MAX_VALUE)).millis();
-    return isSteady || tested.isEmpty() ? tested : running;
+    return FalsePages.exposure(history(), result);
   }
 
   /** The result of the rule as it is. */

@@ -39,7 +39,12 @@ public record RuleHistory(
       List<String> notes,
       List<ProbableIncident> probableIncidents,
       List<ThresholdChart> charts,
-      List<Moment> moments) {}
+      List<Moment> moments) {
+    static SearchResult withoutAdvice(double usualValue) {
+      return new SearchResult(
+          usualValue, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+    }
+  }
 
   public boolean isTested() {
     return !result.tested().isEmpty() || response.isPresent();
@@ -70,8 +75,9 @@ public record RuleHistory(
     return search.map(SearchResult::notes).orElse(List.of());
   }
 
-  public List<ThresholdChart> charts() {
-    return search.map(SearchResult::charts).orElse(List.of());
+  /** Marks only the proposal that was taken, which other tiers or the simulation can prevent. */
+  public List<ThresholdChart> charts(Optional<Proposal> taken) {
+    return taken.map(Proposal::charts).or(() -> search.map(SearchResult::charts)).orElse(List.of());
   }
 
   /** The moments of a proposal; for any other version, those of the rule as it is. */

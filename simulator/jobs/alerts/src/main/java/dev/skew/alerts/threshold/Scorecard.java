@@ -23,9 +23,9 @@ final class Scorecard {
   private static final long GROUP_MILLIS = Duration.ofMinutes(5).toMillis();
 
   /** Alertmanager's default repeat interval. */
-  private static final long REPEAT_MILLIS = Duration.ofHours(4).toMillis();
+  static final long REPEAT_MILLIS = Duration.ofHours(4).toMillis();
 
-  private static final double WEEK_MILLIS = 7 * 86_400_000.0;
+  static final double WEEK_MILLIS = 7 * 86_400_000.0;
   private static final long NEVER = Long.MAX_VALUE;
 
   private final Scoring scoring;
@@ -141,6 +141,8 @@ final class Scorecard {
   }
 
   LongStream falsePageTimes() {
-    return falsePages.stream().mapToLong(group -> range.fromMillis() + group * GROUP_MILLIS);
+    return falsePages.stream()
+        .mapToLong(group -> range.fromMillis() + group * GROUP_MILLIS)
+        .filter(at -> at < range.toMillis());
   }
 }

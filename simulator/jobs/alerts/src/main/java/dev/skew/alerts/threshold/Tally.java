@@ -4,6 +4,7 @@ import dev.skew.alerts.backtest.ListedIncident;
 import dev.skew.alerts.backtest.TimeText;
 import dev.skew.rehearse.meter.Sentences;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * What alerts achieved in a period.
@@ -65,8 +66,12 @@ public record Tally(int incidents, List<Catch> catches, int falsePages, double w
             pages);
   }
 
+  /** As precise as the rates of simulated runs, which a report shows beside it. */
   public String rateText() {
-    return RoundNumbers.text(falsePagesPerWeek(), 2);
+    double rate = falsePagesPerWeek();
+    return rate >= 10
+        ? String.format(Locale.ROOT, "%,.0f", rate)
+        : RoundNumbers.text(rate, rate < 1 ? 1 : 2);
   }
 
   public String delayText() {

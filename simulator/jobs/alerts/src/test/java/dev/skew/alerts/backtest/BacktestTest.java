@@ -212,7 +212,7 @@ class BacktestTest {
 
     assertThat(minutes(result.incidentFirings())).containsExactly("120-140");
     assertThat(minutes(result.falsePositives())).containsExactly("200-203");
-    assertThat(result.evidenceMillis()).isEqualTo(180 * MINUTE);
+    assertThat(result.evidence().millis()).isEqualTo(180 * MINUTE);
     assertThat(result("alert: Always, expr: x >= 0").falsePositives()).hasSize(1);
   }
 

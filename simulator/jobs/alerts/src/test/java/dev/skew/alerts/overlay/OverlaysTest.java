@@ -282,4 +282,51 @@ class OverlaysTest {
         .singleElement()
         .matches(firing -> TimeRanges.of(example.range()).contains(firing.range().fromMillis()));
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        RATIO + " > 0.03 and " + RATIO + " < 0.15",
+        RATIO + " > 0.03 unless " + RATIO + " > 0.15",
+        RATIO + " > 0.03 < 0.15",
+        RATIO + " < 0.15 > 0.03",
+        "low:ratio > 0.03"
+      })
+  void aBandPagesForItsOwnSizesAndIsNotBlamedForLargerOnes(String band) throws Exception {
+    Tried tried =
+        new Traffic(120)
+            .counter(OK, minute -> 600)
+            .overlay("record: 'low:ratio', expr: \"" + RATIO + " < 0.15\"", alert(band));
+
+    assertThat(tried.overlay().rows().get(0)).startsWith("00:00-02:00", "5%");
+    assertThat(tried.overlay().summary())
+        .contains("a total outage pages nobody", "a smaller fault can page");
+    assertThat(tried.response(0)).isEmpty();
+  }
+
+  @Test
+  void theSummaryDoesNotHideAGapAboveABand() throws Exception {
+    Overlay overlay =
+        new Traffic(120)
+            .histogram("http_request_duration_seconds", 1)
+            .overlay(alert(MEAN + " > 0.3 < 0.5"), alert(MEAN + " > 8"))
+            .overlay();
+
+    assertThat(overlay.rows().get(0)).startsWith("00:00-02:00", "0.25s");
+    assertThat(overlay.summary()).contains("a slowdown by 10s pages at every time");
+  }
+
+  @Test
+  void eachStageOfDeliveryHasItsOwnDelay() throws Exception {
+    Overlay overlay =
+        new Traffic(120)
+            .counter(OK, minute -> 600)
+            .counter(FAILED, minute -> 0)
+            .overlay(alert(RATIO + " > 0.1", "warning"), alert(RATIO + " > 0.9"))
+            .overlay();
+
+    assertThat(overlay.secondsToFire()).containsOnly(120.0);
+    assertThat(overlay.secondsToNotify()).containsOnly(150.0);
+    assertThat(overlay.secondsToPage()).containsOnly(330.0);
+  }
 }

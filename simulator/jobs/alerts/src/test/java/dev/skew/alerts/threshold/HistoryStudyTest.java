@@ -9,9 +9,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.alerts.PressHistory;
+import dev.skew.alerts.TestCaller;
+import dev.skew.alerts.backtest.Backtest;
+import dev.skew.alerts.backtest.EvaluationSettings;
+import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.backtest.MemoryLimit;
+import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.history.HistoryRequest;
 import dev.skew.alerts.verdict.Verdict;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.TimeSeriesStore;
+import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
@@ -269,5 +279,96 @@ class HistoryStudyTest {
 
     assertThat(rule.proposals().get(0).caveats())
         .anyMatch(each -> each.contains("only on recovery"));
+  }
+
+  @Test
+  void noBudgetExcusesARuleThatAlwaysFires() throws BadFileException {
+    policy = policy.withBudget("100/day");
+
+    assertThat(study("x > 10", m -> 20).verdict().kind()).isEqualTo(Verdict.Kind.ALWAYS_FIRES);
+  }
+
+  @Test
+  void tiersAreNotComparedWithAnEarlierLevel() throws BadFileException {
+    PressHistory history =
+        new PressHistory()
+            .with("x", m -> 500 + 200 * Math.sin(m / 370.0) + (isIncident(m) ? 60 : 0));
+    String warning = "alert: A, expr: x > 900, labels: {severity: warning}";
+    String critical = "alert: A, expr: x > 990, labels: {severity: critical}";
+
+    assertThat(proposed(study(history, warning)).label()).contains("the mean of");
+    assertThat(study(history, warning, critical).options())
+        .isNotEmpty()
+        .allMatch(each -> each.label().matches("> [\\d.]+"));
+  }
+
+  @Test
+  void aSilentTestForAStateIsConcernedByIncidentsOfTheSeriesThatItReads() throws BadFileException {
+    incidents = List.of(INCIDENTS.get(0) + " {team=\"a\"}", INCIDENTS.get(1) + " {team=\"b\"}");
+
+    assertThat(study("x == 0", m -> 1).whole().text()).startsWith("0 of 1 incident");
+  }
+
+  @Test
+  void withTooManySeriesOnlyNoiseIsCertain() throws BadFileException {
+    RuleSet rules = Studies.rules("alert: Noisy, expr: 'x > 100'", "alert: Quiet, expr: 'x > 500'");
+    TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
+    for (int pod = 0; pod < 300; pod++) {
+      for (int minute = 0; minute <= 10; minute++) {
+        store.add(
+            Labels.of(Labels.NAME, "x", "pod", "p" + pod),
+            60_000L * minute,
+            pod == 0 && minute == 5 ? 200 : 20);
+      }
+    }
+    History history =
+        History.ofDump(
+            "dump",
+            store,
+            new TimeRange(0, 600_000),
+            EvaluationSettings.DEFAULT,
+            new MemoryLimit(2_000_000, 0));
+    Backtest backtest = Backtest.run(history, rules.groups(), rule -> List.of(), rule -> {});
+
+    assertThat(Studies.of(rules, policy, new TestCaller()).withAdvice(backtest, rules).rules())
+        .allMatch(
+            each ->
+                each.verdict().reason().contains("too many series") && each.proposals().isEmpty())
+        .map(each -> each.verdict().kind())
+        .containsExactly(Verdict.Kind.NOISY, Verdict.Kind.NOT_TESTED);
+  }
+
+  @Test
+  void anEarlierVersionIsSearchedOnlyWhereItsVerdictNeedsIt() throws BadFileException {
+    HistoryRequest request =
+        new PressHistory()
+            .with("x", m -> isIncident(m) ? 60 : 20)
+            .with("z", m -> isIncident(m) ? 60 : 20)
+            .request(incidents);
+    String same = "alert: Same, expr: x > 90, labels: {severity: critical}";
+    String reader = "alert: Reader, expr: y > 90, labels: {severity: critical}";
+    RuleSet current = Studies.rules("record: y, expr: x * 2", same, reader);
+    RuleSet old =
+        Studies.rules(
+            "record: y, expr: x",
+            same,
+            reader,
+            "alert: Good, expr: z > 40, labels: {severity: info}");
+    TestCaller caller = new TestCaller();
+    HistoryStudies studies = Studies.of(current, policy, caller);
+    studies.withAdvice(Studies.backtest(current, request), current);
+    caller.activities.clear();
+
+    List<RuleHistory> judged = studies.withoutAdvice(Studies.backtest(old, request), old).rules();
+
+    assertThat(caller.activities)
+        .filteredOn(each -> each.startsWith("trying"))
+        .containsExactly("trying settings on the history: Reader");
+    assertThat(judged)
+        .map(each -> each.verdict().kind())
+        .containsExactly(Verdict.Kind.MISSED, Verdict.Kind.MISSED, Verdict.Kind.DETECTS);
+    assertThat(judged)
+        .map(RuleHistory::verdict)
+        .isEqualTo(Studies.study(old, request, policy).stream().map(RuleHistory::verdict).toList());
   }
 }

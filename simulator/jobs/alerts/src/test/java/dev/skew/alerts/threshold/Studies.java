@@ -3,6 +3,7 @@ package dev.skew.alerts.threshold;
 import dev.skew.alerts.TestCaller;
 import dev.skew.alerts.backtest.Backtest;
 import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.context.JobObserver;
 import dev.skew.alerts.history.HistoryReader;
 import dev.skew.alerts.history.HistoryRequest;
 import dev.skew.kernel.text.BadFileException;
@@ -15,12 +16,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Studies rules on a history without planning a simulation. */
-final class Studies {
+public final class Studies {
 
   private Studies() {}
 
   /** Each rule is the inside of a YAML flow mapping. */
-  static RuleSet rules(String... rules) throws BadFileException {
+  public static RuleSet rules(String... rules) throws BadFileException {
     String text =
         "groups:\n- name: g\n  interval: 1m\n  rules:\n  - {"
             + String.join("}\n  - {", rules)
@@ -39,13 +40,17 @@ final class Studies {
         rule -> {});
   }
 
+  public static HistoryStudy study(RuleSet rules, HistoryRequest request) {
+    return of(rules, SearchPolicy.DEFAULT, new TestCaller())
+        .withAdvice(backtest(rules, request), rules);
+  }
+
   static List<RuleHistory> study(RuleSet rules, HistoryRequest request, SearchPolicy policy) {
-    return HistoryStudy.of(
-            backtest(rules, request),
-            rules,
-            Adoption.asWritten(rules.groups(), MonitoringProfile.DEFAULT),
-            policy,
-            new TestCaller())
-        .rules();
+    return of(rules, policy, new TestCaller()).withAdvice(backtest(rules, request), rules).rules();
+  }
+
+  static HistoryStudies of(RuleSet rules, SearchPolicy policy, JobObserver observer) {
+    return new HistoryStudies(
+        Adoption.asWritten(rules.groups(), MonitoringProfile.DEFAULT), policy, observer);
   }
 }

@@ -121,6 +121,48 @@ class BacktestPrometheusIT {
     assertAConfiguredSourceGives((ObjectNode) JSON.readTree(answer.out()));
   }
 
+  @Test
+  void aTuningDownloadsTheSuccessesThatItsRuleDoesNotSelect() throws Exception {
+    RealTools.require("promtool");
+    long start = Instant.parse("2024-01-01T00:00:00Z").getEpochSecond();
+    StringBuilder dump = new StringBuilder();
+    for (int minute = 0; minute < 120; minute++) {
+      dump.append(
+          "http_requests_total{job=\"web\",status=\"200\"} %s %s\n"
+              .formatted(60 * minute, start + 60L * minute));
+    }
+    Path file = Files.writeString(directory.resolve("dump.om"), dump + "# EOF\n");
+    RealTools.promtool(
+        "tsdb", "create-blocks-from", "openmetrics", file, directory.resolve("data"));
+    start("{}", "{}");
+    String errors = "sum(rate(http_requests_total{job='web',status=~'5..'}[5m])) > 0.3";
+    Path rules =
+        Files.writeString(
+            directory.resolve("rules.yml"),
+            "groups: [{name: g, rules: [{alert: Errors, expr: \"%s\", labels: {severity: page}}]}]"
+                .formatted(errors));
+    Path scenario =
+        Files.writeString(
+            directory.resolve("small.yaml"),
+            "{name: small, duration: 1m, topology: {nodes: [{role: etcd}]}, timeline: [{at: 30s, fault: chaos node crash --nodes 1}]}");
+
+    Terminal.Answer answer =
+        Terminal.real()
+            .type(
+                "tune",
+                rules.toString(),
+                "--scenario=" + scenario,
+                "--seeds=1..2",
+                "--routine=off",
+                "--prometheus=http://" + address + "/prom",
+                "--from=" + start,
+                "--to=" + (start + 7140));
+
+    assertThat(answer.out())
+        .as(answer.err())
+        .contains("In web, an error rate of 50% pages at every time tried.");
+  }
+
   private void assertAConfiguredSourceGives(ObjectNode expected) throws Exception {
     String settings =
         """
