@@ -148,11 +148,16 @@ public record FailureReader(
     return Stream.concat(urgent, alike).findFirst().map(names::get);
   }
 
+  /** The indexes of the rules that fire in an idle run, a routine event or the history. */
   private Set<Integer> firingWithoutFault(int set) {
     return outcomes.stream()
         .filter(each -> each.fault().isEmpty())
-        .flatMap(each -> each.results().get(set).alerts().stream())
-        .map(RaisedAlert::rule)
+        .map(each -> each.results().get(set).rules())
+        .flatMap(
+            rules ->
+                IntStream.range(0, rules.size())
+                    .filter(i -> !rules.get(i).alarms().isEmpty())
+                    .boxed())
         .collect(Collectors.toSet());
   }
 

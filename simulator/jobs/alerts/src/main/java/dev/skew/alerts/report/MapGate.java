@@ -91,7 +91,7 @@ record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
               && gap.harm().share() <= requirement.bound();
       if (!isTolerated) {
         String problem =
-            pagesOnAssumption(gap) ? "pages only on assumed bindings" : "does not page";
+            pagesOnAssumption(gap) ? "pages only on assumed bindings or traffic" : "does not page";
         lines.add(gap.name() + " " + problem);
       }
     }

@@ -39,12 +39,25 @@ public record Noise(String scenario, String event, int firings, int runs, double
       if (outcome.fault().isEmpty() && millis > 0) {
         List<FiringPeriod> alarms =
             alarmSources.stream().flatMap(each -> each.in(outcome).stream()).toList();
-        for (Noise each : of(outcome, alarms, millis)) {
+        boolean isRecorded = outcome.trial().isEmpty() && !alarms.isEmpty();
+        long exposure =
+            isRecorded ? Math.round(alarms.size() / alarmsPerMilli(outcome, alarmSources)) : millis;
+        for (Noise each : of(outcome, alarms, exposure)) {
           sources.merge(List.of(each.scenario, each.event), each, Noise::plus);
         }
       }
     }
     return sources.values().stream().filter(each -> each.weeks > 0).toList();
+  }
+
+  /**
+   * Rules can have history for different periods, so their rates are added instead of their counts.
+   */
+  private static double alarmsPerMilli(TrialOutcome history, List<AlarmSource> sources) {
+    return sources.stream()
+        .mapToDouble(
+            each -> (double) each.in(history).size() / Math.max(1, each.observedMillis(history)))
+        .sum();
   }
 
   /** A condition that was true before a routine event started is not caused by it. */

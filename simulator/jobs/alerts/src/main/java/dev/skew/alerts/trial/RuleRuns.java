@@ -184,7 +184,8 @@ public record RuleRuns(
 
   /** The alarms of the rule as written, without those of the cluster's start. */
   public List<FiringPeriod> alarms(TrialOutcome outcome) {
-    return credit == Credit.NONE ? List.of() : afterStartup(outcome, in(outcome).alarms());
+    boolean isVoid = credit == Credit.NONE && outcome.trial().isPresent();
+    return isVoid ? List.of() : afterStartup(outcome, in(outcome).alarms());
   }
 
   private List<FiringPeriod> alarms(List<Episode> episodes, Rule.Alerting variant) {
