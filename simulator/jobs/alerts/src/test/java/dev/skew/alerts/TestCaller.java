@@ -18,6 +18,7 @@ public final class TestCaller implements JobObserver {
   public final List<String> activities = new CopyOnWriteArrayList<>();
   final AtomicInteger simulations = new AtomicInteger();
   volatile boolean cancels;
+  volatile boolean interrupts;
 
   public JobContext context() {
     return context(Workers.CALLER);
@@ -46,6 +47,11 @@ public final class TestCaller implements JobObserver {
   @Override
   public void warn(Object message) {
     messages.add("warning: " + message);
+  }
+
+  @Override
+  public boolean isInterrupted() {
+    return interrupts;
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
+import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.Packed;
 import dev.skew.rehearse.monitor.RunCoverage;
@@ -23,7 +24,6 @@ import dev.skew.rehearse.tune.Plans;
 import dev.skew.rehearse.tune.Tunings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class RunCacheIT {
@@ -45,21 +46,9 @@ class RunCacheIT {
 
   private static final String DOWN = "{alert: Down, expr: up < 1}";
 
-  private final Map<String, byte[]> entries = new HashMap<>();
+  private final MemoryCache cache = new MemoryCache();
+  private final Map<String, byte[]> entries = cache.entries;
   private int simulated;
-
-  private final RunCache cache =
-      new RunCache() {
-        @Override
-        public Optional<byte[]> read(String key) {
-          return Optional.ofNullable(entries.get(key));
-        }
-
-        @Override
-        public void write(String key, byte[] entry) {
-          entries.put(key, entry);
-        }
-      };
 
   @Test
   void aStoredRunHasTheSameOutcome() {
@@ -73,6 +62,41 @@ class RunCacheIT {
     assertThat(warm.requests().between(40_000, 190_000))
         .isEqualTo(cold.requests().between(40_000, 190_000))
         .matches(count -> count.failed() > 0 && count.total() > count.failed());
+  }
+
+  @Test
+  void anEditEvaluatesOnlyTheAlertsThatDependOnIt() {
+    TuningTrial trial = trial(SCENARIO, 1);
+    String reader = "{alert: Reader, expr: r < 1, annotations: {value: '{{ $value }}'}}";
+    run(trial, "{record: r, expr: etcd_server_has_leader}", reader, DOWN);
+    CacheEntry entry = CacheEntry.read(entries.values().iterator().next());
+    String[] edited = {"{record: r, expr: etcd_server_has_leader - 1}", reader, DOWN};
+    RuleEvaluator evaluator = evaluator(edited);
+    RunTelemetry stored = entry.run(trial, evaluator::reads).orElseThrow().telemetry();
+
+    Set<String> read = new HashSet<>();
+    UnaryOperator<SeriesSource> noting =
+        source ->
+            (matchers, from, to) -> {
+              List<Series> found = source.select(matchers, from, to);
+              found.forEach(each -> read.add(each.labels().metric()));
+              return found;
+            };
+    long start = stored.startMillis();
+    RunSeries series =
+        new RunSeries(
+            stored.hindsight(evaluator.ruleSet().groups(), noting),
+            stored.series(),
+            Map.of(),
+            start,
+            start,
+            start + 180_000);
+    TrialOutcome.RuleSetResult result =
+        evaluator.evaluate(rule -> false, view -> series, entry.behaviors());
+
+    assertThat(read).containsExactly("etcd_server_has_leader");
+    entries.clear();
+    assertThat(run(trial, edited).results()).containsExactly(result);
   }
 
   @Test

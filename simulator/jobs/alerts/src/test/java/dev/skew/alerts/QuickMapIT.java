@@ -1,0 +1,137 @@
+package dev.skew.alerts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.alerts.report.TuneReport;
+import dev.skew.alerts.trial.RemoteRuns;
+import dev.skew.alerts.trial.RunCache;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.simulation.Simulation;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class QuickMapIT {
+
+  private static final String OUTAGE = "app-outage-web";
+
+  private final SmallSite site;
+
+  QuickMapIT(@TempDir Path directory) throws IOException {
+    site = new SmallSite(directory);
+  }
+
+  @Test
+  void aSlowAlertPagesWhenItWouldInAWholeRun() throws IOException {
+    site.rules(SmallSite.ERRORS.formatted(0.1, "15m"));
+
+    JsonNode quick = site.failure(OUTAGE);
+    JsonNode whole = MapReports.failure(site.map(OUTAGE).exhaustive().json(), OUTAGE);
+
+    assertThat(quick.get("simulatedSeconds").asInt()).isLessThan(240);
+    assertThat(quick.get("runs").asInt()).isEqualTo(1);
+    assertThat(whole.get("runs").asInt()).isEqualTo(2);
+    assertThat(whole.get("simulatedSeconds")).isEqualTo(quick.get("seconds"));
+    assertThat(quick.get("harm")).isEqualTo(whole.get("harm"));
+    assertThat(quick.at("/alerts/0/seconds").asDouble())
+        .isGreaterThan(900)
+        .isCloseTo(whole.at("/alerts/0/seconds").asDouble(), within(30.0));
+  }
+
+  @Test
+  void aValueNearItsThresholdGetsMoreTimeAndASecondSeed() throws IOException {
+    site.rules(SmallSite.ERRORS.formatted(0.22, "1m"));
+
+    JsonNode failure = site.failure("app-errors-web");
+
+    assertThat(failure.get("runs").asInt()).isEqualTo(2);
+    assertThat(failure.get("simulatedSeconds").asInt()).isGreaterThanOrEqualTo(480);
+  }
+
+  @Test
+  void furtherSeedsAllRunAndAFrozenModelIsExhaustive() throws IOException {
+    assertThat(site.map(OUTAGE).seeds(3).json().at("/map/failures/0/runs").asInt()).isEqualTo(3);
+    assertThat(site.map(OUTAGE).model(4).json().at("/map/method").asText()).isEqualTo("exhaustive");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"host-disk-filling-web", "host-memory-high-web"})
+  void aFillingDiskOrALeakIsNotCutShort(String fault) throws IOException {
+    JsonNode failure = site.failure(fault);
+
+    assertThat(failure.get("simulatedSeconds")).isEqualTo(failure.get("seconds"));
+  }
+
+  @Test
+  void aQueueThatFillsLateHurtsUsers() throws IOException {
+    site.services(
+        "graph: [{ name: web, endpoints: [{ name: POST /, calls: [mail] }] },"
+            + " { name: mail, messageQueue: { consumer: sender, maxLength: 800 } }, { name: sender }]",
+        "web",
+        "mail",
+        "sender");
+
+    assertThat(site.failure("app-consumer-down-sender").at("/harm/level").asText())
+        .isEqualTo("lasting");
+  }
+
+  @Test
+  void aNameThatExpiresLateHurtsUsers() throws IOException {
+    site.services(
+        "dns: { ttl: 8m }, graph: [{ name: web, endpoints: [{ name: GET /, calls: [api] }] }, { name: api }]",
+        "web",
+        "api");
+
+    assertThat(site.failure("app-traffic-stopped-api").at("/harm/level").asText())
+        .isEqualTo("lasting");
+  }
+
+  @Test
+  void aScheduledJobKeepsRunningUnlessTheFaultStopsIt() throws IOException {
+    site.services(
+        "graph: [{ name: web, endpoints: [{ name: GET / }, { name: GET /a }], jobs: [{ name: export, every: 5m }] }]",
+        "web");
+    site.rules(
+        "alert: Late, expr: time() - job_last_success_timestamp_seconds > 400, labels: {severity: critical}");
+
+    JsonNode report = site.map(OUTAGE, "app-endpoint-errors-web-get-a").json();
+
+    assertThat(MapReports.with(report, "gap")).containsExactly("app-endpoint-errors-web-get-a");
+    assertThat(report.at("/map/failures"))
+        .hasSize(2)
+        .allMatch(each -> each.get("simulatedSeconds").asInt() < 420);
+  }
+
+  @Test
+  void anotherProcessCanDoEveryRun() throws IOException {
+    site.rules(SmallSite.ERRORS.replace("2m", "20m").formatted(0.8, "0s"));
+    TuneCase request = site.map(OUTAGE, "app-restart-loop-web").withDefaultRoutine();
+    RemoteRuns worker = request.job().worker(new Simulation(), RunCache.NONE);
+    TestCaller owner = new TestCaller();
+
+    TuneReport report =
+        request.job().run(owner.context(), RunCache.NONE, TuneListener.NONE, worker);
+
+    assertThat(owner.simulations).hasValue(0);
+    assertThat(JsonText.parse(JsonText.object(report::writeTo))).isEqualTo(request.json());
+  }
+
+  @Test
+  void aProcessWithAnotherSystemDeclinesItsOrders() throws IOException {
+    TuneJob job = site.map(OUTAGE).job();
+    site.services("graph: [{ name: web, work: 2s }]", "web");
+    TestCaller other = new TestCaller();
+    RemoteRuns worker = site.map(OUTAGE).job().worker(other.context().runner(), RunCache.NONE);
+
+    TuneReport report =
+        job.run(new TestCaller().context(), RunCache.NONE, TuneListener.NONE, worker);
+
+    assertThat(other.simulations).hasValue(0);
+    assertThat(report.tuning().map().orElseThrow().harmful()).hasSize(1);
+  }
+}
