@@ -9,7 +9,8 @@ database=$((port + 10))
 
 PATH=$PATH:$(printf '%s:' /usr/lib/postgresql/*/bin)
 command -v initdb >/dev/null || { echo 'initdb not found; install PostgreSQL' >&2; exit 2; }
-skew serve --version >/dev/null # builds a checkout, or creates the startup cache, before the servers start
+skew serve --version >/dev/null # builds a checkout before the servers start
+export SKEW_CACHE=${SKEW_CACHE:-off} # otherwise each server would first create the same startup cache
 
 folder=$(mktemp -d)
 servers=()

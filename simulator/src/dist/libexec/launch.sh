@@ -77,19 +77,42 @@ choose_jvm_options() {
 
 checksum() { cksum | cut -d ' ' -f 1; }
 
-# Sets archive to a class data archive, created on first use, which halves startup time. It is
-# specific to one Java build and one set of jars, and the server has its own. Returns 1 if there is none.
+# Whether the given Skew arguments take much less time than creating a class data archive does.
+is_quick() {
+  subcommand=
+  for word; do
+    case $word in
+      --) break ;;
+      --help | --help=* | --version | --version=* | -[hV]* | -v[hV]*) return 0 ;;
+      -*) ;;
+      *) subcommand=${subcommand:-$word} ;;
+    esac
+  done
+  case $subcommand in
+    '' | help | generate-completion | check | audit) return 0 ;;
+    *) return 1 ;;
+  esac
+}
+
+# Sets archive to a class data archive, which halves startup time. It is specific to one Java build
+# and one set of jars, and the server has its own. Returns 1 if there is none.
 find_class_archive() {
   case $cache in '' | off) return 1 ;; esac
   prefix=$cache/classes-$(printf '%s' "$jar$jdk$server" | checksum)
   archive=$prefix-$({ cat "$jdk/release"; ls -ln "$jar" "${jar%/*}/lib"; } 2>/dev/null | checksum).jsa
-  [ ! -f "$archive" ] || return 0
+  [ -f "$archive" ] || [ -n "$quick" ] || create_class_archive
+  [ -f "$archive" ]
+}
+
+create_class_archive() {
   mkdir -p "$cache" 2>/dev/null || return 1
   if [ ! -w "$cache" ] || [ -e "$archive.failed" ]; then
     return 1
   fi
   say "creating a startup cache (first run only)"
   rm -f "$prefix"-*.jsa "$prefix"-*.failed
+  trap 'remove_partial_archive; exit 130' INT
+  trap 'remove_partial_archive; exit 143' TERM HUP
   # Unlike -XX:ArchiveClassesAtExit, a class list also covers libraries that are built for old JVMs.
   if {
     "$java" ${unsafe:+"$unsafe"} -XX:DumpLoadedClassList="$archive.$$.list" -XX:+UseParallelGC \
@@ -100,9 +123,11 @@ find_class_archive() {
   else
     : >"$archive.failed"
   fi
-  rm -f "$archive.$$" "$archive.$$.list"
-  [ -f "$archive" ]
+  remove_partial_archive
+  trap - INT TERM HUP
 }
+
+remove_partial_archive() { rm -f "$archive.$$" "$archive.$$.list"; }
 
 # Arguments: jar, scenario directory, default cache directory, then the arguments of Skew.
 launch() {
@@ -111,6 +136,8 @@ launch() {
   choose_jvm_options "$@"
   server=
   [ "${1:-}" != serve ] || server=--server
+  quick=
+  if is_quick "$@"; then quick=yes; fi
   if [ -n "${SKEW_CLASSPATH:-}" ]; then
     rest=$SKEW_CLASSPATH:
     while [ -n "$rest" ]; do

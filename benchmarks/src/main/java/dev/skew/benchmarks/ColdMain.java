@@ -17,7 +17,7 @@ public final class ColdMain {
   /** Run from the root of the checkout. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     seconds("--version"); // builds the program
-    seconds("--version"); // creates its startup cache
+    seconds("list"); // creates its startup cache
     Table table = new Table();
     for (String command : COMMANDS) {
       double[] times = new double[ROUNDS];

@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher's first start in a fresh checkout, with stubs for the JDK and Maven. */
 @DisabledOnOs(OS.WINDOWS)
@@ -223,6 +225,73 @@ class LauncherIT {
     assertThat(start("jdk:nope.jar")).endsWith("no such file or directory: nope.jar\n");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "--debug",
+        "-h",
+        "--help",
+        "-V",
+        "--version",
+        "help run",
+        "run shop -vh",
+        "serve --help",
+        "people add -h",
+        "generate-completion",
+        "check",
+        "--debug audit rules.yml"
+      })
+  void aQuickCommandCreatesNoStartupCache(String command) throws Exception {
+    buildWithArchiver("true");
+
+    assertThat(start("", command)).contains("-jar").doesNotContain("startup cache", ".jsa");
+    assertThat(startupCaches()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"list", "run check -v", "--debug tune audit", "query -- -http_requests"})
+  void anotherCommandCreatesTheStartupCacheForAll(String command) throws Exception {
+    buildWithArchiver("true");
+
+    assertThat(start("", command)).contains("creating a startup cache", ".jsa");
+
+    assertThat(startupCaches()).singleElement().asString().endsWith(".jsa");
+    assertThat(start("", "check")).contains(startupCaches()).doesNotContain("startup cache");
+  }
+
+  @Test
+  void anInterruptedStartupCacheLeavesNoFile() throws Exception {
+    buildWithArchiver("kill $PPID");
+
+    assertThat(start("", "run")).contains("creating a startup cache").doesNotContain("-jar");
+    assertThat(startupCaches()).isEmpty();
+  }
+
+  /** Builds with a JVM that writes the files of a startup cache, and then runs a command. */
+  private void buildWithArchiver(String afterDump) throws IOException, InterruptedException {
+    program(
+        "java",
+        """
+        case $1 in
+          -XX:DumpLoadedClassList=*) : >"${1#*=}" ;;
+          -Xshare:dump) : >"${3#*=}" && %s ;;
+          *) echo "$@" ;;
+        esac
+        """
+            .formatted(afterDump));
+    start("", "serve");
+  }
+
+  private List<String> startupCaches() throws IOException {
+    try (Stream<Path> files = Files.list(checkout.resolve(".skew"))) {
+      return files
+          .map(each -> each.toFile().getName())
+          .filter(name -> name.startsWith("classes-"))
+          .toList();
+    }
+  }
+
   /** Writes a file that is newer than any build, however coarse the file system's clock is. */
   private void edit(String name) throws IOException {
     Files.setLastModifiedTime(write(name, ""), FileTime.from(Instant.now().plusSeconds(3600)));
@@ -249,9 +318,10 @@ class LauncherIT {
 
   private String start(String classPath, String command) throws IOException, InterruptedException {
     ProcessBuilder builder =
-        new ProcessBuilder(List.of("sh", checkout.resolve("skew").toString(), command))
+        new ProcessBuilder("sh", "-c", "exec /bin/sh ./skew " + command)
             .directory(checkout.toFile())
             .redirectErrorStream(true);
+    builder.environment().remove("SKEW_CACHE");
     builder.environment().put("SKEW_CLASSPATH", classPath);
     builder.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
     builder.environment().put("PATH", programs + ":" + systemPath);

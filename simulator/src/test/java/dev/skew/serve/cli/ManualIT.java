@@ -58,7 +58,7 @@ class ManualIT {
   static void unpack(@TempDir Path target) throws Exception {
     installation = Installation.unpackInto(target);
     // Otherwise each of the first pages would create the startup caches.
-    installation.bash(target, "skew list; skew serve --version");
+    installation.bash(target, "skew list; ! skew serve --port invalid");
   }
 
   static List<String> pages() throws IOException {
