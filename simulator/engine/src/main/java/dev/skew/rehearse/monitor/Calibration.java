@@ -5,6 +5,7 @@ import dev.skew.observe.history.HealthyRun;
 import dev.skew.observe.history.Stationarity;
 import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.rehearse.meter.RequestCounts;
+import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
@@ -81,7 +82,7 @@ public record Calibration(
   /** Loads that differ by less share one run. */
   private static final double LOAD_TOLERANCE = 0.02;
 
-  /** The trials of a tuning and the branches of a fork differ only in their faults. */
+  /** Trials of a tuning, branches of a fork and drills of a class differ only in their faults. */
   private static final ValueCache<Key, Calibration> CACHE = new ValueCache<>(8);
 
   /**
@@ -131,7 +132,8 @@ public record Calibration(
         Math.min(scenario.history().toMillis() / HealthyRun.SLOT_MILLIS, 2L * MAX_LONG_SLOTS);
     Scenario healthy = healthy(scenario, scenario.start(), MAX_SLOTS, Calibration::healthy);
     return CACHE.get(
-        new Key(healthy, seed, join, started, usefulSlots), key -> simulate(key, runner));
+        new Key(healthy, seed, join, started, usefulSlots),
+        key -> simulate(key, runner));
   }
 
   private static boolean startsLate(Workload workload) {
@@ -154,7 +156,7 @@ public record Calibration(
   private static Scenario healthy(
       Scenario scenario, Instant start, int slots, UnaryOperator<Workload> change) {
     return new Scenario(
-            scenario.name(),
+            "healthy",
             "",
             "",
             start,
@@ -165,11 +167,19 @@ public record Calibration(
             List.of(),
             List.of(),
             scenario.expect(),
-            scenario.drill().filter(part -> scenario.hasNoise()),
+            noiseOf(scenario),
             scenario.model(),
             scenario.monitoring(),
             Map.of())
         .withoutMeasuredExpectations();
+  }
+
+  /** Of a drill, only the presence of noise affects a run without faults. */
+  static Optional<DrillPart> noiseOf(Scenario scenario) {
+    return scenario.hasNoise()
+        ? Optional.of(
+            new DrillPart(List.of(), Optional.of(1), "", "", "", List.of(), "", List.of(), false))
+        : Optional.empty();
   }
 
   private static Calibration simulate(Key key, SimulationRunner runner) {
