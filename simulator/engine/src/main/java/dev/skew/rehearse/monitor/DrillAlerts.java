@@ -14,6 +14,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The alerts of the team in a drill, which may lack some and may not name hosts. */
@@ -32,6 +33,10 @@ final class DrillAlerts {
   private static final Pattern HOST_REFERENCE =
       Pattern.compile("\\{\\{ *\\$labels\\.(" + String.join("|", HOST_LABELS) + ") *}}");
 
+  private static final ValueCache<SeriesKey, List<Labels>> SERIES = new ValueCache<>(8);
+
+  private record SeriesKey(Scenario system, Set<String> metrics) {}
+
   private DrillAlerts() {}
 
   static List<RuleGroup> adapt(List<RuleGroup> groups, DrillPart drill) {
@@ -45,11 +50,7 @@ final class DrillAlerts {
         || !testAbsence(groups)) {
       return groups;
     }
-    List<Labels> series =
-        SystemSeries.byTarget(scenario, SelectorCoverage.metricsReadBy(groups)).values().stream()
-            .flatMap(List::stream)
-            .toList();
-    SelectorCoverage coverage = new SelectorCoverage(groups, series);
+    SelectorCoverage coverage = new SelectorCoverage(groups, seriesReadBy(groups, scenario));
     return groups.stream()
         .map(
             group ->
@@ -57,6 +58,38 @@ final class DrillAlerts {
                     rule ->
                         rule instanceof Rule.Recording || !coverage.of(rule).firesWithoutData()))
         .toList();
+  }
+
+  /** Listing them takes a simulation, so drills with the same system and metrics share the list. */
+  static List<Labels> seriesReadBy(List<RuleGroup> groups, Scenario scenario) {
+    return SERIES.get(
+        new SeriesKey(systemOf(scenario), SelectorCoverage.metricNamesIn(groups)),
+        key ->
+            SystemSeries.byTarget(key.system(), SelectorCoverage.metricsReadBy(groups))
+                .values()
+                .stream()
+                .flatMap(List::stream)
+                .toList());
+  }
+
+  /** A drill without its incident and its texts. */
+  private static Scenario systemOf(Scenario drill) {
+    return new Scenario(
+        "system",
+        "",
+        "",
+        drill.start(),
+        drill.duration(),
+        drill.topology(),
+        drill.machinery(),
+        drill.workloads(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Calibration.noiseOf(drill),
+        drill.model(),
+        drill.monitoring(),
+        Map.of());
   }
 
   /**

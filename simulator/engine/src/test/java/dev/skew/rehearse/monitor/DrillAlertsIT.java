@@ -7,9 +7,11 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.Expr;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,5 +39,33 @@ class DrillAlertsIT {
     Expr adapted = DrillAlerts.adapt(groups, PER_JOB).get(0).rules().get(0).expression();
 
     assertThat(((Expr.Aggregate) adapted).operator()).isEqualTo(worst);
+  }
+
+  @Test
+  void drillsShareTheirSeriesOnlyIfSystemAndMetricsAreEqual() throws BadFileException {
+    List<Labels> first = series("first", 1, "node_load1");
+
+    assertThat(series("second", 1, "node_load1")).isSameAs(first);
+    assertThat(series("first", 3, "node_load1")).hasSizeGreaterThan(first.size());
+    assertThat(series("first", 1, "etcd_server_has_leader"))
+        .extracting(Labels::metric)
+        .contains("etcd_server_has_leader");
+  }
+
+  private static List<Labels> series(String name, int members, String metric)
+      throws BadFileException {
+    String drill =
+        """
+      name: %s
+      duration: 1m
+      topology: { nodes: [{ role: etcd, count: %d }] }
+      drill: { level: 1, title: %s }
+      """
+            .formatted(name, members, name);
+    String rules =
+        "groups: [{ name: a, rules: [{ alert: Gone, expr: absent(%s) }] }]".formatted(metric);
+    return DrillAlerts.seriesReadBy(
+        RuleFile.read("rules", rules, RuleFile.Dialect.DEFAULT).groups(),
+        TestScenarios.read(drill));
   }
 }

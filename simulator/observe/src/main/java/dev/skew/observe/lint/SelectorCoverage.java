@@ -131,13 +131,17 @@ public final class SelectorCoverage {
 
   /** Returns a predicate for the metrics that the rules may select. */
   public static Predicate<String> metricsReadBy(List<RuleGroup> groups) {
-    Set<String> names =
-        groups.stream()
-            .flatMap(group -> group.rules().stream())
-            .flatMap(rule -> ExprTrees.walk(rule.expression(), VectorSelector.class))
-            .map(VectorSelector::metric)
-            .collect(Collectors.toSet());
+    Set<String> names = metricNamesIn(groups);
     return metric -> names.contains(metric) || names.contains("");
+  }
+
+  /** The metrics that the selectors of rules name; the empty name for a selector without one. */
+  public static Set<String> metricNamesIn(List<RuleGroup> groups) {
+    return groups.stream()
+        .flatMap(group -> group.rules().stream())
+        .flatMap(rule -> ExprTrees.walk(rule.expression(), VectorSelector.class))
+        .map(VectorSelector::metric)
+        .collect(Collectors.toSet());
   }
 
   /** The label sets that a rule's expression can return; empty if they are not known. */
