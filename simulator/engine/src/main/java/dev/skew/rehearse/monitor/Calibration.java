@@ -8,6 +8,7 @@ import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SystemSeeds;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Cluster;
@@ -132,7 +133,7 @@ public record Calibration(
         Math.min(scenario.history().toMillis() / HealthyRun.SLOT_MILLIS, 2L * MAX_LONG_SLOTS);
     Scenario healthy = healthy(scenario, scenario.start(), MAX_SLOTS, Calibration::healthy);
     return CACHE.get(
-        new Key(healthy, seed, join, started, usefulSlots),
+        new Key(healthy, SystemSeeds.systemOf(scenario, seed), join, started, usefulSlots),
         key -> simulate(key, runner));
   }
 

@@ -17,6 +17,7 @@ import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.RetentionSettings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoreUse;
+import dev.skew.rehearse.scenario.SystemSeeds;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Cluster;
@@ -106,7 +107,9 @@ public final class Run implements AutoCloseable {
     }
     Trace trace = new Trace(queue, request.scenario().model().hashing());
     Seed seed = new Seed(request.seed());
-    VirtualActorSystem.Options options = VirtualActorSystem.Options.named("sandbox").withSeed(seed);
+    Seed systemSeed = new Seed(SystemSeeds.systemOf(request.scenario(), request.seed()));
+    VirtualActorSystem.Options options =
+        VirtualActorSystem.Options.named("sandbox").withSeed(systemSeed);
     VirtualActorSystem actors = VirtualActorSystem.create(queue, trace, options);
     try {
       Cluster cluster = ClusterBuilder.build(request.scenario(), seed, queue, trace, actors);

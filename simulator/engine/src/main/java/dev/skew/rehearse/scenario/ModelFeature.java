@@ -117,7 +117,13 @@ public enum ModelFeature {
   PURGED_TASK_COUNTERS(Model.V5),
 
   /** A drill leaves out a team's alerts that would fire only because a series is not simulated. */
-  TESTED_DRILL_ALERTS(Model.V5);
+  TESTED_DRILL_ALERTS(Model.V5),
+
+  /**
+   * Course drills can have the same healthy system with different incidents: see {@link
+   * SystemSeeds}.
+   */
+  SHARED_SYSTEMS(Model.V5);
 
   private final Model first;
 

@@ -13,6 +13,7 @@ import dev.skew.rehearse.cluster.WriteGate;
 import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.meter.LieWatch;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SystemSeeds;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.nemesis.Injection;
 import dev.skew.world.host.OperatingSystem;
@@ -58,6 +59,7 @@ public final class Cluster {
 
   private final Scenario scenario;
   private final Seed seed;
+  private final Seed timelineSeed;
   private final EventQueue queue;
   private final Trace trace;
   private final VirtualActorSystem actors;
@@ -83,9 +85,10 @@ public final class Cluster {
   private Supplier<List<Injection>> injections = List::of;
 
   public Cluster(
-      Scenario scenario, Seed seed, VirtualActorSystem actors, EventQueue queue, Trace trace) {
+      Scenario scenario, Seed runSeed, VirtualActorSystem actors, EventQueue queue, Trace trace) {
     this.scenario = scenario;
-    this.seed = seed;
+    this.seed = new Seed(SystemSeeds.systemOf(scenario, runSeed.value()));
+    this.timelineSeed = runSeed;
     this.queue = queue;
     this.trace = trace;
     this.actors = actors;
@@ -108,9 +111,17 @@ public final class Cluster {
     return scenario;
   }
 
-  /** The root of all random streams. Fork it by purpose and node name. */
+  /** The root of the system's random streams. Fork it by purpose and node name. */
   public Seed seed() {
     return seed;
+  }
+
+  /**
+   * Selects the cause, times and nodes of the timeline. It differs from {@link #seed} only in
+   * drills that share a system.
+   */
+  public Seed timelineSeed() {
+    return timelineSeed;
   }
 
   public EventQueue queue() {

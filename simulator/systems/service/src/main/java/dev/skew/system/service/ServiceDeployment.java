@@ -127,7 +127,8 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
               .ifPresent(tag -> tags.put(name, tag));
         }
       }
-      entries.addAll(RoutineReleases.beforeIncident(cluster.scenario(), cluster.seed(), tags));
+      entries.addAll(
+          RoutineReleases.beforeIncident(cluster.scenario(), cluster.timelineSeed(), tags));
     }
     return entries;
   }
