@@ -1,10 +1,13 @@
 package dev.skew.training.progress;
 
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
+import java.time.LocalDate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +41,18 @@ public record AttemptRequest(
 
   /** Chooses the drill and the seed that the request leaves open, by the trainee's progress. */
   public Assignment assign(Course course, Progress progress) {
+    return assignWith(course, progress, progress::freshSeed);
+  }
+
+  /** Assigns on a shared server, where the drills of one day share their history if they can. */
+  public Assignment assignInClass(Course course, Progress progress, LocalDate day) {
+    return assignWith(course, progress, scenario -> progress.freshSeedInClass(scenario, day));
+  }
+
+  private Assignment assignWith(
+      Course course, Progress progress, ToLongFunction<Scenario> freshSeed) {
     requireDrillIn(Syllabus.of(course));
     CourseDrill chosen = progress.choose(course, drill, isSurprise);
-    return new Assignment(chosen, seed == null ? progress.freshSeed(chosen.scenario()) : seed);
+    return new Assignment(chosen, seed == null ? freshSeed.applyAsLong(chosen.scenario()) : seed);
   }
 }

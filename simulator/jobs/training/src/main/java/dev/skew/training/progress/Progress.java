@@ -3,15 +3,18 @@ package dev.skew.training.progress;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SystemSeeds;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.world.fault.nemesis.PlannedEntry;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -23,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param results one for each attempted drill, ordered by latest attempt
  */
 public record Progress(String trainee, List<Result> results) {
+
+  /** Few enough for a server to keep their history in its cache. */
+  private static final int SYSTEMS_PER_DAY = 4;
 
   /**
    * All attempts at one drill.
@@ -91,9 +97,27 @@ public record Progress(String trainee, List<Result> results) {
 
   /** A fresh seed. It selects a cause that the trainee has not seen, while there is one. */
   public long freshSeed(Scenario drill) {
+    return withUnseenCause(drill, Attempt::freshSeed);
+  }
+
+  /**
+   * A fresh seed for a trainee on a shared server. The history of an application is expensive, so
+   * the drills of a day share a few healthy systems, which each trainee gets in turn. Other drills
+   * do not, because their faults often strike a leader, which is part of the system.
+   */
+  long freshSeedInClass(Scenario drill, LocalDate day) {
+    if (!SystemSeeds.applyTo(drill) || !drill.hasApplication()) {
+      return freshSeed(drill);
+    }
+    int attempts = results.stream().mapToInt(Result::attempts).sum();
+    long system = day.toEpochDay() * SYSTEMS_PER_DAY + attempts % SYSTEMS_PER_DAY;
+    return withUnseenCause(drill, () -> SystemSeeds.combine(system, Attempt.freshSeed()));
+  }
+
+  private long withUnseenCause(Scenario drill, LongSupplier seeds) {
     List<String> seen = of(drill.name()).map(Result::causes).orElse(List.of());
     boolean hasSeenAll = seen.containsAll(PlannedEntry.causes(drill.timeline()));
-    return LongStream.generate(Attempt::freshSeed)
+    return LongStream.generate(seeds)
         .filter(seed -> hasSeenAll || !seen.contains(drill.cause(seed).orElseThrow()))
         .findFirst()
         .orElseThrow();

@@ -26,6 +26,8 @@ import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.Syllabus;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -99,7 +101,8 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
     try {
       AttemptRequest request =
           new AttemptRequest(progress.trainee(), body.drill(), body.surprise(), body.seed());
-      Assignment assignment = request.assign(course, progress);
+      Assignment assignment =
+          request.assignInClass(course, progress, LocalDate.now(ZoneOffset.UTC));
       long stepNanos = body.step() == null ? 0 : SandboxEndpoints.stepNanos(body.step());
       return open(call, request, assignment, stepNanos);
     } catch (BadInputException e) {
