@@ -4,12 +4,16 @@ import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.observe.exporter.MachineClock;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.meter.SignalSink;
+import dev.skew.world.node.NodeHandle;
 
 /** A deployment whose processes report signals, which the monitoring profile exports as metrics. */
 public interface SignalSource {
 
   /** Reports the current series of a machine's process; none while it is down. */
   void collect(Cluster.Host host, MachineClock clock, SignalSink sink);
+
+  /** Reports what a process, which can be that of a pod, measures itself. */
+  void collectMeasured(NodeHandle server, long atNanos, SignalSink sink);
 
   /** How long a scrape of a running process would wait for a worker. */
   default long scrapeWaitNanos(Cluster.Host host, MachineClock clock) {

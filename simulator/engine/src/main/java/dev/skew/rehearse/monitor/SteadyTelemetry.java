@@ -112,7 +112,7 @@ public final class SteadyTelemetry {
   private void noteDeclaredCounters() {
     for (Metric each : monitoring.series().metrics()) {
       if (each.type() == Metric.Type.COUNTER) {
-        motions.put(each.name(), HealthyMotion.COUNTER);
+        motions.putIfAbsent(each.name(), HealthyMotion.COUNTER);
       } else if (each.type() == Metric.Type.HISTOGRAM) {
         Stream.of("_bucket", "_sum", "_count")
             .forEach(suffix -> motions.put(each.name() + suffix, HealthyMotion.COUNTER));

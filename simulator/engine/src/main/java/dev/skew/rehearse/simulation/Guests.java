@@ -55,6 +55,11 @@ public final class Guests {
     ips.put(address, ip);
   }
 
+  /** The servers at all addresses. That of an address without a server is down. */
+  public List<NodeHandle> servers() {
+    return entries.stream().map(Entry::handle).toList();
+  }
+
   public Optional<String> ipOf(NodeId node) {
     return Optional.ofNullable(ips.get(node));
   }

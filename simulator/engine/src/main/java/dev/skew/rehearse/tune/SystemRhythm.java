@@ -8,6 +8,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.application.Application;
 import dev.skew.world.application.Kind;
+import dev.skew.world.plugin.Plugins;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,12 @@ public record SystemRhythm(
   /** A workload that starts by then has its usual load after {@link #USUAL}. */
   private static final Duration PROMPT_START = Duration.ofSeconds(10);
 
+  /** A reaction that comes this soon shows while a run is watched for a steady state. */
+  private static final Duration NOTICEABLE = Duration.ofMinutes(1);
+
+  /** Each ejection of an outlier lasts longer than the one before, for about this long. */
+  private static final Duration GROWING_EJECTIONS = Duration.ofMinutes(30);
+
   /** Pods are evicted, scaled down and backed off after up to five minutes. */
   private static final Duration POD_REACTION = Duration.ofMinutes(6);
 
@@ -52,6 +59,8 @@ public record SystemRhythm(
     boolean hasPods = Placed.hasHosts(system.topology());
 
     List<Duration> delays = delaysOf(graph);
+    Plugins.of(ReactionTimes.class).forEach(each -> delays.addAll(each.reactionTimes(system)));
+    delays.removeIf(each -> each.compareTo(NOTICEABLE) <= 0);
     delays.add(hasPods ? POD_REACTION : USUAL);
     long scrapeCycle =
         RunCoverage.scrapeMillisByJob(system).values().stream()
@@ -109,7 +118,7 @@ public record SystemRhythm(
         delays.add(call.breaker().open());
       }
       if (call.outlierDetection().enabled()) {
-        delays.add(call.outlierDetection().ejection());
+        delays.add(GROWING_EJECTIONS);
       }
     }
     return delays;

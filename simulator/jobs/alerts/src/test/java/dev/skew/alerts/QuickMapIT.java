@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class QuickMapIT {
@@ -43,11 +44,13 @@ class QuickMapIT {
         .isCloseTo(whole.at("/alerts/0/seconds").asDouble(), within(30.0));
   }
 
-  @Test
-  void aValueNearItsThresholdGetsMoreTimeAndASecondSeed() throws IOException {
-    site.rules(SmallSite.ERRORS.formatted(0.22, "1m"));
+  @ParameterizedTest
+  @CsvSource({"app-errors-web, 0.22", "app-few-errors-web, 0.015"})
+  void aValueThatChanceCanTakeAcrossItsThresholdGetsMoreTimeAndASecondSeed(
+      String fault, double threshold) throws IOException {
+    site.rules(SmallSite.ERRORS.formatted(threshold, "1m"));
 
-    JsonNode failure = site.failure("app-errors-web");
+    JsonNode failure = site.failure(fault);
 
     assertThat(failure.get("runs").asInt()).isEqualTo(2);
     assertThat(failure.get("simulatedSeconds").asInt()).isGreaterThanOrEqualTo(480);

@@ -14,7 +14,8 @@ import java.util.function.Predicate;
  */
 public record HealthyMotion(boolean accumulates, double range) {
 
-  public static final HealthyMotion COUNTER = new HealthyMotion(true, 0);
+  /** Assumed for a counter or a histogram that is not known to stand still. */
+  public static final HealthyMotion COUNTER = new HealthyMotion(true, Double.POSITIVE_INFINITY);
 
   /** Assumed for a gauge that the healthy run lacks, so that every change of it counts. */
   public static final HealthyMotion CONSTANT = new HealthyMotion(false, 0);
@@ -33,12 +34,12 @@ public record HealthyMotion(boolean accumulates, double range) {
   }
 
   private static HealthyMotion of(Reading reading, HealthyRun run) {
-    if (Behavior.of(reading, run) == Behavior.CUMULATIVE) {
-      return COUNTER;
-    }
+
     DoubleSummaryStatistics levels =
         Arrays.stream(reading.levels()).filter(Double::isFinite).summaryStatistics();
-    return new HealthyMotion(false, Math.max(0, levels.getMax() - levels.getMin()));
+    return new HealthyMotion(
+        Behavior.of(reading, run) == Behavior.CUMULATIVE,
+        Math.max(0, levels.getMax() - levels.getMin()));
   }
 
   private HealthyMotion widest(HealthyMotion other) {

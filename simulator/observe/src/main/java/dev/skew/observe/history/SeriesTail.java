@@ -46,6 +46,12 @@ public final class SeriesTail {
   private static final double MIN_RESTING_SHARE = 0.75;
 
   /**
+   * The largest difference between the means of the halves of a steady gauge, as a part of its
+   * range. A straight line has at least 0.5.
+   */
+  private static final double MAX_SHIFT = 0.4;
+
+  /**
    * One sample of the tail.
    *
    * @param previous the last earlier value that is no stale marker
@@ -137,7 +143,11 @@ public final class SeriesTail {
       return Course.STEADY;
     }
     if (healthy.accumulates()) {
-      return outpaces(early, late) || outpaces(late, early) ? Course.CHANGING : Course.STEADY;
+      // What never happens without a fault, such as an election, need not happen again.
+      boolean mayBeOneTime = healthy.range() == 0 && changes(early) != changes(late);
+      return mayBeOneTime || outpaces(early, late) || outpaces(late, early)
+          ? Course.CHANGING
+          : Course.STEADY;
     }
     if (isTimestamp()) {
       return changes(early) == changes(late) ? Course.STEADY : Course.CHANGING;
@@ -189,19 +199,21 @@ public final class SeriesTail {
       return resting >= MIN_RESTING_SHARE * steps.size() ? Course.RESTING : Course.CHANGING;
     }
 
-    DoubleSummaryStatistics before = levels(early);
-    DoubleSummaryStatistics after = levels(late);
     if (growAlike(early, late)) {
       return Course.GROWING;
     }
-    boolean overlap = after.getMin() < before.getMax() && before.getMin() < after.getMax();
-    return overlap ? Course.STEADY : Course.CHANGING;
+    double shift = Math.abs(levels(late).getAverage() - levels(early).getAverage());
+    return shift < MAX_SHIFT * (all.getMax() - all.getMin()) ? Course.STEADY : Course.CHANGING;
   }
 
   private boolean growAlike(List<Step> early, List<Step> late) {
     double before = increments(early).getSum();
     double after = increments(late).getSum();
-    return increments(steps).getMin() >= 0
+    // A moving average levels off so slowly that only the order of its increments shows it.
+    boolean levelsOff =
+        increments(late).getMax() < increments(early).getMin() && after < (1 - MAX_DRIFT) * before;
+    return !levelsOff
+        && increments(steps).getMin() >= 0
         && Stream.of(early, late).allMatch(half -> half.stream().filter(Step::changes).count() > 1)
         && Math.abs(after - before) < GROWTH_TOLERANCE * Math.max(before, after);
   }

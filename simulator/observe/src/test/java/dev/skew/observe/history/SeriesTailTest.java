@@ -24,6 +24,8 @@ class SeriesTailTest {
     "2 2 2 3 3 3 4 4 4, CHANGING",
     "0 10 21 30 41 50 60 71 80, GROWING",
     "0 40 60 70 75 78 79 80 81, CHANGING",
+    "0 100 195 285 371 452 529 602 672, CHANGING",
+    "0 8 20 25 34 31 45 52 60, CHANGING",
     "90 80 70 60 50 40 30 20 10, CHANGING",
     "1 1 1 1 1 1 x - -, INTERRUPTED",
     "- - - - - - 1 1 1, INTERRUPTED",
@@ -45,6 +47,14 @@ class SeriesTailTest {
   })
   void theCourseOfACounter(String values, Course expected) {
     assertThat(tail(samples(values), HealthyMotion.COUNTER).course()).isEqualTo(expected);
+  }
+
+  @Test
+  void anEventThatAHealthySystemNeverHasMustRecurToBeRepeated() {
+    HealthyMotion still = new HealthyMotion(true, 0);
+
+    assertThat(tail(samples("0 0 1 1 1 1 1 1 1"), still).course()).isEqualTo(Course.CHANGING);
+    assertThat(tail(samples("0 0 1 1 1 1 2 2 2"), still).course()).isEqualTo(Course.STEADY);
   }
 
   @Test

@@ -75,14 +75,14 @@ final class QuickMethod implements MapMethod {
     return isTooBrief ? whole.run(shortcuts.untilSteady(trial, Watch.LONG), idle) : outcome;
   }
 
-  /** A false positive counts only if its condition became true in the simulated part. */
+  /** A false positive counts only if it fired in the simulated part. */
   private TrialOutcome runWithoutFault(TuningTrial trial) {
     TrialOutcome outcome =
         whole.runner().run(shortcuts.untilSteady(trial, trial.isIdle() ? Watch.LONG : Watch.BRIEF));
     boolean isAlertComputed =
         outcome.results().stream()
             .flatMap(each -> each.alerts().stream())
-            .anyMatch(each -> each.activeMillis() > outcome.simulatedUntilMillis());
+            .anyMatch(each -> each.firedMillis() > outcome.simulatedUntilMillis());
     return isAlertComputed ? whole.runner().run(shortcuts.toEnd(trial)) : outcome;
   }
 

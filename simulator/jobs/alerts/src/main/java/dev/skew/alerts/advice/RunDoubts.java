@@ -34,6 +34,12 @@ final class RunDoubts {
   /** It is safely past its threshold from this multiple of that way. */
   private static final double WELL_PAST = 1.5;
 
+  /** The standard errors between the highest and the lowest value that chance gives in a run. */
+  private static final double SPREAD_ERRORS = 4;
+
+  /** A window with fewer bad requests on average is sometimes without any. */
+  private static final double FEW_REQUESTS = 6;
+
   private record PagingAlert(int ruleSet, int index, Candidates candidates, boolean testsState) {
 
     Observation in(TrialOutcome outcome) {
@@ -107,7 +113,7 @@ final class RunDoubts {
 
   private static Doubt aboutPage(
       PagingAlert alert, RaisedAlert page, FaultRun run, TrialOutcome idle) {
-    if (!alert.testsState && progress(alert, run, idle) < WELL_PAST) {
+    if (!staysTrue(alert, run, idle)) {
       return Doubt.NEAR_THRESHOLD;
     }
     boolean wasSimulated = page.activeMillis() <= run.outcome().simulatedUntilMillis();
@@ -116,18 +122,33 @@ final class RunDoubts {
 
   private Doubt aboutSilence(PagingAlert alert, FaultRun run, TrialOutcome idle) {
     Observation seen = alert.in(run.outcome());
-    double progress = alert.testsState ? 0 : progress(alert, run, idle);
-    if (progress > NEAR && progress < WELL_PAST) {
+    long pendingMillis = seen.proximity().pendingMillis();
+    boolean isApproached = alert.testsState ? pendingMillis > 0 : progress(alert, run, idle) > NEAR;
+    if (isApproached && !staysTrue(alert, run, idle)) {
       return Doubt.NEAR_THRESHOLD;
     }
     // At other times of scrapes and evaluations, a condition can hold for one more of each.
     long slackMillis =
         alert.candidates.group().intervalMillis()
             + planner.system().monitoring().longestScrapeInterval().toMillis();
-    long pendingMillis = seen.proximity().pendingMillis();
     boolean almostFired =
         pendingMillis > 0 && pendingMillis + slackMillis > alert.candidates.rule().forMillis();
     return almostFired && seen.alarms().isEmpty() ? Doubt.OTHER_SEED : Doubt.NONE;
+  }
+
+  /**
+   * Whether chance is unlikely to interrupt the condition. The fewer bad requests a window holds,
+   * the further its value falls below its peak.
+   */
+  private static boolean staysTrue(PagingAlert alert, FaultRun run, TrialOutcome idle) {
+    long windowMillis = Math.min(alert.candidates.windowMillis(), run.simulatedMillis());
+    double badRequests =
+        windowMillis == 0 ? Double.POSITIVE_INFINITY : run.badRequestsPer(windowMillis);
+    if (alert.testsState) {
+      return badRequests >= FEW_REQUESTS;
+    }
+    double peak = progress(alert, run, idle);
+    return peak >= WELL_PAST && peak * (1 - SPREAD_ERRORS / Math.sqrt(badRequests)) > 1;
   }
 
   /** How far a fault moved the value: 0 at its healthy level, and 1 at its threshold. */

@@ -55,6 +55,8 @@ record Shortcuts(SystemPlanner planner, SystemRhythm rhythm) {
   /** A trial that skips its warm-up, and ends early if it can reach a steady state. */
   TuningTrial untilSteady(TuningTrial trial, Watch watch) {
     long scrapeMillis = trial.scenario().monitoring().longestScrapeInterval().toMillis();
+    // The first increment of a tail reaches back by one scrape.
+    long waitMillis = Math.max(rhythm.reactionMillis(), scrapeMillis);
     long minMillis = Math.max(watch.millis, MIN_SCRAPES * scrapeMillis);
     return with(
         trial,
@@ -62,10 +64,7 @@ record Shortcuts(SystemPlanner planner, SystemRhythm rhythm) {
             .map(
                 at ->
                     new EarlyEnd(
-                        at + rhythm.reactionMillis(),
-                        minMillis,
-                        periodMillis(trial),
-                        rhythm.jobCycleMillis())));
+                        at + waitMillis, minMillis, periodMillis(trial), rhythm.jobCycleMillis())));
   }
 
   /** A trial that skips only its warm-up. */

@@ -269,7 +269,7 @@ public final class Tuner {
   /** The next batch, once all outcomes of the previous one were added; empty at the end. */
   public List<TuningTrial> next() {
     // On a map, the length of a fault run depends on which alerts also fire without the fault.
-    boolean onlyIdle = map.isPresent() && done == 0;
+    boolean onlyIdle = map.isPresent() && !waiting.isEmpty() && waiting.element().isIdle();
     List<TuningTrial> batch = new ArrayList<>();
     while (!waiting.isEmpty() && (!onlyIdle || waiting.element().isIdle())) {
       batch.add(waiting.remove());

@@ -2,6 +2,7 @@ package dev.skew.alerts.coverage;
 
 import dev.skew.alerts.trial.RaisedAlert;
 import dev.skew.alerts.trial.TrialOutcome;
+import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.tune.PlanTiming;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,12 @@ public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
    */
   public boolean isHarmMarginal() {
     return Harm.isMarginal(outcome.requests(), startMillis(), endMillis());
+  }
+
+  /** How many requests fail or are slow in a given time of the fault, on average. */
+  public double badRequestsPer(long periodMillis) {
+    RequestCounts.Count during = outcome.requests().between(startMillis(), endMillis());
+    return (double) (during.failed() + during.slow()) * periodMillis / millis();
   }
 
   public Harm harm() {

@@ -19,6 +19,7 @@ import dev.skew.rehearse.tune.rule.Severity;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -95,6 +96,13 @@ public record Gate(
     if (!allowsUntested) {
       results.addAll(coverage(UntestedRule.despiteHistory(untested, tuning), assumed));
     }
+    delivery(tuning, evaluated, routes).ifPresent(results::add);
+    return results;
+  }
+
+  /** The failed check of delivery, if the routing drops an alert that has data. */
+  private Optional<RequirementResult> delivery(
+      Tuning tuning, List<RuleTuning> evaluated, Supplier<DeliveryCheck> routes) {
     List<RuleTuning> withData =
         tuning.rules().stream()
             .filter(
@@ -103,12 +111,11 @@ public record Gate(
             .toList();
     List<String> dropped =
         isRouted && !allowsUndelivered ? dropped(withData, routes.get()) : List.of();
-    if (!dropped.isEmpty()) {
-      results.add(
-          new RequirementResult(
-              ALL_DELIVERED, Status.NOT_MET, dropped.size() + " undelivered", dropped));
-    }
-    return results;
+    return dropped.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new RequirementResult(
+                ALL_DELIVERED, Status.NOT_MET, dropped.size() + " undelivered", dropped));
   }
 
   private static String whyNotTested(Tuning tuning, List<RuleTuning> assumed) {

@@ -1,5 +1,6 @@
 package dev.skew.alerts.report;
 
+import dev.skew.alerts.advice.Tuning;
 import dev.skew.alerts.coverage.CoverageMap;
 import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.FaultResult;
@@ -15,10 +16,10 @@ import java.util.Optional;
 
 /** The JSON form of a coverage map. */
 record MapJson(CoverageMap map, Optional<MapCommands> commands) {
-  void write(JsonObject json, Optional<List<MapChange>> changes) {
+  void write(JsonObject json, Tuning tuning) {
     json.put("system", map.system())
         .put("method", map.method().label())
-        .put("partial", map.isPartial())
+        .put("partial", tuning.isPartial())
         .put("summary", MapText.summary(map))
         .putObjects("components", MapComponent.all(map), MapJson::component)
         .putObjects(
@@ -33,7 +34,7 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
         .putObjects("faults", map.results(), MapJson::result)
         .put("unplanned", map.unplanned())
         .put("untested", map.untested());
-    changes.ifPresent(all -> json.putObjects("changes", all, MapJson::change));
+    tuning.mapChanges().ifPresent(all -> json.putObjects("changes", all, MapJson::change));
   }
 
   private static void change(JsonObject json, MapChange change) {

@@ -209,12 +209,13 @@ final class MapPage {
   /** How to catch a failure, and how to see it again. */
   private List<Step> steps(Failure failure) {
     List<Step> steps = new ArrayList<>();
+    String noRule =
+        map.isPartial() ? "A partial map suggests no rules." : "No suggested rule fires for it.";
     steps.add(
         failure
             .catcher()
             .map(MapPage::catchWith)
-            .orElse(
-                new Step(MapText.advice(failure).orElse("No suggested rule fires for it."), "")));
+            .orElse(new Step(MapText.advice(failure).orElse(noRule), "")));
     if (commands.isPresent()) {
       steps.add(new Step("Watch:", commands.get().watch(failure.name())));
       commands.get().drill(failure).ifPresent(command -> steps.add(new Step("Drill:", command)));

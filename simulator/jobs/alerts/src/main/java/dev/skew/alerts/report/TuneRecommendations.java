@@ -2,6 +2,7 @@ package dev.skew.alerts.report;
 
 import dev.skew.alerts.advice.Tuning;
 import dev.skew.alerts.advice.Tuning.RuleTuning;
+import dev.skew.alerts.coverage.CoverageMap;
 import dev.skew.alerts.threshold.Proposal;
 import dev.skew.alerts.threshold.RuleOption;
 import dev.skew.alerts.trial.Score;
@@ -86,6 +87,12 @@ final class TuneRecommendations {
             .formatted(
                 range(seeds.first(), seeds.lastSelection()),
                 range(seeds.lastSelection() + 1, seeds.last()));
+    boolean mayLackSeeds =
+        tuning.map().filter(map -> map.method() == CoverageMap.Method.QUICK).isPresent();
+    if (mayLackSeeds && (settings < changed.size() || !tuning.additions().isEmpty())) {
+      String held = "These changes hold in all runs";
+      return settings == 0 ? held : held + ", and the settings were selected " + halves;
+    }
     if (settings == changed.size()) {
       return "Selected " + halves;
     }

@@ -30,8 +30,7 @@ final class TuneReportJson {
         .map()
         .ifPresent(
             map ->
-                new MapJson(map, report.commands())
-                    .write(json.putObject("map"), report.tuning().mapChanges()));
+                new MapJson(map, report.commands()).write(json.putObject("map"), report.tuning()));
     if (report.proposal().isPresent()) {
       ProfileProposal proposal = report.proposal().get();
       json.putObject("proposedProfile")

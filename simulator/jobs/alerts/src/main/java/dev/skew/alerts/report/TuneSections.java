@@ -144,8 +144,7 @@ public final class TuneSections {
   /** Statistics on some of the runs would mislead, so a partial report has none. */
   private List<TuneSection> partialEvidence() {
     MapSections sections = map.orElseThrow();
-    return filled(
-        List.of(isDetailed ? sections.all() : sections.skipped(), findings(), runNotes()));
+    return filled(List.of(sections.skipped(), findings(), runNotes()));
   }
 
   /** The caveats of the runs, without those of history that went as planned. */

@@ -37,7 +37,9 @@ public final class TuneSummary {
     if (!report.gateResults().isEmpty()) {
       lines.add(report.isMet() ? 1 : 0, requirements(report.gateResults()));
     }
-    if (tuning.mapChanges().isPresent()) {
+    if (tuning.mapChanges().isPresent() && tuning.isPartial()) {
+      lines.add("The comparison with the baseline is incomplete.");
+    } else if (tuning.mapChanges().isPresent()) {
       lines.add(MapText.changes(tuning.mapChanges().get()));
     } else if (tuning.against().isPresent()) {
       lines.add(differences(Difference.in(tuning)));

@@ -1,7 +1,6 @@
 package dev.skew.alerts.trial;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.rehearse.monitor.SignalSource;
 import dev.skew.rehearse.simulation.Cluster;
@@ -11,7 +10,8 @@ import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.meter.Durations;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
-import dev.skew.world.topology.NodeId;
+import dev.skew.world.node.NodeHandle;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -33,7 +33,7 @@ final class Backlogs implements Onlooker {
   private static final Set<Signal> WAITING =
       EnumSet.of(Signal.REQUEST_IN_FLIGHT, Signal.REQUEST_QUEUED, Signal.POOL_ACTIVE);
 
-  private record Key(NodeId node, Signal signal, List<String> attributes) {}
+  private record Key(NodeHandle server, Signal signal, List<String> attributes) {}
 
   private final Cluster cluster;
   private final Map<Key, Samples> sizes = new LinkedHashMap<>();
@@ -54,9 +54,11 @@ final class Backlogs implements Onlooker {
     nextNanos += INTERVAL_NANOS;
     long atMillis = atNanos / SimTime.MILLISECOND;
     Optional<SignalSource> services = cluster.find(SignalSource.class);
-    for (Cluster.Host host : cluster.hosts()) {
-      MachineClock clock = new MachineClock(cluster.queue(), cluster.clocks().of(host.id()));
-      services.ifPresent(each -> each.collect(host, clock, new Sampler(host.id(), atMillis)));
+    List<NodeHandle> servers = new ArrayList<>(cluster.guests().servers());
+    cluster.hosts().forEach(host -> servers.add(host.handle()));
+    for (NodeHandle server : servers) {
+      services.ifPresent(
+          each -> each.collectMeasured(server, atNanos, new Sampler(server, atMillis)));
     }
     for (OperatingSystem each : cluster.operatingSystems()) {
       long percent = 100 * each.server().usage().residentBytes() / each.spec().memoryBytes();
@@ -71,7 +73,7 @@ final class Backlogs implements Onlooker {
   }
 
   /** Whether all of the last third of some sizes exceed all of the first. */
-  static boolean grows(double[] sizes) {
+  private static boolean grows(double[] sizes) {
     int third = sizes.length / 3;
     double early = Arrays.stream(sizes, 0, third).max().orElse(0);
     double late = Arrays.stream(sizes, sizes.length - third, sizes.length).min().orElse(0);
@@ -85,11 +87,11 @@ final class Backlogs implements Onlooker {
   }
 
   private final class Sampler implements SignalSink {
-    private final NodeId node;
+    private final NodeHandle server;
     private final long atMillis;
 
-    Sampler(NodeId node, long atMillis) {
-      this.node = node;
+    Sampler(NodeHandle server, long atMillis) {
+      this.server = server;
       this.atMillis = atMillis;
     }
 
@@ -98,7 +100,7 @@ final class Backlogs implements Onlooker {
       if (WAITING.contains(signal)
           || (signal == Signal.QUEUE_DEPTH && hasLimit(attributes.get(0)))) {
         sizes
-            .computeIfAbsent(new Key(node, signal, attributes), key -> new Samples())
+            .computeIfAbsent(new Key(server, signal, attributes), key -> new Samples())
             .add(atMillis, value);
       }
     }

@@ -186,7 +186,7 @@ public final class RuleEvaluator {
     List<List<AlertTransition>> transitions =
         results.stream().map(AlertResult::transitions).toList();
     Notifications notifications =
-        new Notifications(ruleSet, transitions, run.startMillis(), run.endMillis());
+        new Notifications(ruleSet, transitions, run.startMillis(), run.routedUntilMillis());
     List<Observation> observations = new ArrayList<>();
     for (int i = 0; i < results.size(); i++) {
       observations.add(observation(results.get(i), notifications, i));

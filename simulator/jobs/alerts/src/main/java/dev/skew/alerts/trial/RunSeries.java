@@ -10,6 +10,7 @@ import java.util.Map;
  *
  * @param setup evaluates rules on the series; later queries can read what those rules record
  * @param eventMillis the start of the run's routine event, or of the run if it has none
+ * @param routedUntilMillis until when notifications are sent, which can be after the series end
  */
 record RunSeries(
     RuleSetup setup,
@@ -17,7 +18,8 @@ record RunSeries(
     Map<String, Long> scrapeMillisByJob,
     long startMillis,
     long eventMillis,
-    long endMillis) {
+    long endMillis,
+    long routedUntilMillis) {
 
   /** Discards the output of rules, so that evaluating one cannot affect another. */
   RunSeries readOnly() {
@@ -29,6 +31,12 @@ record RunSeries(
             setup.phases(),
             setup.server());
     return new RunSeries(
-        discarding, series, scrapeMillisByJob, startMillis, eventMillis, endMillis);
+        discarding,
+        series,
+        scrapeMillisByJob,
+        startMillis,
+        eventMillis,
+        endMillis,
+        routedUntilMillis);
   }
 }

@@ -47,6 +47,8 @@ public record Shortcut(long skippedMillis, long delayMillis, Optional<EarlyEnd> 
   TuningTrial applyTo(TuningTrial trial) {
     Scenario whole = trial.scenario();
     Duration shift = Duration.ofMillis(-skippedMillis);
+    Duration history =
+        Collections.max(List.of(whole.history().plusMillis(delayMillis), MAX_SKIPPED));
     Scenario part =
         new Scenario(
             whole.name(),
@@ -66,7 +68,7 @@ public record Shortcut(long skippedMillis, long delayMillis, Optional<EarlyEnd> 
             whole.model(),
             whole.monitoring(),
             whole.baseline(),
-            Collections.max(List.of(whole.history().plusMillis(delayMillis), MAX_SKIPPED)),
+            Collections.min(List.of(history, Scenario.MAX_HISTORY)),
             whole.assumptions());
     Optional<TuningTrial.Event> event =
         trial.event().map(each -> each.startingAt(each.fromMillis() - skippedMillis));

@@ -9,7 +9,6 @@ import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
-import dev.skew.rehearse.tune.PlanTiming;
 import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
 import java.util.List;
@@ -58,8 +57,7 @@ final class SteadyEnd implements RunListener {
         hasFault
             ? part.scenario().timeline().get(0).window().from().toMillis()
             : fromMillis - CHECK_MILLIS;
-    this.latestMillis =
-        part.scenario().duration().toMillis() - (hasFault ? PlanTiming.RECOVERY_MILLIS : 0);
+    this.latestMillis = part.scenario().duration().toMillis() - part.recoveryMillis();
   }
 
   /** The end of the fault, or else of the run. A run that gets this far is simulated to its end. */

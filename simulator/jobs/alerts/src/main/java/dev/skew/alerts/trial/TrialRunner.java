@@ -202,6 +202,8 @@ public record TrialRunner(
     RunTelemetry telemetry = run.telemetry();
     long start = telemetry.startMillis();
     long event = start + trial.event().map(TuningTrial.Event::fromMillis).orElse(0L);
+    long end = start + run.millis();
+    boolean isContinued = run.simulatedUntilMillis() < run.millis();
     Map<String, Long> scrapes = RunCoverage.scrapeMillisByJob(trial.scenario());
     Function<RuleView, RunSeries> inputs =
         view ->
@@ -211,7 +213,8 @@ public record TrialRunner(
                 scrapes,
                 start,
                 event,
-                start + run.millis());
+                end - (isContinued ? trial.recoveryMillis() : 0),
+                end);
 
     List<TrialOutcome.RuleSetResult> results = new ArrayList<>();
     for (RuleEvaluator each : evaluators) {

@@ -113,17 +113,21 @@ final class TrialSimulation {
         unresolvedLimits());
   }
 
-  /** A recovery cannot be computed, so a fault continues to the end of its trial. */
+  /** A recovery cannot be computed, so the series of a fault end with it. */
   private SimulatedRun continued(SteadyEnd end, long nanos, Duration duration) {
+    long untilMillis = duration.toMillis() - part.recoveryMillis();
     return new SimulatedRun(
-        recorder.finish(skippedMillis, end.seriesUntil(duration.toMillis())),
+        recorder.finish(skippedMillis, end.seriesUntil(untilMillis)),
         duration.toNanos() + skippedNanos(),
         nanos / SimTime.MILLISECOND + skippedMillis,
         listener.faultWindows().stream()
-            .map(each -> new FaultWindow(each.startMillis() + skippedMillis, Long.MAX_VALUE))
+            .map(
+                each ->
+                    new FaultWindow(each.startMillis(), untilMillis, Long.MAX_VALUE)
+                        .later(skippedMillis))
             .toList(),
         part.event().flatMap(each -> listener.defect(each, nanos)),
-        afterWarmUp(end.requestsUntil(duration.toMillis()), duration.toMillis()),
+        afterWarmUp(end.requestsUntil(untilMillis), untilMillis),
         unresolvedLimits());
   }
 

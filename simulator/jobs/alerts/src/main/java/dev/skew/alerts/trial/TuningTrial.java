@@ -6,6 +6,7 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.tune.CatalogEvent;
+import dev.skew.rehearse.tune.PlanTiming;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +91,11 @@ public record TuningTrial(
     Monitoring monitoring = new Monitoring(request(), List.of());
     event.ifPresent(each -> each.applyTo(monitoring));
     return monitoring;
+  }
+
+  /** For how long a planned trial continues after its fault; 0 without one. */
+  long recoveryMillis() {
+    return fault.isPresent() ? PlanTiming.RECOVERY_MILLIS : 0;
   }
 
   public boolean isIdle() {

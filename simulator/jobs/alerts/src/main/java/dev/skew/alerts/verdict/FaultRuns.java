@@ -98,6 +98,7 @@ record FaultRuns(
         .allMatch(
             run ->
                 end(run) < run.durationMillis()
+                    && !run.isContinued()
                     && rule.alarms(run).stream()
                         .anyMatch(each -> each.isFiringAt(run.durationMillis())));
   }

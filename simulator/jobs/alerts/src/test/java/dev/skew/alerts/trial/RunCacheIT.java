@@ -90,6 +90,7 @@ class RunCacheIT {
             Map.of(),
             start,
             start,
+            start + 180_000,
             start + 180_000);
     TrialOutcome.RuleSetResult result =
         evaluator.evaluate(rule -> false, view -> series, entry.behaviors());
@@ -212,6 +213,7 @@ class RunCacheIT {
             RunCoverage.scrapeMillisByJob(trial.scenario()),
             live.millisAt(0),
             live.millisAt(0),
+            live.millisAt(0) + warm.durationMillis(),
             live.millisAt(0) + warm.durationMillis());
     assertThat(warm.results())
         .containsExactly(evaluator.evaluate(rule -> false, view -> direct, new KnownBehaviors()));

@@ -43,7 +43,6 @@
   at: api-gw
   description: a runaway process keeps ${what} of one host busy
   command: chaos host cpu-hog --threads ${threads} --nodes ${first}
-  settles: true
   sizes:
     - { name: host-cpu-busy, what: three quarters of the CPUs, threads: "${0.75*cores}" }
     - { name: host-cpu-saturated, what: all CPUs, threads: "${4*cores}" }
@@ -141,7 +140,6 @@
   at: api-gw
   description: a backup saturates the disk of one host
   command: chaos host io-hog --nodes ${first}
-  settles: true
   aims:
     - { metric: node_disk_(io|read).*|node_pressure_io_.*|node_procs_blocked }
     - { metric: node_cpu_seconds_total, selects: { mode: iowait }, rejects: { mode: user } }
@@ -150,7 +148,6 @@
   at: api-gw
   description: 256 reads wait for the disk of one host, and each takes 0.5s
   command: chaos host io-hog --depth 256 --nodes ${first}
-  settles: true
   aims: [{ metric: node_disk_(io_now|io_time_weighted.*|read_time.*) }]
 
 - family: host-files

@@ -2,15 +2,28 @@ package dev.skew.system.mysql;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
+import dev.skew.rehearse.scenario.ReplicationSettings;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.tune.PlannedSystem;
+import dev.skew.rehearse.tune.ReactionTimes;
 import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.rehearse.tune.TuningSupport;
 import dev.skew.world.fault.ReplicationFault.Promote;
+import java.time.Duration;
 import java.util.List;
 
 /** The faults and routine operations that {@code skew tune} runs against MySQL. */
-interface MysqlTuning extends TuningSupport {
+interface MysqlTuning extends TuningSupport, ReactionTimes {
+
+  @Override
+  default List<Duration> reactionTimes(Scenario scenario) {
+    ReplicationSettings settings = scenario.machinery().replication();
+    return List.of(
+        settings.netTimeout(),
+        settings.server().lockWaitTimeout(),
+        settings.server().semiSyncTimeout());
+  }
 
   @Override
   default String loadMetrics() {

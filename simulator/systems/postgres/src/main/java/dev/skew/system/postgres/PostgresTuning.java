@@ -2,18 +2,29 @@ package dev.skew.system.postgres;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.TargetSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.tune.PlannedSystem;
+import dev.skew.rehearse.tune.ReactionTimes;
 import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.rehearse.tune.TuningSupport;
 import dev.skew.system.postgres.fault.PostgresAction;
 import dev.skew.system.postgres.server.PostgresSettings;
+import java.time.Duration;
 import java.util.List;
 
 /** The faults and routine operations that {@code skew tune} runs against PostgreSQL. */
-interface PostgresTuning extends TuningSupport, TargetSchema {
+interface PostgresTuning extends TuningSupport, TargetSchema, ReactionTimes {
+
+  @Override
+  default List<Duration> reactionTimes(Scenario scenario) {
+    PostgresSettings settings = scenario.machinery().section(PostgresSettings.class);
+    return List.of(
+        settings.patroni().ttl().plus(settings.patroni().loopWait()),
+        settings.pgbouncer().enabled() ? settings.pgbouncer().queryWaitTimeout() : Duration.ZERO);
+  }
 
   @Override
   default String loadMetrics() {

@@ -40,6 +40,7 @@ import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
 import dev.skew.world.network.Latency;
+import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.service.DurableState;
 import dev.skew.world.service.ServiceEvent;
@@ -314,6 +315,13 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
     return host.handle().process() instanceof ServiceServer server
         ? server.node().scrapeWaitNanos(clock.virtualNanos())
         : 0;
+  }
+
+  @Override
+  public void collectMeasured(NodeHandle handle, long atNanos, SignalSink sink) {
+    if (handle.process() instanceof ServiceServer server) {
+      server.node().collect(atNanos, sink);
+    }
   }
 
   @Override
