@@ -7,7 +7,7 @@ import dev.skew.rehearse.simulation.Simulation
 import dev.skew.alerts.advice.{Tuner, Tuning, TuningPlan}
 import dev.skew.alerts.coverage.{CoverageMap, FaultResult}
 import dev.skew.alerts.coverage.FaultResult.Outcome
-import dev.skew.alerts.trial.RoutineRates
+import dev.skew.alerts.trial.{RoutineRates, RunCache}
 import dev.skew.testkit.Soak
 import java.util.Optional
 import org.scalacheck.{Gen, Shrink}
@@ -89,7 +89,9 @@ class CoverageMapPropertiesIT extends SeededProperties {
       Tunings.read(rules.mkString("groups: [{ name: g, rules: [", ", ", "] }]"), routing)
     private val sections = new ScenarioSections("random.yaml", text, system)
     private val plan =
-      TuningPlan.onSystem(ruleSet, Optional.empty(), sections, system, true).only(named.asJava)
+      TuningPlan
+        .onSystem(ruleSet, Optional.empty(), sections, system, true, RunCache.NONE)
+        .only(named.asJava)
     private val setup = plan.setup(ruleSet, Tuning.Seeds.of(1, 2)).rates(RoutineRates.parse("off"))
     private val tuner = new Tuner(new Simulation, setup)
 

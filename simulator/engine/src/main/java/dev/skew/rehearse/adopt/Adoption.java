@@ -7,6 +7,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.monitor.ScrapedTarget;
 import dev.skew.rehearse.monitor.Stack;
+import dev.skew.rehearse.monitor.SystemSeries;
 import dev.skew.rehearse.scenario.MetricPresets;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
 public final class Adoption {
   private final MonitoringProfile declared;
   private final Optional<Scenario> system;
+  private final SystemSeries.Lister lister;
   private final IdentityHashMap<Rule.Alerting, RuleTracer> tracers = new IdentityHashMap<>();
   private final boolean adopts;
   private final boolean hasRuntimes;
@@ -62,8 +64,18 @@ public final class Adoption {
    */
   public static Adoption onSystem(
       List<RuleGroup> groups, List<RuleGroup> earlier, Scenario system, boolean adopts) {
+    return onSystem(groups, earlier, system, adopts, SystemSeries::byTarget);
+  }
+
+  /** The same with another way to list the series of the system. */
+  public static Adoption onSystem(
+      List<RuleGroup> groups,
+      List<RuleGroup> earlier,
+      Scenario system,
+      boolean adopts,
+      SystemSeries.Lister lister) {
     return new Adoption(
-        groups, earlier, system.monitoring(), adopts, system.model(), Optional.of(system));
+        groups, earlier, system.monitoring(), adopts, system.model(), Optional.of(system), lister);
   }
 
   /**
@@ -76,7 +88,7 @@ public final class Adoption {
       MonitoringProfile declared,
       boolean adopts,
       Model model) {
-    this(groups, earlier, declared, adopts, model, Optional.empty());
+    this(groups, earlier, declared, adopts, model, Optional.empty(), SystemSeries::byTarget);
   }
 
   private Adoption(
@@ -85,7 +97,9 @@ public final class Adoption {
       MonitoringProfile declared,
       boolean adopts,
       Model model,
-      Optional<Scenario> system) {
+      Optional<Scenario> system,
+      SystemSeries.Lister lister) {
+    this.lister = lister;
     this.declared = declared;
     this.system = system;
     this.adopts = adopts;
@@ -108,7 +122,7 @@ public final class Adoption {
 
     Predicate<String> isRead =
         SelectorCoverage.metricsReadBy(groups).or(SelectorCoverage.metricsReadBy(earlier));
-    KnownSeries asDeclared = new KnownSeries(system, declared, isRead, hasRuntimes);
+    KnownSeries asDeclared = new KnownSeries(system, lister, declared, isRead, hasRuntimes);
     Set<String> metrics = ReferenceSeries.metrics(declared);
     Set<String> spellings = withPresets(metrics);
     this.choice =
@@ -116,7 +130,7 @@ public final class Adoption {
             asDeclared,
             system.isEmpty()
                 ? asDeclared
-                : new KnownSeries(Optional.empty(), declared, isRead, hasRuntimes),
+                : new KnownSeries(Optional.empty(), lister, declared, isRead, hasRuntimes),
             selections,
             name -> !spellings.contains(name) && evidence.isMisspelled(name, spellings));
     this.exporters = AdoptedExporters.of(asDeclared, selections);
@@ -124,7 +138,7 @@ public final class Adoption {
     KnownSeries known =
         profile.equals(declared)
             ? asDeclared
-            : new KnownSeries(system, profile, isRead, hasRuntimes);
+            : new KnownSeries(system, lister, profile, isRead, hasRuntimes);
     this.shared =
         new NamedExamples.Shared(
             known,
@@ -136,6 +150,11 @@ public final class Adoption {
     addAlerts(rules, traces);
 
     alerts.subList(AlertingConfig.of(groups).alerts().size(), alerts.size()).clear();
+  }
+
+  /** How it lists the series of a team's system. */
+  public SystemSeries.Lister lister() {
+    return lister;
   }
 
   private Map<String, AssumedBinding> assumedByMetric() {

@@ -70,6 +70,7 @@ final class KnownSeries {
    */
   KnownSeries(
       Optional<Scenario> system,
+      SystemSeries.Lister lister,
       MonitoringProfile profile,
       Predicate<String> isRead,
       boolean hasRuntimes) {
@@ -77,7 +78,7 @@ final class KnownSeries {
     this.system = system.map(each -> each.withMonitoring(profile));
     Map<ScrapedTarget, List<Labels>> byTarget =
         this.system
-            .map(each -> SystemSeries.byTarget(each, isRead))
+            .map(each -> lister.byTarget(each, isRead))
             .orElseGet(() -> ReferenceSeries.byTarget(profile, isRead));
     this.targets = List.copyOf(byTarget.keySet());
     byTarget.forEach(

@@ -16,8 +16,6 @@ import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.SeriesSelection;
 import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.observe.template.TemplateFacts.Server;
-import dev.skew.rehearse.scenario.DiscoveredTarget;
-import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -135,7 +133,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
         run.add(KeptSeries.read(labels, in, run.pastValues));
       }
     }
-    in.list(() -> readTarget(in)).forEach(run::add);
+    in.list(() -> ScrapedTarget.read(in)).forEach(run::add);
     return Optional.of(run);
   }
 
@@ -154,31 +152,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
             kept.write(out);
           }
         });
-    out.list(targets.values(), each -> write(each, out));
-  }
-
-  private static void write(ScrapedTarget scraped, Packed.Out out) {
-    DiscoveredTarget target = scraped.discovered();
-    DiscoveredTarget.Pod pod = target.pod();
-    out.text(target.job().label()).text(target.node()).text(target.role()).text(target.region());
-    out.number(target.port()).text(target.service());
-    out.text(target.probe().url()).text(target.probe().prober());
-    out.text(pod.namespace()).text(pod.name()).text(pod.container()).labels(pod.metadata());
-    out.labels(scraped.labels());
-  }
-
-  private static ScrapedTarget readTarget(Packed.In in) {
-    return new ScrapedTarget(
-        new DiscoveredTarget(
-            ScrapeJob.named(in.text()),
-            in.text(),
-            in.text(),
-            in.text(),
-            in.count(),
-            in.text(),
-            new DiscoveredTarget.Probe(in.text(), in.text()),
-            new DiscoveredTarget.Pod(in.text(), in.text(), in.text(), in.labels())),
-        in.labels());
+    out.list(targets.values(), each -> each.write(out));
   }
 
   private void add(KeptSeries kept) {

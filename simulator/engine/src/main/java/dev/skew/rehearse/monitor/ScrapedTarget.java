@@ -2,6 +2,7 @@ package dev.skew.rehearse.monitor;
 
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,5 +24,31 @@ public record ScrapedTarget(DiscoveredTarget discovered, Labels labels) {
   /** The labels that a series shares with its target, and that tell targets apart. */
   static Labels keyOf(Labels series) {
     return series.keeping(IDENTIFYING);
+  }
+
+  void write(Packed.Out out) {
+    DiscoveredTarget.Pod pod = discovered.pod();
+    out.text(discovered.job().label())
+        .text(discovered.node())
+        .text(discovered.role())
+        .text(discovered.region());
+    out.number(discovered.port()).text(discovered.service());
+    out.text(discovered.probe().url()).text(discovered.probe().prober());
+    out.text(pod.namespace()).text(pod.name()).text(pod.container()).labels(pod.metadata());
+    out.labels(labels);
+  }
+
+  static ScrapedTarget read(Packed.In in) {
+    return new ScrapedTarget(
+        new DiscoveredTarget(
+            ScrapeJob.named(in.text()),
+            in.text(),
+            in.text(),
+            in.text(),
+            in.count(),
+            in.text(),
+            new DiscoveredTarget.Probe(in.text(), in.text()),
+            new DiscoveredTarget.Pod(in.text(), in.text(), in.text(), in.labels())),
+        in.labels());
   }
 }

@@ -27,7 +27,43 @@ public final class SystemSeries {
   /** Long enough for elections, replication and the first requests. */
   private static final long START_NANOS = 15 * SimTime.SECOND;
 
+  /** Gives the result of {@link #byTarget}, which it may have kept from an earlier call. */
+  @FunctionalInterface
+  public interface Lister {
+    Map<ScrapedTarget, List<Labels>> byTarget(Scenario system, Predicate<String> filter);
+  }
+
   private SystemSeries() {}
+
+  /** Lists all series of a system, in a form that can be stored. */
+  public static byte[] packed(Scenario system) {
+    Packed.Out out = new Packed.Out();
+    return out.list(
+            byTarget(system, metric -> true).entrySet(),
+            each -> {
+              each.getKey().write(out);
+              out.list(each.getValue(), out::labels);
+            })
+        .toBytes();
+  }
+
+  /** The result of {@link #byTarget}, from that of {@link #packed} for the same system. */
+  public static Map<ScrapedTarget, List<Labels>> unpacked(
+      byte[] bytes, Scenario system, Predicate<String> filter) {
+    Packed.In in = new Packed.In(bytes);
+    Predicate<String> isKept =
+        filter.or(metric -> metric.equals("up") || metric.startsWith("scrape_"));
+    Map<ScrapedTarget, List<Labels>> stored = new LinkedHashMap<>();
+    for (int left = in.count(); left > 0; left--) {
+      ScrapedTarget target = ScrapedTarget.read(in);
+      List<Labels> series = in.list(in::labels);
+      if (target.discovered().settings(system.monitoring()).metricRelabeling().isEmpty()) {
+        series.removeIf(each -> !isKept.test(each.metric()));
+      }
+      stored.put(target, series);
+    }
+    return stored;
+  }
 
   /**
    * The stored series of each target, under the profile of the system.

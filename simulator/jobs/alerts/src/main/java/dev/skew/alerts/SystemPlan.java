@@ -2,6 +2,7 @@ package dev.skew.alerts;
 
 import dev.skew.alerts.advice.TuningPlan;
 import dev.skew.alerts.context.OptionStyle;
+import dev.skew.alerts.trial.RunCache;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
@@ -18,11 +19,15 @@ public final class SystemPlan {
   private SystemPlan() {}
 
   static TuningPlan of(
-      ScenarioFile system, RuleSet rules, Optional<RuleSet> against, boolean adopts) {
+      ScenarioFile system,
+      RuleSet rules,
+      Optional<RuleSet> against,
+      boolean adopts,
+      RunCache cache) {
     try {
       ScenarioSections sections =
           new ScenarioSections(system.file().toString(), system.text(), system.scenario());
-      return TuningPlan.onSystem(rules, against, sections, system.scenario(), adopts);
+      return TuningPlan.onSystem(rules, against, sections, system.scenario(), adopts, cache);
     } catch (BadFileException e) {
       throw new BadInputException(e.problems());
     }
@@ -37,7 +42,8 @@ public final class SystemPlan {
       ScenarioFile system, RuleFile rules, Routing routing, String fault, OptionStyle style) {
     try {
       Scenario replay =
-          of(system, RuleSet.of(rules, routing), Optional.empty(), true).replay(fault);
+          of(system, RuleSet.of(rules, routing), Optional.empty(), true, RunCache.NONE)
+              .replay(fault);
       return new ScenarioFile(system.file(), system.text(), replay);
     } catch (IllegalArgumentException e) {
       throw style.invalid("fault", e.getMessage());

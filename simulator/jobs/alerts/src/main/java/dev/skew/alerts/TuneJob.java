@@ -59,16 +59,21 @@ public final class TuneJob {
    * @throws BadInputException if the rules, a scenario or the name of a fault is invalid
    */
   public TuneJob(TuneRequest request) {
+    this(request, RunCache.NONE);
+  }
+
+  /** Plans the runs with what a cache has kept of earlier plans. */
+  public TuneJob(TuneRequest request, RunCache cache) {
     this.request = request;
     this.wiring = WiringReport.of(request.monitoring());
     this.rules =
         ruleSet(request.rules(), request.effectiveRouting())
             .withUnsent(wiring.map(WiringReport::unsentAlerts).orElse(Map.of()));
     this.against = request.against().map(this::earlierRules);
-    this.setup = withComparisonAndNoise(faultSetup());
+    this.setup = withComparisonAndNoise(faultSetup(cache));
     this.earlierSetup =
         request.target() instanceof TuneTarget.OwnSystem own
-            ? own.earlier().map(system -> earlierSetup(system, own.adopts()))
+            ? own.earlier().map(system -> earlierSetup(system, own.adopts(), cache))
             : Optional.empty();
   }
 
@@ -208,12 +213,13 @@ public final class TuneJob {
     return earlier.withUnsent(unsent);
   }
 
-  private Tuner.Setup faultSetup() {
+  private Tuner.Setup faultSetup(RunCache cache) {
     if (request.target() instanceof TuneTarget.Timelines timelines) {
       return Tuner.Setup.of(rules, timelines.experiments(request.style()), request.seeds());
     }
     if (request.target() instanceof TuneTarget.OwnSystem own) {
-      return setupOf(SystemPlan.of(own.system(), rules, against, own.adopts()), own.faults());
+      return setupOf(
+          SystemPlan.of(own.system(), rules, against, own.adopts(), cache), own.faults());
     }
     TuneTarget.Automatic automatic = (TuneTarget.Automatic) request.target();
     return setupOf(
@@ -246,9 +252,9 @@ public final class TuneJob {
   }
 
   /** Only the map of an earlier system is compared, so it needs no routine events. */
-  private Tuner.Setup earlierSetup(ScenarioFile system, boolean adopts) {
+  private Tuner.Setup earlierSetup(ScenarioFile system, boolean adopts, RunCache cache) {
     RuleSet earlierRules = against.orElse(rules);
-    TuningPlan earlier = SystemPlan.of(system, earlierRules, Optional.empty(), adopts);
+    TuningPlan earlier = SystemPlan.of(system, earlierRules, Optional.empty(), adopts, cache);
     return withEffort(earlier.asBaselineOf(plan().orElseThrow()))
         .setup(earlierRules, request.seeds())
         .rates(RoutineRates.parse("off"));

@@ -1,7 +1,9 @@
 package dev.skew.alerts.advice;
 
 import dev.skew.alerts.trial.AimedEvent;
+import dev.skew.alerts.trial.CachedSeriesLists;
 import dev.skew.alerts.trial.Experiment;
+import dev.skew.alerts.trial.RunCache;
 import dev.skew.alerts.verdict.RuleShape;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.Rule;
@@ -97,16 +99,22 @@ public final class TuningPlan {
    *
    * @param sections the sections of the system's file
    * @param system read from that file, with the team's monitoring profile
+   * @param cache keeps the list of the system's series
    */
   public static TuningPlan onSystem(
       RuleSet ruleSet,
       Optional<RuleSet> against,
       ScenarioSections sections,
       Scenario system,
-      boolean adopts) {
+      boolean adopts,
+      RunCache cache) {
     Adoption adoption =
         Adoption.onSystem(
-            ruleSet.groups(), against.map(RuleSet::groups).orElse(List.of()), system, adopts);
+            ruleSet.groups(),
+            against.map(RuleSet::groups).orElse(List.of()),
+            system,
+            adopts,
+            new CachedSeriesLists(cache));
     TeamRules rules = new TeamRules(adoption, ruleSet, against);
     return new TuningPlan(
         SystemPlanner.of(adoption, sections.system(), rules), adoption, List.of());

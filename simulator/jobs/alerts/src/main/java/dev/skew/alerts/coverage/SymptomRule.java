@@ -38,7 +38,7 @@ public record SymptomRule(
   public static List<SymptomRule> of(
       Scenario system, Adoption adoption, RuleSet team, Map<String, String> labels) {
     TeamMetrics metrics = new TeamMetrics(adoption, system.model());
-    TeamScope scope = new TeamScope(system, team);
+    TeamScope scope = new TeamScope(system, team, adoption.lister());
     Set<String> takenNames = new HashSet<>(team.alerts().stream().map(Rule::name).toList());
     List<SymptomRule> rules = new ArrayList<>();
     for (Symptom symptom : Symptom.all()) {

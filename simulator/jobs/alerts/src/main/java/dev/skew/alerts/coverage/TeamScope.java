@@ -38,7 +38,7 @@ final class TeamScope {
   /** The labels of the system's series, without adopted names. Never iterated. */
   private final Map<String, List<Labels>> seriesByMetric;
 
-  TeamScope(Scenario system, RuleSet team) {
+  TeamScope(Scenario system, RuleSet team, SystemSeries.Lister lister) {
     RuleInputs.Resolver inputs = new RuleInputs.Resolver(team.groups());
     this.system = system;
     this.selectors =
@@ -47,7 +47,7 @@ final class TeamScope {
             .filter(each -> !each.metric().contains(":"))
             .toList();
     this.seriesByMetric =
-        SystemSeries.byTarget(system, metric -> true).values().stream()
+        lister.byTarget(system, metric -> true).values().stream()
             .flatMap(List::stream)
             .collect(Collectors.groupingBy(Labels::metric));
   }

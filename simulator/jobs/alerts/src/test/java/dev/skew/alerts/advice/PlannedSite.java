@@ -4,6 +4,7 @@ import dev.skew.alerts.trial.FiringPeriod;
 import dev.skew.alerts.trial.NamedFault;
 import dev.skew.alerts.trial.Outcomes;
 import dev.skew.alerts.trial.RaisedAlert;
+import dev.skew.alerts.trial.RunCache;
 import dev.skew.alerts.trial.TrialOutcome;
 import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.kernel.text.BadFileException;
@@ -50,7 +51,8 @@ record PlannedSite(RuleSet rules, TuningPlan plan) {
     try {
       ScenarioSections sections = new ScenarioSections("site.yaml", text, system);
       return new PlannedSite(
-          rules, TuningPlan.onSystem(rules, Optional.empty(), sections, system, true));
+          rules,
+          TuningPlan.onSystem(rules, Optional.empty(), sections, system, true, RunCache.NONE));
     } catch (BadFileException e) {
       throw new AssertionError(e);
     }

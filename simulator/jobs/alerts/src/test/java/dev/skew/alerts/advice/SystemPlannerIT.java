@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.alerts.coverage.Components;
+import dev.skew.alerts.trial.RunCache;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.compose.ScenarioSections;
@@ -74,7 +75,12 @@ class SystemPlannerIT {
   private static TuningPlan plan(RuleSet rules, Optional<RuleSet> against) throws Exception {
     Scenario system = TestScenarios.read(SYSTEM);
     return TuningPlan.onSystem(
-        rules, against, new ScenarioSections("fan.yaml", SYSTEM, system), system, true);
+        rules,
+        against,
+        new ScenarioSections("fan.yaml", SYSTEM, system),
+        system,
+        true,
+        RunCache.NONE);
   }
 
   private static List<String> outages(String... alerts) throws Exception {
@@ -158,7 +164,12 @@ class SystemPlannerIT {
 
     TuningPlan plan =
         TuningPlan.onSystem(
-            rules, Optional.empty(), new ScenarioSections("fan.yaml", text, system), system, true);
+            rules,
+            Optional.empty(),
+            new ScenarioSections("fan.yaml", text, system),
+            system,
+            true,
+            RunCache.NONE);
 
     assertThat(plan.aimedAt(rules.alerts().get(0)))
         .extracting(PlannedFault::name)

@@ -11,6 +11,7 @@ import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.Packed;
 import dev.skew.rehearse.monitor.RunCoverage;
 import dev.skew.rehearse.monitor.RunTelemetry;
+import dev.skew.rehearse.monitor.SystemSeries;
 import dev.skew.rehearse.scenario.MetricPresets;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
@@ -98,6 +99,17 @@ class RunCacheIT {
     assertThat(read).containsExactly("etcd_server_has_leader");
     entries.clear();
     assertThat(run(trial, edited).results()).containsExactly(result);
+  }
+
+  @Test
+  void oneStoredListOfSeriesServesAllRules() {
+    Scenario system = Tunings.parse(SCENARIO);
+
+    for (String metric : List.of("etcd_server_has_leader", "node_load1")) {
+      assertThat(new CachedSeriesLists(cache).byTarget(system, metric::equals))
+          .containsExactlyEntriesOf(SystemSeries.byTarget(system, metric::equals));
+    }
+    assertThat(entries).hasSize(1);
   }
 
   @Test
