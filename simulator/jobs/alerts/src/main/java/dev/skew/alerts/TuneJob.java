@@ -288,27 +288,39 @@ public final class TuneJob {
   /** The runs of a batch are independent, and their outcomes decide the next batch. */
   private Tuning simulate(Tuner tuner, Version version, JobContext context, TuneListener listener) {
     listener.onStart(progress(tuner, version));
-    for (List<TuningTrial> batch = tuner.next(); !batch.isEmpty(); batch = tuner.next()) {
-      int doneAfterBatch = tuner.done() + batch.size();
-      context
-          .workers()
-          .forEachWhile(
-              batch,
-              trial -> outcome(tuner, trial, context.observer()),
-              (trial, outcome) -> {
-                if (outcome.isPresent()) {
-                  tuner.add(outcome.get());
-                  listener.onRun(trial, progress(tuner, version));
-                }
-                return outcome.isPresent();
-              });
-      context.observer().stopIfCanceled();
-      if (tuner.done() < doneAfterBatch) {
-        break;
-      }
+    boolean continues = context.workers().run(() -> FailedSeedException.attributeTo(request.seeds().first(), () -> prepareUnlessStopped(tuner)));
+    while (continues) {
+      continues = runBatch(tuner, context, trial -> listener.onRun(trial, progress(tuner, version)));
     }
+    context.observer().stopIfCanceled();
     context.observer().onActivity("comparing candidate settings");
     return context.workers().run(tuner::tuning);
+  }
+
+  private static boolean prepareUnlessStopped(Tuner tuner) {
+    try {
+      tuner.prepare();
+      return true;
+    } catch (RunSources.StoppedException e) {
+      return false;
+    }
+  }
+
+  /** Returns false if there was no batch, or if the tuning must stop. */
+  private boolean runBatch(Tuner tuner, JobContext context, Consumer<TuningTrial> onRun) {
+    List<TuningTrial> batch = tuner.next();
+    int doneAfterBatch = tuner.done() + batch.size();
+    context.workers().forEachWhile(
+            batch,
+            trial -> outcome(tuner, trial, context.observer()),
+            (trial, outcome) -> {
+              if (outcome.isPresent()) {
+                tuner.add(outcome.get());
+                onRun.accept(trial);
+              }
+              return outcome.isPresent();
+            });
+    return !batch.isEmpty() && tuner.done() == doneAfterBatch;
   }
 
   /** Empty if the tuning must stop. */

@@ -11,7 +11,10 @@ import java.util.Set;
 /** How much a coverage map simulates. Only {@link #run} is called on several threads. */
 interface MapMethod {
 
-  /**
+  /** Called once before the first run. It may simulate. */
+default void prepare() {}
+
+/**
    * Runs a trial, and repeats it if its outcome calls for that.
    *
    * @param idle the runs without a fault so far

@@ -144,7 +144,9 @@ final class MapRuns {
         .anyMatch(set -> run.firesAfter(set, run.idleAmong(idle)));
   }
 
-  TrialOutcome run(TuningTrial trial) {
+  void prepare() { method.prepare(); }
+
+TrialOutcome run(TuningTrial trial) {
     return method.run(trial, idle);
   }
 

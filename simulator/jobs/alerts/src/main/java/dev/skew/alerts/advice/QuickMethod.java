@@ -28,8 +28,7 @@ final class QuickMethod implements MapMethod {
   /** The faults whose further runs do not end early. It changes only between batches. */
   private final Set<String> unabridged = ConcurrentHashMap.newKeySet(); // never iterated
 
-  /** Null until it is first needed, because it takes a simulation to find. */
-  private @Nullable Boolean areShortcutsFaithful;
+  private volatile boolean areShortcutsFaithful;
 
   /**
    * @param idle the first seed's trial without a fault
@@ -56,7 +55,7 @@ final class QuickMethod implements MapMethod {
 
   @Override
   public TrialOutcome run(TuningTrial trial, Map<TrialOutcome.Key, TrialOutcome> idle) {
-    if (!areShortcutsFaithful()) {
+    if (!areShortcutsFaithful) {
       return whole.run(trial, idle);
     }
     if (trial.fault().isEmpty()) {
@@ -90,12 +89,10 @@ final class QuickMethod implements MapMethod {
    * Tries the shortcuts on the healthy system. They must not fire an alert that is silent without
    * them, as one on a rare periodic event would, or every fault would seem to fire it.
    */
-  private synchronized boolean areShortcutsFaithful() {
-    if (areShortcutsFaithful == null) {
-      List<Integer> firing = firingAlerts(shortcuts.untilSteady(control, Watch.BRIEF));
-      areShortcutsFaithful = firing.isEmpty() || firingAlerts(control).containsAll(firing);
-    }
-    return areShortcutsFaithful;
+  @Override
+  public void prepare() {
+    List<Integer> firing = firingAlerts(shortcuts.untilSteady(control, Watch.BRIEF));
+    areShortcutsFaithful = firing.isEmpty() || firingAlerts(control).containsAll(firing);
   }
 
   /** The positions, among the alerts of all rule sets, of those that fire in a trial. */

@@ -266,6 +266,11 @@ public final class Tuner {
     return done;
   }
 
+  /** Finds out whether a quick map can take its shortcuts, which needs a run. Call it before the first batch. */
+  public void prepare() {
+    map.ifPresent(MapRuns::prepare);
+  }
+
   /** The next batch, once all outcomes of the previous one were added; empty at the end. */
   public List<TuningTrial> next() {
     // On a map, the length of a fault run depends on which alerts also fire without the fault.
