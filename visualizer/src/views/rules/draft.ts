@@ -22,6 +22,10 @@ export interface Draft extends Monitoring {
   readonly allowUntested: boolean;
   readonly allowUndelivered: boolean;
   readonly allowAssumed: boolean;
+  /** Whether a coverage map simulates every run in full. */
+  readonly exhaustive: boolean;
+  /** When a coverage map stops, as `2m`; empty for no limit. */
+  readonly timeBudget: string;
   readonly history: HistoryDraft;
   /** The last upload. It is apart from `history`, because a job's request has only the names. */
   readonly historyFiles: readonly Schema<"HistoryFile">[];
@@ -56,6 +60,8 @@ const DEFAULTS: Omit<Draft, "rules"> = {
   allowUntested: false,
   allowUndelivered: false,
   allowAssumed: false,
+  exhaustive: false,
+  timeBudget: "",
   history: NO_HISTORY,
   historyFiles: [],
   firstSeed: 1,
@@ -63,6 +69,15 @@ const DEFAULTS: Omit<Draft, "rules"> = {
   runs: 200,
   searchSeed: 1,
 };
+
+/** The fields of a request that only a coverage map takes. */
+export function mapFields(draft: Pick<Draft, "system" | "exhaustive" | "timeBudget">) {
+  const { system, exhaustive } = draft;
+  const timeBudget = draft.timeBudget.trim();
+  return system === ""
+    ? {}
+    : { system, ...(exhaustive && { exhaustive }), ...(timeBudget !== "" && { timeBudget }) };
+}
 
 export function draftOf(request: Schema<"TuningOrder"> | Schema<"SearchOrder">): Partial<Draft> {
   const common = {
@@ -86,6 +101,8 @@ export function draftOf(request: Schema<"TuningOrder"> | Schema<"SearchOrder">):
     allowUntested: tuning.allowUntested ?? false,
     allowUndelivered: tuning.allowUndelivered ?? false,
     allowAssumed: tuning.allowAssumed ?? false,
+    exhaustive: tuning.exhaustive ?? false,
+    timeBudget: tuning.timeBudget ?? "",
     baseline:
       typeof baseline === "string"
         ? baseline

@@ -8,11 +8,11 @@ import { loadScenarioDraft } from "../../state/scenario-draft";
 import { MonitoringFiles } from "../../widgets/monitoring-files";
 import { Panel } from "../../widgets/panel";
 import { ErrorMessage } from "../../widgets/error-message";
-import { defaultSeeds, type Draft, isOfProject } from "./draft";
+import { defaultSeeds, type Draft, isOfProject, mapFields } from "./draft";
 import { historyFields, lacksUpload } from "./history-draft";
 import { HistoryForm } from "./history-form";
 import styles from "./rules.module.css";
-import { TuningOptions } from "./tuning-options";
+import { MapOptions, TuningOptions } from "./tuning-options";
 
 /** A search generates its own faults, so it only needs a cluster. */
 const SEARCH_SCENARIO = "plain-cluster";
@@ -49,7 +49,7 @@ export function JobForm(props: {
             ...files,
             ...(against.length > 0 && { against }),
             ...(scenario !== "" && { scenario }),
-            ...(system !== "" && { system }),
+            ...mapFields(draft),
             ...(draft.baseline.trim() !== "" && { baseline: draft.baseline }),
             ...(draft.require.trim() !== "" && {
               require: draft.require,
@@ -170,6 +170,7 @@ export function JobForm(props: {
               Evaluate
             </Button>
           </div>
+          {system !== "" && <MapOptions draft={draft} change={change} />}
           <TuningOptions draft={draft} change={change} />
         </fieldset>
         <fieldset>

@@ -48,6 +48,7 @@ export function Failures(props: {
 
 function Failure({ failure, job }: { failure: Schema<"MapFailure">; job: Job }) {
   const { name, description, risk, harm, alike, alerts, findings } = failure;
+  const { seconds, simulatedSeconds = seconds } = failure;
   const finding = findingOf(failure);
   return (
     <li>
@@ -58,6 +59,8 @@ function Failure({ failure, job }: { failure: Schema<"MapFailure">; job: Job }) 
             {description}
             {risk && `, so ${risk}`}
             {alike.length > 0 && ` (and ${alike.length} alike)`}
+            {simulatedSeconds < seconds &&
+              ` · ${duration(simulatedSeconds)} of ${duration(seconds)} simulated, the rest computed`}
           </span>
         </p>
         <OpenInSandbox name={name} job={job} />

@@ -1,6 +1,34 @@
-import { Checkbox, TextInput } from "@mantine/core";
+import { Checkbox, Group, TextInput } from "@mantine/core";
 import type { Draft } from "./draft";
 import styles from "./rules.module.css";
+
+/** How much of a coverage map is simulated. */
+export function MapOptions(props: { draft: Draft; change: (change: Partial<Draft>) => void }) {
+  const { draft, change } = props;
+  return (
+    <Group align="end" gap="sm" mt={6}>
+      <TextInput
+        size="xs"
+        w={110}
+        label="Time budget"
+        placeholder="such as 2m"
+        value={draft.timeBudget}
+        onChange={(event) => {
+          change({ timeBudget: event.currentTarget.value });
+        }}
+      />
+      <Checkbox
+        size="xs"
+        mb={7}
+        label="Exhaustive: simulate every run in full"
+        checked={draft.exhaustive}
+        onChange={(event) => {
+          change({ exhaustive: event.currentTarget.checked });
+        }}
+      />
+    </Group>
+  );
+}
 
 /** The rates of routine events, and the requirements. */
 export function TuningOptions(props: { draft: Draft; change: (change: Partial<Draft>) => void }) {

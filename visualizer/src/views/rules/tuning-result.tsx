@@ -15,6 +15,7 @@ import { Delivery, Requirements } from "./gate";
 import { HistoryIncidents } from "./history-incidents";
 import { HistoryRules } from "./history-rules";
 import { OverlayGrids } from "./overlay-grid";
+import { PartialMap, StopAndReport } from "./partial-map";
 import { Unavailable } from "./unavailable";
 import { DetectionErrors } from "./detection-errors";
 import { Noise } from "./noise";
@@ -46,12 +47,19 @@ export function TuningResult(props: {
       {error && <Unavailable problem={error} retry={refetch} />}
       {!data.over && (
         <Panel title={`Running ${data.scenario}`}>
-          <JobProgress done={data.runsDone ?? 0} of={data.runs ?? 1} unit="runs" onStop={stop} />
+          <JobProgress
+            done={data.runsDone ?? 0}
+            of={data.runs ?? 1}
+            unit="runs"
+            onStop={stop}
+            stopLabel={data.gaps ? "Cancel" : "Stop"}
+          />
           <p className={styles.small}>
             Each fault and routine event has its own runs
             {data.gaps && ", and their results can call for more"}. You can close this tab and
             return to the same URL for the result.
           </p>
+          {data.gaps && <StopAndReport tuning={data.id} />}
         </Panel>
       )}
       {data.problem !== null && (
@@ -65,6 +73,7 @@ export function TuningResult(props: {
       {data.gaps && <GapsSoFar gaps={data.gaps} />}
       {report && (
         <>
+          {report.map && <PartialMap map={report.map} />}
           {report.audit && <AuditDefects audit={report.audit} />}
           <p className={styles.verdict}>{report.summary?.[0] ?? verdict(report)}</p>
           {report.summary?.slice(1).map((line) => (

@@ -3557,6 +3557,31 @@ paths:
         "410": { $ref: "#/components/responses/Interrupted" }
         "503": { $ref: "#/components/responses/Unavailable" }
 
+  /api/tunings/{tuning}/stop:
+    parameters:
+      - name: tuning
+        in: path
+        required: true
+        description: Job ID.
+        schema: { type: string }
+        example: 5f0c2a7e
+    post:
+      tags: [Sweeps]
+      operationId: stopTuning
+      summary: Stop a coverage map and keep its partial report
+      description: |
+        Ends the runs of a tuning on a `system`, as the end of its `timeBudget` does. Poll the job until it is
+        `over`. A job that has ended does not change. A running tuning without a `system` responds with 409.
+      security: [{ server: [] }]
+      responses:
+        "200": { $ref: "#/components/responses/Tuning" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+
   /api/history-sources:
     get:
       tags: [Sweeps]
@@ -4071,7 +4096,7 @@ components:
     Conflict: { description: "The request conflicts with the current state, such as a reached limit or a finished run.", content: *problem }
     TooLarge: { description: The request body exceeds the size limit., content: *problem }
     TooMany: { description: A rate or concurrency limit was exceeded; retry later., content: *problem }
-    Interrupted: { description: The server stopped before the job finished; submit the job again., content: *problem }
+    Interrupted: { description: The server stopped before the job finished and the job cannot resume; submit the job again., content: *problem }
     Unavailable: { description: "The sandbox is recovering, the journal is unavailable or the request timed out; retry later.", content: *problem }
     ImitatedApiError:
       description: The request failed for the same reason as on other routes with this status. The body can have the format of the imitated program.
@@ -4209,26 +4234,38 @@ components:
                     name: { type: string }
                     share: { type: number, description: Fraction of the requests that failed or were slow. }
                     harm: { type: string, description: "The same in words, such as `20 % fail`." }
+                    text: { type: string, description: The line that `skew tune` prints for it. }
               notes: { $ref: "#/components/schemas/Notes" }
               skippedRules: { $ref: "#/components/schemas/SkippedRules" }
               over: { type: boolean, description: Whether the job has ended. }
               problem: { type: [string, "null"], description: Reason the job ended without a result. }
               result:
                 description: |
-                  The report in the format of `skew tune --format json`; null until all seeds have finished.
+                  The report in the format of `skew tune --format json`; null until the job is over.
                 anyOf: [{ $ref: "#/components/schemas/TuningReport" }, { type: "null" }]
+              html: { type: string, description: "With `client.html`, the report as a page." }
+              outcome:
+                type: object
+                description: With `client`, what decides the exit code and the files of `skew tune`.
+                required: [met, partial, advised, simulated, editProblems]
+                properties:
+                  met: { type: boolean, description: Whether the requirements are met. }
+                  partial: { type: boolean }
+                  advised: { type: boolean, description: Whether a rule should be changed or added. }
+                  simulated: { type: boolean, description: Whether any run took place. }
+                  editProblems: { type: array, items: { type: string }, description: Why the recommendations are missing from `betterFiles`. }
               formatted: { type: string, description: The report in the request's `format`. }
               export:
                 type: string
                 description: |
                   If requested, a ZIP archive in Base64 with the files of `skew tune --export`, and the rules as
-                  `rules.yml`. Once it has 8 MiB, further runs are left out and named in `notes`.
+                  `rules.yml`. Once it has 8 MiB, further runs are left out and named in `notes`. A partial map has none.
               better:
                 type: [string, "null"]
                 description: The rule file with all recommendations applied; null if there are none, or several files.
               betterFiles:
                 type: array
-                description: All rule files with the recommendations applied; empty if there are none.
+                description: All rule files with the recommendations applied; empty if there are none, or if the map is partial.
                 items: { $ref: "#/components/schemas/NamedFile" }
               reproductions:
                 type: array
@@ -5526,6 +5563,30 @@ components:
         export: { type: boolean, description: "Adds the missed faults and false positives as promtool tests and OpenMetrics files, in `export`." }
         firstSeed: { type: integer, description: The default is `1`. }
         lastSeed: { type: integer, description: "The range needs at least two seeds (default: 20 seeds with a scenario, 2 with a system, otherwise 4)." }
+        exhaustive: { type: boolean, description: "With a `system`, simulates every run in full. The default is `false`." }
+        timeBudget: { type: string, description: "With a `system`, the time after which the job ends with a partial map, such as `2m`. It starts again if the job resumes." }
+        client: { $ref: "#/components/schemas/TuningClient" }
+    TuningClient:
+      type: object
+      description: Sent by `skew tune --server`, so that the output is that of a local tuning. No name is opened as a path.
+      required: [program, arguments, names]
+      properties:
+        program: { type: string, description: How the commands in the report start Skew. }
+        arguments: { type: string, description: "Their system and options, each after a space." }
+        columns: { type: integer, description: "The width of `formatted`: from 80 to 1,000, or 0 for no limit." }
+        colors: { type: boolean, description: Whether `formatted` has the colors of a terminal. }
+        html: { type: boolean, description: Adds the report as a page in `html`. }
+        write: { type: boolean, description: "Whether the client writes `betterFiles`, so that `formatted` lists every change." }
+        names:
+          type: object
+          description: How the output refers to the files of the request.
+          required: [rules, against, routing, monitoring, tested]
+          properties:
+            rules: { type: string }
+            against: { type: string }
+            routing: { type: string }
+            monitoring: { type: array, items: { type: string }, description: "For each file of `monitoring`, its path below the directory that was searched." }
+            tested: { type: array, items: { type: string }, description: The rule files that the tests in `export` load. }
     SearchOrder:
       type: object
       required: [scenario]
@@ -5711,6 +5772,8 @@ components:
       required: [system, summary, components, edges, failures, skipped, untested]
       properties:
         system: { type: string }
+        method: { type: string, enum: [quick, exhaustive], description: "Omitted in results that earlier versions stored, which are exhaustive." }
+        partial: { type: boolean, description: "Whether the map was stopped or reached its `timeBudget`. The faults that it left out have the reason `not-run`, and no requirement is met." }
         summary: { type: array, items: { type: string } }
         components: { type: array, items: { $ref: "#/components/schemas/MapComponent" } }
         edges:
@@ -5735,7 +5798,7 @@ components:
             properties:
               name: { type: string }
               component: { type: string }
-              reason: { enum: [equivalent, smaller, rare-job, refused, added, aborted, sampled] }
+              reason: { enum: [equivalent, smaller, rare-job, refused, added, aborted, sampled, not-run] }
               instead: { type: [string, "null"], description: The fault that stands for it. }
         untested: { type: array, description: Alerts that may page but could not be evaluated., items: { type: string } }
         changes:
@@ -5757,7 +5820,7 @@ components:
         component: { type: string }
         standard: { type: boolean, description: Whether it is planned whatever the rules. }
         outcome: { type: string, enum: [gap, pages, harmless, not-tested, skipped] }
-        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, aborted, sampled, no-requests] }
+        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, aborted, sampled, no-requests, not-run] }
         reasonText: { type: string }
         instead: { type: [string, "null"], description: The fault that ran in its place. }
     MapComponent:
@@ -5788,6 +5851,7 @@ components:
         kind: { type: string }
         description: { type: string }
         seconds: { type: integer, description: How long the fault lasted. }
+        simulatedSeconds: { type: integer, description: How much of `seconds` was simulated. The rest is a computed steady state. }
         harm:
           type: object
           required: [level, share, text]

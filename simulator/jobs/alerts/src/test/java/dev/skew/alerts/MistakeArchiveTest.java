@@ -1,5 +1,6 @@
 package dev.skew.alerts;
 
+import dev.skew.runs.input.RuleFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.alerts.reproduce.Archives;
@@ -23,7 +24,7 @@ class MistakeArchiveTest {
 
     byte[] archive =
         MistakeArchive.of(
-            List.of(), List.of(mistake("first"), mistake("second")), rules, 1, caller.context());
+            List.of(), List.of(mistake("first"), mistake("second")), new RuleFiles.TestedFiles(rules, List.of(MistakeArchive.RULE_FILE)), 1, caller.context());
 
     assertThat(Archives.unzip(archive))
         .containsOnlyKeys("first.tests.yml", "first.om", "rules.yml");

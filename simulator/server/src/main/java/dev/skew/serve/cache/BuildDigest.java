@@ -22,7 +22,7 @@ import java.util.zip.CheckedInputStream;
  * Identifies a build by the Java version and the contents of its class path. Paths and file times
  * do not count, so a fresh installation of the same release has the same digest.
  */
-final class BuildDigest {
+public final class BuildDigest {
   private final StringBuilder listing = new StringBuilder(Runtime.version().toString());
   private final Set<Path> seen = new HashSet<>(); // never iterated
 
@@ -33,7 +33,8 @@ final class BuildDigest {
 
   private BuildDigest() {}
 
-  static Optional<String> ofThisProgram() {
+  /** Empty if its files cannot be read. */
+public static Optional<String> ofThisProgram() {
     return Running.DIGEST;
   }
 

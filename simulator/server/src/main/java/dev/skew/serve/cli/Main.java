@@ -1,5 +1,6 @@
 package dev.skew.serve.cli;
 
+import dev.skew.serve.cli.console.Interrupts;
 import dev.skew.alerts.backtest.HistoryException;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.promql.Mode;
@@ -153,7 +154,7 @@ public final class Main {
             DisplayText.quoted(System.getProperty("skew.program", "skew")),
             System::nanoTime,
             Path.of(""),
-            cacheDirectory(System.getenv()));
+            cacheDirectory(System.getenv()), Interrupts::onSignal);
 
     int exitCode = new Main(services, console).run(arguments);
     if (out.checkError() && isOutputAFile()) {

@@ -1,5 +1,7 @@
 package dev.skew.serve.http;
 
+import dev.skew.serve.job.Tunings;
+import dev.skew.serve.http.job.TuningReader;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.serve.cluster.ClusterMetrics;
@@ -95,7 +97,7 @@ public final class HttpServer {
   private final JournalProbe probe;
   private final List<Endpoint> endpoints;
   private final RequestRouter router;
-  private final Attempts attempts;
+  private final Attempts attempts;private final Tunings tunings;
 
   /**
    * @param url the base URL at which other cluster members reach this server; empty if standalone
@@ -128,7 +130,8 @@ public final class HttpServer {
     SqlQueue sql = new SqlQueue(blocking);
     DrillPacer pacer = new DrillPacer(sandboxes, system);
     PersonalData personal = personalData(archiver, database);
-    this.attempts = new Attempts(archiver, limits);
+    JobResources resources = new JobResources(system, jobs, budget);
+this.tunings = new Tunings(system, jobs, resources, tuningReader(scenarios, factory));this.attempts = new Attempts(archiver, limits);
     this.endpoints =
         Stream.of(
                 serverEndpoints(sandboxes, peers, metrics, budget, jobs).all(version),
@@ -142,7 +145,7 @@ public final class HttpServer {
                 new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all(),
                 new AuditEndpoints(settings.historySources(), blocking).all(),
                 new DraftEndpoints(scenarios, factory, settings.historySources(), blocking).all(),
-                computeJobs(jobs, budget, scenarios, factory, course),
+                computeJobs(jobs, resources, scenarios, factory, course),
                 new EventEndpoints(sandboxes, system.executionContext(), streams).all(),
                 telemetry(sandboxes, limits.queryTime(), sql),
                 new SceneEndpoints(sandboxes, runner, blocking).all(),
@@ -174,16 +177,13 @@ public final class HttpServer {
 
   /** The routes of alert validation and scoring, which share one {@link JobResources}. */
   private List<Endpoint> computeJobs(
-      Jobs jobs,
-      MemoryBudget budget,
-      ScenarioDirectory scenarios,
+      Jobs jobs, JobResources resources, ScenarioDirectory scenarios,
       SandboxFactory factory,
       Course course) {
     Executor blocking = system.dispatchers().lookup(LONG_WORK);
-    JobResources resources = new JobResources(system, jobs, budget);
     return Stream.of(
             new RuleFileEndpoints(scenarios, factory, blocking).all(),
-            new TuningEndpoints(jobs, resources, scenarios, factory, blocking).all(),
+            new TuningEndpoints(jobs, tunings, tuningReader(scenarios, factory), blocking).all(),
             new BacktestEndpoints(jobs, resources, settings.historySources(), blocking).all(),
             new ScoreEndpoints(jobs, resources, course, factory, blocking).all(),
             new SearchEndpoints(jobs, resources, scenarios, factory).all())
@@ -191,7 +191,9 @@ public final class HttpServer {
         .toList();
   }
 
-  private static List<Endpoint> documents() {
+  private TuningReader tuningReader(ScenarioDirectory scenarios, SandboxFactory factory) { return new TuningReader(scenarios, factory, settings.historySources()); }
+
+private static List<Endpoint> documents() {
     return Stream.of(DocsPage.endpoints(), new OperationsEndpoints(Handbook.read()).all())
         .flatMap(List::stream)
         .toList();
@@ -262,7 +264,7 @@ public final class HttpServer {
         .newServerAt(settings.host(), settings.port())
         .withSettings(HttpConfiguration.settings(system))
         .bind(route())
-        .thenApply(binding -> binding.addToCoordinatedShutdown(SHUTDOWN_GRACE, system));
+        .thenApply(binding -> { tunings.resumeInterrupted(); return binding.addToCoordinatedShutdown(SHUTDOWN_GRACE, system); });
   }
 
   private Route route() {

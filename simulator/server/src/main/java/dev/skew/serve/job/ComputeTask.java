@@ -39,9 +39,10 @@ abstract class ComputeTask extends StatusTask implements JobObserver {
       finish(resources.lendTo(this::finalStatus, this, order.parallelRuns()));
     } catch (BadInputException | HistoryException e) {
       finish(failure(String.valueOf(e.getMessage())));
-    } catch (CancellationException e) {
-      // A canceled job has its result. One whose server has stopped gets none, and reads as
-      // interrupted.
+    } catch (RuntimeException e) {
+if (!isCanceled()) { throw e; }
+      // A canceled job has its result. One whose server has stopped gets none: it resumes
+// elsewhere, or reads as interrupted.
       result.cancel(false);
     }
   }

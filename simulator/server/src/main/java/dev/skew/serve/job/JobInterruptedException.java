@@ -8,4 +8,8 @@ public final class JobInterruptedException extends RuntimeException {
   JobInterruptedException() {
     super("the job was interrupted: its server stopped before it finished; submit it again");
   }
+
+JobInterruptedException(String obstacle) {
+super("the job was interrupted: its server stopped before it finished, and it cannot resume because %s; submit it again".formatted(obstacle));
+}
 }

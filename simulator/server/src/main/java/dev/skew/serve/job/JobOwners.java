@@ -23,7 +23,12 @@ public final class JobOwners {
     return self;
   }
 
-  /** False while this server has not joined its cluster and so cannot know. */
+  boolean isInCluster() { return cluster != null; }
+
+/** The number of servers, including this one. */
+int count() { return cluster == null ? 1 : Math.max(1, cluster.state().members().size()); }
+
+/** False while this server has not joined its cluster and so cannot know. */
   public boolean hasStopped(String owner) {
     if (cluster == null) {
       return !owner.equals(self);

@@ -1,5 +1,6 @@
 package dev.skew.serve.job;
 
+import dev.skew.serve.worker.ComputeThreads;
 import com.typesafe.config.Config;
 import dev.skew.alerts.context.JobContext;
 import dev.skew.alerts.context.JobObserver;
@@ -29,14 +30,13 @@ public final class JobResources {
 
   private final ActorSystem<?> system;
   private final MemoryBudget budget;
-  private final Executor threads;
+  private final ComputeThreads threads;
   private final CompletableFuture<Supplier<RunCache>> caches;
 
   public JobResources(ActorSystem<?> system, Jobs jobs, MemoryBudget budget) {
     this.system = system;
     this.budget = budget;
-    this.threads =
-        system.dispatchers().lookup(DispatcherSelector.fromConfig("skew.compute-dispatcher"));
+    this.threads = ComputeThreads.of(system);
     Config config = system.settings().config();
     Path directory = Path.of(config.getString("skew.journal.folder"), "run-cache");
     CacheSpace space = new CacheSpace(directory, config.getBytes("skew.limits.run-cache"));
@@ -47,7 +47,9 @@ public final class JobResources {
     this.caches = CompletableFuture.supplyAsync(() -> DiskCache.in(space), threads);
   }
 
-  /** The cache for one tuning. */
+  ComputeThreads threads() { return threads; }
+
+/** The cache for one tuning. */
   RunCache openCache() {
     return caches.join().get();
   }

@@ -33,7 +33,7 @@ import scala.concurrent.ExecutionContextExecutor;
 /**
  * Runs jobs and stores their results. A finished job is read only from the database, so a client
  * never sees a final result that a crash could lose. A job has a name such as {@code sweep
- * 1f6a03c9}, and was interrupted if its owner has stopped before storing a result.
+ * 1f6a03c9}, and was interrupted if its owner has stopped before storing a result. Only {@link Tunings} resume.
  */
 public final class Jobs {
 
@@ -49,7 +49,7 @@ public final class Jobs {
   private final ActorSystem<?> system;
   private final JobActors actors;
   private final JobStore store;
-  private final JobOwners owners;
+  private final OrderStore orders;private final JobOwners owners;
   private final JobMetrics metrics = new JobMetrics();
   private final ExecutionContextExecutor blocking;
 
@@ -57,7 +57,7 @@ public final class Jobs {
     this.system = system;
     this.actors = new JobActors(system);
     this.store = new JobStore(database, Clock.systemUTC());
-    this.owners = new JobOwners(system);
+    this.orders = new OrderStore(database);this.owners = new JobOwners(system);
     // Not skew.blocking-dispatcher: reports can occupy all of its threads.
     this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
   }
@@ -66,7 +66,11 @@ public final class Jobs {
     return owners;
   }
 
-  public Exporter metrics() {
+  OrderStore orders() { return orders; }
+
+void countSharedRun() { metrics.onSharedRun(); }
+
+public Exporter metrics() {
     return metrics;
   }
 
@@ -74,9 +78,15 @@ public final class Jobs {
   public record Started(CompletionStage<?> result) {}
 
   /** Records a task and queues it. Completes once its status can be read. */
-  public CompletionStage<Started> start(StatusTask task) {
-    return start(
-            task.name,
+  public CompletionStage<Started> start(StatusTask task) { return start(task, () -> {}); }
+
+/** The same for a task that stores more than its name. */
+CompletionStage<Started> start(StatusTask task, Runnable writeOrder) {
+return CompletableFuture.runAsync(() -> create(task.name, writeOrder), blocking).thenCompose(created -> run(task));
+}
+
+/** Queues a task that is recorded with this server as its owner. */
+CompletionStage<Started> run(StatusTask task) { return serve(task.name,
             task.result.thenApply(status -> List.of(Row.of(Resource.STATUS, status))),
             task.behavior())
         .thenRun(() -> queue(task))
@@ -99,9 +109,12 @@ public final class Jobs {
   /** Records a job and starts the actor that serves it until the result is stored. */
   CompletionStage<ActorRef<JobCommand>> start(
       String job, CompletionStage<List<Row>> result, Behavior<JobCommand> behavior) {
-    CompletionStage<ActorRef<JobCommand>> started =
-        CompletableFuture.runAsync(() -> create(job), blocking)
-            .thenCompose(created -> actors.start(key(job), behavior));
+    return CompletableFuture.runAsync(() -> create(job, () -> {}), blocking).thenCompose(created -> serve(job, result, behavior));
+}
+
+private CompletionStage<ActorRef<JobCommand>> serve(String job, CompletionStage<List<Row>> result, Behavior<JobCommand> behavior) {
+metrics.onStarted();
+CompletionStage<ActorRef<JobCommand>> started = actors.start(key(job), behavior);
     started.thenAcceptBothAsync(
         result, (actor, rows) -> persist(job, () -> finish(job, actor, rows)), blocking);
     return started;
@@ -111,10 +124,7 @@ public final class Jobs {
     task.runOn(system.dispatchers().lookup(DispatcherSelector.fromConfig(task.dispatcher)));
   }
 
-  private void create(String job) {
-    try {
-      store.create(job, owners.self());
-      metrics.onStarted();
+  private void create(String job, Runnable writeOrder) { try { store.create(job, owners.self()); writeOrder.run();
     } catch (JournalUnavailableException e) {
       throw unavailable("the job was not started because the journal is unavailable");
     }
@@ -164,7 +174,10 @@ public final class Jobs {
     return new Read(job, Query.of(Resource.STATUS), JobCommand.Cancel::new).attempt();
   }
 
-  CompletionStage<String> read(String job, Query query) {
+  /** Asks a job for an early result, and returns its status. */
+public CompletionStage<String> interrupt(String job) { return new Read(job, Query.of(Resource.STATUS), JobCommand.Interrupt::new).attempt(); }
+
+CompletionStage<String> read(String job, Query query) {
     return new Read(job, query, replyTo -> new JobCommand.Read(query, replyTo)).attempt();
   }
 
@@ -176,7 +189,7 @@ public final class Jobs {
     return new SandboxException(Kind.UNSTORED, reason + "; try again later");
   }
 
-  /** One request. It retries while a result is being stored or a new job is being announced. */
+  /** One request. It retries while a result is being stored, or a job is being announced or resumed. */
   private final class Read {
 
     private final String job;
@@ -205,6 +218,7 @@ public final class Jobs {
             store
                 .find(job, query)
                 .orElseThrow(() -> new SandboxException(Kind.UNKNOWN, "unknown " + job));
+if (entry.body().isEmpty() && owners.hasStopped(entry.owner())) { requireResumable(); }
       } catch (JournalUnavailableException e) {
         return askRunning()
             .thenApply(body -> body.orElseThrow(() -> unavailable("the journal is unavailable")));
@@ -212,14 +226,18 @@ public final class Jobs {
       if (entry.body().isPresent()) {
         return CompletableFuture.completedStage(entry.body().get());
       }
-      if (owners.hasStopped(entry.owner())) {
-        throw new JobInterruptedException();
-      }
+      
       return askRunning()
           .thenCompose(body -> body.map(CompletableFuture::completedStage).orElseGet(this::retry));
     }
 
-    /** Empty if the job has finished or does not reply. */
+    private void requireResumable() {
+Optional<String> obstacle = orders.obstacle(job);
+if (obstacle.isPresent()) { throw new JobInterruptedException(obstacle.get()); }
+if (!orders.hasOrder(job)) { throw new JobInterruptedException(); }
+}
+
+/** Empty if the job has finished or does not reply. */
     private CompletionStage<Optional<String>> askRunning() {
       return actors
           .ask(key(job), request)

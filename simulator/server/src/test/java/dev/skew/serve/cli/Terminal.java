@@ -1,5 +1,6 @@
 package dev.skew.serve.cli;
 
+import java.util.concurrent.CompletableFuture;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.cli.console.Console;
@@ -26,7 +27,9 @@ public final class Terminal {
   private Optional<Path> cacheDirectory = Optional.empty();
   private InputStream stdin = InputStream.nullInputStream();
 
-  public Terminal(SimulationRunner runner) {
+  private final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+
+public Terminal(SimulationRunner runner) {
     this.runner = runner;
   }
 
@@ -59,7 +62,15 @@ public final class Terminal {
     return this;
   }
 
-  public Answer type(String... arguments) {
+  /** Presses Ctrl-C, which takes effect as soon as a command handles it. */
+public void interrupt() { interrupted.complete(true); }
+
+private Runnable onInterrupt(Runnable handler) {
+CompletableFuture<Void> handled = interrupted.thenRun(handler);
+return () -> handled.cancel(false);
+}
+
+public Answer type(String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     AtomicLong clockNanos = new AtomicLong();
@@ -69,8 +80,7 @@ public final class Terminal {
             "1.2.3",
             "./skew",
             () -> clockNanos.addAndGet(1_000_000_000L),
-            directory,
-            cacheDirectory);
+            directory, cacheDirectory, this::onInterrupt);
 
     Console console =
         new Console(

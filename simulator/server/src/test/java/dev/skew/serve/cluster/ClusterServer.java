@@ -64,7 +64,8 @@ final class ClusterServer implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     builder.environment().putAll(environment(journal));
-    Process process = builder.start();
+    builder.environment().put("SKEW_DATA", log + ".data");
+Process process = builder.start();
     return new ClusterServer(
         port, process.onExit().thenApply(exited -> read(log)), process::destroyForcibly);
   }

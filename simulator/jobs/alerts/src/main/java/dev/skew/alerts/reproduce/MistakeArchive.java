@@ -1,5 +1,6 @@
 package dev.skew.alerts.reproduce;
 
+import dev.skew.runs.input.RuleFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.skew.alerts.context.JobContext;
@@ -25,29 +26,29 @@ import java.util.zip.ZipOutputStream;
  * their tests load.
  */
 public final class MistakeArchive implements MistakeExport.Destination {
-  private static final String RULE_FILE = "rules.yml";
+  public static final String RULE_FILE = "rules.yml";
 
   /** All entries have this time, so that equal tunings give equal archives. */
   private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
   private final ZipOutputStream zip;
-  private final List<RuleGroup> rules;
+  private final List<RuleGroup> rules;private final List<String> ruleFiles;
 
-  private MistakeArchive(ZipOutputStream zip, List<RuleGroup> rules) {
+  private MistakeArchive(ZipOutputStream zip, RuleFiles.TestedFiles tested) {
     this.zip = zip;
-    this.rules = PlainRules.withUniqueNames(rules);
+    this.rules = PlainRules.withUniqueNames(tested.groups()); this.ruleFiles = tested.names();
   }
 
   /**
    * Packs the tests of history, which are small, and then repeats the run of each mistake.
    *
-   * @param fullBytes the size from which further files are left out, each with a warning
+   * @param rules with the names under which the tests load them, usually {@link #RULE_FILE}
+* @param fullBytes the size from which further files are left out, each with a warning
    */
   public static byte[] of(
       List<HistoryExport> history,
       List<MistakeExport> mistakes,
-      List<RuleGroup> rules,
-      int fullBytes,
+      RuleFiles.TestedFiles rules, int fullBytes,
       JobContext context) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
@@ -84,7 +85,7 @@ public final class MistakeArchive implements MistakeExport.Destination {
   }
 
   private void writeTests(HistoryExport export, JobObserver observer) {
-    HistoryExport.Result result = export.tests(rules, List.of(RULE_FILE));
+    HistoryExport.Result result = export.tests(rules, ruleFiles);
     result.text().ifPresent(text -> write(export.fileName(), out -> out.write(text)));
     result.omissions().forEach(observer::note);
   }
@@ -93,7 +94,7 @@ public final class MistakeArchive implements MistakeExport.Destination {
   public void writeTest(String fileName, String testName, Monitoring run) {
     write(
         fileName,
-        out -> RuleTestWriter.write(run.scrapedRun(testName), rules, List.of(RULE_FILE), out));
+        out -> RuleTestWriter.write(run.scrapedRun(testName), rules, ruleFiles, out));
   }
 
   @Override

@@ -32,7 +32,7 @@ public record RunSources(
   }
 
   /** The runner, with a check after each simulated second. */
-  SimulationRunner stoppableRunner() {
+  public SimulationRunner stoppableRunner() {
     RunListener check =
         new RunListener() {
           @Override

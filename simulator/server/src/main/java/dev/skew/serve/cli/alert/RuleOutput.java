@@ -48,15 +48,13 @@ record RuleOutput(RuleFiles rules, Path target, List<Path> files) {
   }
 
   /** Writes every rule file, changed or not, once all edits are verified. Returns their paths. */
-  List<Path> write(Tuning tuning) {
-    List<RuleSource> edited;
-    try {
-      edited = RuleFileUpdater.of(rules.sources(), tuning);
-    } catch (BadFileException e) {
-      List<Object> problems = new ArrayList<>(List.of(target + ": not written"));
-      problems.addAll(e.problems());
-      throw new BadInputException(problems);
-    }
+  List<Path> write(FinishedTuning tuning) {
+if (!tuning.outcome().editProblems().isEmpty()) {
+List<String> problems = new ArrayList<>(List.of(target + ": not written"));
+problems.addAll(tuning.outcome().editProblems());
+throw new BadInputException(problems);
+}
+List<RuleSource> edited = edited(tuning);
     Map<Path, String> texts = new LinkedHashMap<>();
     for (int i = 0; i < files.size(); i++) {
       texts.put(files.get(i), edited.get(i).text());
@@ -69,8 +67,8 @@ record RuleOutput(RuleFiles rules, Path target, List<Path> files) {
   /**
    * The rules that {@link #write} has written. They are not read back, as the target may be a pipe.
    */
-  RuleFiles written(Tuning tuning, RuleFile.Dialect dialect) throws BadFileException {
-    List<RuleSource> edited = RuleFileUpdater.of(rules.sources(), tuning);
+  RuleFiles written(FinishedTuning tuning, RuleFile.Dialect dialect) throws BadFileException {
+    List<RuleSource> edited = edited(tuning);
     List<RuleFiles.Entry> entries = new ArrayList<>();
     List<RuleGroup> groups = new ArrayList<>();
     for (int i = 0; i < files.size(); i++) {
@@ -82,7 +80,9 @@ record RuleOutput(RuleFiles rules, Path target, List<Path> files) {
     return new RuleFiles(files, groups, rules.model(), entries, List.of());
   }
 
-  private static void requireWritable(Path file) {
+  private List<RuleSource> edited(FinishedTuning tuning) { return tuning.editedRules().isEmpty() ? rules.sources() : tuning.editedRules(); }
+
+private static void requireWritable(Path file) {
     Path existing = absolute(file);
     while (!Files.exists(existing)) {
       existing = parent(existing);

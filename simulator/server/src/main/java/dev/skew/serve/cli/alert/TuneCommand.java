@@ -1,5 +1,9 @@
 package dev.skew.serve.cli.alert;
 
+import dev.skew.serve.job.TuningOutcome;
+import dev.skew.alerts.advice.TuningPlan;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.serve.cli.console.Interruption;
 import dev.skew.alerts.TuneJob;
 import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneTarget;
@@ -128,31 +132,6 @@ public final class TuneCommand extends CliCommand {
           "Let rules count for --require although the meaning of their metrics is assumed.")
   private boolean allowsAssumed;
 
-  @Option(
-      names = "--details",
-      description = "Also print the plan, all statistics, and every verdict, group and change.")
-  private boolean isDetailed;
-
-  @Option(
-      names = "--write",
-      paramLabel = "PATH",
-      description =
-          "Write a copy of the rules with the recommendations applied: a file, or a directory for several files.")
-  private @Nullable Path outputPath;
-
-  @Option(
-      names = "--report",
-      paramLabel = "FILE.html",
-      description = "Also write an HTML report with charts.")
-  private @Nullable Path reportFile;
-
-  @Option(
-      names = "--export",
-      paramLabel = "DIR",
-      description =
-          "Export the first miss of each fault and the first false positive as promtool"
-              + " rule tests and OpenMetrics files. With history, also export tests of each rule.")
-  private @Nullable Path export;
 
   @Option(
       names = "--jobs",
@@ -172,15 +151,14 @@ public final class TuneCommand extends CliCommand {
       description = "Simulate every run, download all history, and keep neither.")
   private boolean skipsCache;
 
-  @Option(
-      names = "--format",
-      paramLabel = "FORMAT",
-      defaultValue = "text",
-      description =
-          "Output format: text, json, html, junit or markdown (default: ${DEFAULT-VALUE}).")
-  private TuneFormat format = TuneFormat.TEXT;
 
-  @Mixin private HistoryOptions history = new HistoryOptions();
+  @Mixin private EffortOptions effort = new EffortOptions();
+
+@Mixin private TuneOutputs outputs = new TuneOutputs();
+
+@Mixin private TuneServer server = new TuneServer();
+
+@Mixin private HistoryOptions history = new HistoryOptions();
 
   @Mixin private SearchOptions policy = new SearchOptions();
 
@@ -206,52 +184,56 @@ public final class TuneCommand extends CliCommand {
     validateOptions();
     TuneBaseline baseline = TuneBaseline.of(against, scenarios.hasSystem());
     TuneTarget target = scenarios.read(baseline.system(), console);
-    RuleFiles files = read(rules, target);
-    TuneRequest request = request(files, baseline.rules(), target);
-    request.notes().forEach(console::note);
+    TuneInputs inputs = inputs(read(rules, target), baseline.rules(), target);
+TuneRequest request = inputs.request();
+request.notes().forEach(console::note);
+Optional<TuneJob> local = server.isGiven() ? Optional.empty() : Optional.of(new TuneJob(request));
+Optional<TuningPlan> plan = local.flatMap(TuneJob::plan);
+plan.ifPresent(each -> scenarios.saveIfRequested(each, console));
+if (scenarios.isDryRun()) {
+new TuneText(LocalJob.printer(console)).write(TuneSections.plan(plan.orElseThrow()));
+return ExitCode.MET;
+}
+TuneOutputs.Targets targets = outputs.prepare(inputs.rules());
+MapCommands commands = new MapCommands(services.program(), isProject ? "" : systemArguments(), request.seeds().first());
+try (Interruption interruption = new Interruption(services.interrupts(), console)) {
+if (scenarios.hasSystem()) { interruption.expect("stopping for a partial report"); }
+else if (server.isGiven()) { interruption.expect("canceling the job on the server"); }
+Optional<FinishedTuning> tuning = local.isPresent()
+ ? Optional.of(new LocalTuning(run(local.get(), interruption).with(commands), inputs.rules(), outputs, services.runner(), console))
+ : submit(inputs, commands, interruption);
+if (tuning.isPresent()) { deliver(tuning.get(), targets, request); }
+if (interruption.isRequested()) { return ExitCode.INTERRUPTED; }
+return tuning.orElseThrow().outcome().met() ? ExitCode.MET : ExitCode.FAILED;
+}
+}
 
-    TuneJob job = new TuneJob(request);
-    job.plan().ifPresent(plan -> scenarios.saveIfRequested(plan, console));
-    Printer printer = LocalJob.printer(console);
-    if (scenarios.isDryRun()) {
-      new TuneText(printer).write(TuneSections.plan(job.plan().orElseThrow()));
-      return ExitCode.MET;
-    }
-    RuleOutput output = outputPath == null ? null : RuleOutput.of(files, outputPath);
-    TuneExport exported = export == null ? null : TuneExport.into(export);
-    MapCommands commands =
-        new MapCommands(
-            services.program(), isProject ? "" : systemArguments(), request.seeds().first());
-    TuneReport report = run(job).with(commands);
+/** Empty if Ctrl-C has left no report. */
+private Optional<FinishedTuning> submit(TuneInputs inputs, MapCommands commands, Interruption interruption) {
+TuningSubmission submission = new TuningSubmission(inputs, outputs, commands, console);
+TuningClient client = new TuningClient(server.open(console), interruption, services.wallNanos(), console);
+return client.run(submission.body(!skipsCache, jobs), scenarios.hasSystem()).map(status -> new RemoteTuning(status, inputs.rules(), console));
+}
 
-    format.write(report, new TuneSections(report, isDetailed, output != null), printer);
-    if (reportFile != null) {
-      OutputFile.replace(reportFile, report.html());
-    }
-    if (output != null) {
-      printValidationHint(output.write(report.tuning()), report.tuning());
-    }
-    if (exported != null) {
-      Optional<RuleFiles> written =
-          output == null
-              ? Optional.empty()
-              : Optional.of(output.written(report.tuning(), target.profile().dialect()));
-      exported.write(report, files, written, services.runner(), console);
-    }
-    return report.isMet() ? ExitCode.MET : ExitCode.FAILED;
-  }
+private void deliver(FinishedTuning tuning, TuneOutputs.Targets targets, TuneRequest request) throws BadFileException {
+outputs.report(tuning, console);
+if (tuning.outcome().partial()) { return; }
+Optional<RuleOutput> output = targets.rules();
+output.ifPresent(each -> printValidationHint(each.write(tuning), tuning.outcome(), request.seeds()));
+if (targets.export().isPresent()) {
+Optional<RuleFiles> written = output.isEmpty() ? Optional.empty() : Optional.of(output.get().written(tuning, request.target().profile().dialect()));
+tuning.export(targets.export().get(), written);
+}
+}
 
-  private TuneRequest request(RuleFiles files, List<Path> earlierRules, TuneTarget target) {
+private TuneInputs inputs(RuleFiles files, List<Path> earlierRules, TuneTarget target) {
     Optional<SourceText> routingText =
         Optional.ofNullable(routing)
             .map(file -> new SourceText(file.toString(), InputFiles.routingText(file)));
     Optional<Routing> routes = routingText.map(RuleFiles::routing);
     routes.ifPresent(each -> each.notes().forEach(console::note));
-    return new TuneRequest(
-        files.merged(),
-        earlierRules.isEmpty()
-            ? Optional.empty()
-            : Optional.of(read(earlierRules, target).merged()),
+    Optional<RuleFiles> earlier = earlierRules.isEmpty() ? Optional.empty() : Optional.of(read(earlierRules, target));
+TuneRequest request = new TuneRequest(files.merged(), earlier.map(RuleFiles::merged),
         routes,
         projectMonitoring.isEmpty()
             ? routingText.map(text -> WiringReport.filesOf(files.sources(), text)).orElse(List.of())
@@ -260,8 +242,7 @@ public final class TuneCommand extends CliCommand {
         seeds == null
             ? Seeds.of(1, target.defaultSeedCount())
             : Seeds.of(seeds.first(), seeds.last()),
-        TuneRequest.Effort.DEFAULT,
-        new TuneRequest.NoiseSources(
+        effort.read(), new TuneRequest.NoiseSources(
             rates(),
             Optional.ofNullable(quietSeeds).map(each -> Seeds.of(each.first(), each.last())),
             scenarios.isDryRun()
@@ -269,7 +250,7 @@ public final class TuneCommand extends CliCommand {
                 : history.request(console, services, skipsCache),
             scenarios.isDryRun() ? SearchPolicy.DEFAULT : policy.read()),
         gate(),
-        OptionStyle.FLAGS);
+        OptionStyle.FLAGS);return new TuneInputs(request, files, earlier, routingText, scenarios.profileField(), scenarios.model(), !projectMonitoring.isEmpty());
   }
 
   private Gate gate() {
@@ -277,10 +258,10 @@ public final class TuneCommand extends CliCommand {
         requirements, routing != null, allowsUntested, allowsUndelivered, allowsAssumed);
   }
 
-  private TuneReport run(TuneJob job) {
+  private TuneReport run(TuneJob job, Interruption interruption) {
     Optional<CacheSpace> space = cacheSpace();
     RunCache cache = space.map(each -> DiskCache.in(each).get()).orElse(RunCache.NONE);
-    try (LocalJob local = new LocalJob(services, console, Threads.count(jobs))) {
+    try (LocalJob local = new LocalJob(services, console, Threads.count(jobs), interruption::isRequested)) {
       return job.run(local.context(), cache, new TuneProgress(console, services.wallNanos()));
     } finally {
       // If a run fails, others are still in progress, and must not write after the command ends.
@@ -310,7 +291,7 @@ public final class TuneCommand extends CliCommand {
           routing = routing == null ? each.routing().orElse(null) : routing;
           scenarios.defaultTo(each);
         });
-    if (rules.isEmpty() && (!scenarios.hasSystem() || outputPath != null)) {
+    if (rules.isEmpty() && (!scenarios.hasSystem() || outputs.rulePath().isPresent())) {
       throw new BadInputException("missing RULES; name rule files or a built-in");
     }
     return isComplete && project.isPresent();
@@ -339,21 +320,19 @@ public final class TuneCommand extends CliCommand {
     }
   }
 
-  private void printValidationHint(List<Path> written, Tuning tuning) {
-    if (format != TuneFormat.TEXT) {
+  private void printValidationHint(List<Path> written, TuningOutcome outcome, Seeds tuned) { if (outputs.format() != TuneFormat.TEXT) {
       return;
     }
-    String target = String.valueOf(written.size() == 1 ? written.get(0) : outputPath);
-    if (tuning.additions().isEmpty()
-        && tuning.rules().stream().allMatch(rule -> rule.advice().isEmpty())) {
+    Path outputPath = outputs.rulePath().orElseThrow();String target = String.valueOf(written.size() == 1 ? written.get(0) : outputPath);
+    if (!outcome.advised()) {
       console.printf("%nRules written to %s, unchanged.%n", target);
       return;
     }
-    if (tuning.runs() == 0) {
+    if (!outcome.simulated()) {
       console.printf("%nRecommended rules written to %s.%n", target);
       return;
     }
-    SeedRange used = new SeedRange(tuning.seeds().first(), tuning.seeds().last());
+    SeedRange used = new SeedRange(tuned.first(), tuned.last());
     StringBuilder options = new StringBuilder();
     if (!rules.contains(outputPath)) {
       rules.forEach(
@@ -375,17 +354,14 @@ public final class TuneCommand extends CliCommand {
     }
   }
 
-  /** Called before the runs, so that a bad path fails fast. */
-  private static void requireParentDirectory(String option, @Nullable Path file) {
-    Path directory = file == null ? null : file.toAbsolutePath().normalize().getParent();
-    if (file != null && (directory == null || !Files.isDirectory(directory))) {
-      throw new BadInputException(option + " " + file + ": directory does not exist");
-    }
-  }
 
   private void validateOptions() {
-    requireParentDirectory("--write", outputPath);
-    requireParentDirectory("--report", reportFile);
+    outputs.validate();
+server.validate();
+server.refuse(scenarios.isDryRun(), "--dry-run", "it runs nothing");
+server.refuse(scenarios.savesPlan(), "--save-plan", "the plan stays on the server");
+server.refuse(cacheDirectory != null, "--cache", "a server has its own cache");
+server.refuse(history.isGiven(), "--prometheus or --history", "the command line sends no history");
     Threads.count(jobs);
     if (cacheDirectory != null && Files.isRegularFile(cacheDirectory)) {
       throw new BadInputException("--cache " + cacheDirectory + ": not a directory");
@@ -400,14 +376,11 @@ public final class TuneCommand extends CliCommand {
     }
     if (scenarios.isDryRun()
         && (!requirements.isEmpty()
-            || format != TuneFormat.TEXT
-            || outputPath != null
-            || reportFile != null
-            || export != null)) {
+            || !outputs.isDefault())) {
       throw new BadInputException(
           "--dry-run has no results; remove --require, --format, --write, --report and --export");
     }
-    format.requireContent(gate(), OptionStyle.FLAGS);
+    outputs.format().requireContent(gate(), OptionStyle.FLAGS);
   }
 
   private RuleFiles read(List<Path> paths, TuneTarget target) {

@@ -1,5 +1,13 @@
 package dev.skew.serve.cli.alert;
 
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
+import java.io.ByteArrayInputStream;
+import java.util.zip.ZipInputStream;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import dev.skew.alerts.reproduce.MistakeArchive;
 import dev.skew.alerts.advice.TuningPlan;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.reproduce.HistoryExport;
@@ -23,6 +31,12 @@ import java.util.Optional;
 
 /** Exports plans, and tests of mistakes and of history that run without Skew. */
 record TuneExport(Path directory) {
+/** What the tests of a server load if promtool cannot load the user's own files. */
+private static final String PLAIN_RULES = "export.plain-rules.yml";
+
+private static final Pattern EXPORTED_FILE = Pattern.compile("[^/\\\\:\\p{Cc}]+\\.(tests\\.yml|om)");
+
+
 
   /** Called before the runs, so that a bad path fails fast. */
   static TuneExport into(Path directory) {
@@ -79,12 +93,39 @@ record TuneExport(Path directory) {
     if (!history.isEmpty()) {
       writeHistoryTests(history, written.orElse(rules), console);
     } else if (mistakes.isEmpty()) {
-      console.err().println("no missed faults or false positives to export to " + directory);
+      printNoMistakes(console);
     }
     writeMistakes(mistakes, runner, rules, console);
   }
 
-  private void writeMistakes(
+  /** The rule files that the tests of a server should load, relative to this directory. */
+List<String> testedNames(RuleFiles rules) {
+return rules.areLoadableByPromtool() ? rules.prepareForTest(directory.resolve("export.tests.yml")).names() : List.of(PLAIN_RULES);
+}
+
+/** Writes the tests in a server's {@link MistakeArchive}. */
+void unpack(byte[] archive, RuleFiles rules, Console console) {
+boolean hasTests = false;
+try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
+for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+String name = entry.getName();
+if (EXPORTED_FILE.matcher(name).matches()) { copy(zip, name, console); hasTests = true; }
+else if (!name.equals(MistakeArchive.RULE_FILE)) { throw new BadInputException("--export: the server sent an unexpected file: " + Console.printable(name)); }
+else if (hasTests && !rules.areLoadableByPromtool()) { copy(zip, PLAIN_RULES, console); }
+}
+} catch (IOException e) { throw new UncheckedIOException(e); }
+if (!hasTests) { printNoMistakes(console); }
+}
+
+private void printNoMistakes(Console console) { console.err().println("no missed faults or false positives to export to " + directory); }
+
+private void copy(ZipInputStream entry, String name, Console console) {
+Path file = directory.resolve(name);
+OutputFile.replace(file, out -> new InputStreamReader(entry, StandardCharsets.UTF_8).transferTo(out));
+console.err().println("written to " + file);
+}
+
+private void writeMistakes(
       List<MistakeExport> mistakes, SimulationRunner runner, RuleFiles rules, Console console) {
 
     for (MistakeExport each : mistakes) {

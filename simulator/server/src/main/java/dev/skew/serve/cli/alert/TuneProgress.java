@@ -1,5 +1,7 @@
 package dev.skew.serve.cli.alert;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.skew.alerts.TuneListener;
 import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.report.MapText;
@@ -20,7 +22,7 @@ final class TuneProgress implements TuneListener {
   private BatchProgress line;
   private long startNanos;
   private long loggedNanos;
-  private int shownGaps;
+  private final Set<String> shownGaps = new HashSet<>(); // never iterated
 
   TuneProgress(Console console, LongSupplier wallNanos) {
     this.console = console;
@@ -37,7 +39,9 @@ final class TuneProgress implements TuneListener {
       console.clearLive();
       console.err().println("running the baseline system");
     }
-    line = new BatchProgress(console, progress.runs(), "run", wallNanos);
+    start(progress.runs()); }
+
+void start(int runs) { line = new BatchProgress(console, runs, "run", wallNanos);
     startNanos = wallNanos.getAsLong();
     loggedNanos = startNanos - LOG_INTERVAL_NANOS;
     line.show();
@@ -47,21 +51,20 @@ final class TuneProgress implements TuneListener {
   @Override
   public void onRun(TuningTrial finished, TuneListener.Progress progress) {
     if (progress.version() == TuneListener.Version.CURRENT && progress.done() < progress.runs()) {
-      preview(progress.gaps());
+      preview(progress.gaps().stream().map(MapText::progress).toList());
     }
     line.expect(progress.runs());
     line.onDone(finished.label());
     log();
   }
 
-  /** Prints the new gaps, unless the tuning is so short that its report will come quickly. */
-  private void preview(List<Failure> gaps) {
-    if (shownGaps < gaps.size() && wallNanos.getAsLong() - startNanos >= LOG_INTERVAL_NANOS) {
-      for (Failure gap : gaps.subList(shownGaps, gaps.size())) {
-        console.clearLive();
-        console.err().println(MapText.progress(gap));
-      }
-      shownGaps = gaps.size();
+  /** Shows the status of a tuning on a server. */
+void onStatus(int done, int runs, List<String> gaps) { preview(gaps); line.show(done, runs); log(); }
+
+/** Prints the new gaps, unless the tuning is so short that its report will come quickly. */
+  private void preview(List<String> gaps) {
+if (wallNanos.getAsLong() - startNanos < LOG_INTERVAL_NANOS) { return; }
+for (String gap : gaps) { if (shownGaps.add(gap)) { console.clearLive(); console.err().println(gap); }
     }
   }
 

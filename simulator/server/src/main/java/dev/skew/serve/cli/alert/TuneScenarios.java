@@ -84,7 +84,13 @@ final class TuneScenarios {
     return new ScenarioFile(file.file(), file.text(), profile.apply(file.asSystem(), console));
   }
 
-  boolean isDryRun() {
+  boolean savesPlan() { return directory != null; }
+
+Optional<String> profileField() { return profile.requestField(); }
+
+Optional<Model> model() { return Optional.ofNullable(model.value()); }
+
+boolean isDryRun() {
     return isDryRun;
   }
 

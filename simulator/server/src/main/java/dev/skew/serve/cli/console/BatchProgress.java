@@ -36,7 +36,10 @@ public final class BatchProgress {
     console.live(text() + "  " + experiment);
   }
 
-  public synchronized void show() {
+  /** Shows the counts of a batch that runs elsewhere. */
+public synchronized void show(int finished, int total) { done = finished; experiments = total; show(); }
+
+public synchronized void show() {
     console.live(text());
   }
 

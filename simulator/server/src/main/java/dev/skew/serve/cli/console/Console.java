@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.console;
 
+import dev.skew.serve.job.AnsiColors;
 import com.google.errorprone.annotations.FormatMethod;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Paint;
@@ -104,17 +105,5 @@ public record Console(
   }
 
   public String paint(Paint paint, String text) {
-    return colors ? "\u001b[" + ansiCode(paint) + "m" + text + "\u001b[0m" : text;
-  }
-
-  /** Colors that are legible on dark and light backgrounds. */
-  private static String ansiCode(Paint paint) {
-    return switch (paint) {
-      case GOOD -> "32";
-      case BAD -> "31";
-      case WORST -> "1;31";
-      case FAINT -> "2";
-      case STRONG -> "1";
-    };
-  }
+    return colors ? AnsiColors.paint(paint, text) : text; }
 }

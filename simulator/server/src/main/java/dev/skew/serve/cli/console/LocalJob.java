@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.console;
 
+import java.util.function.BooleanSupplier;
 import dev.skew.alerts.backtest.MemoryLimit;
 import dev.skew.alerts.context.JobContext;
 import dev.skew.alerts.context.JobObserver;
@@ -17,10 +18,12 @@ public final class LocalJob implements JobObserver, AutoCloseable {
 
   private final Services services;
   private final Console console;
-  private final Threads threads;
+  private final Threads threads;private final BooleanSupplier isInterrupted;
   private OptionalLong loggedNanos = OptionalLong.empty();
 
-  public LocalJob(Services services, Console console, int threadCount) {
+  public LocalJob(Services services, Console console, int threadCount) { this(services, console, threadCount, () -> false); }
+
+public LocalJob(Services services, Console console, int threadCount, BooleanSupplier isInterrupted) { this.isInterrupted = isInterrupted;
     this.services = services;
     this.console = console;
     this.threads = new Threads(threadCount);
@@ -36,7 +39,9 @@ public final class LocalJob implements JobObserver, AutoCloseable {
         services.runner(), threads.workers(), MemoryLimit.ofHeap(), Instant.now(), this);
   }
 
-  @Override
+  @Override public boolean isInterrupted() { return isInterrupted.getAsBoolean(); }
+
+@Override
   public void note(Object message) {
     console.clearLive();
     console.note(message);

@@ -1,5 +1,7 @@
 package dev.skew.serve.cli.input;
 
+import java.util.Optional;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ProfileWarnings;
 import dev.skew.rehearse.scenario.Scenario;
@@ -48,7 +50,10 @@ public final class ProfileOption {
     return result;
   }
 
-  /** The option with a leading space, for printed commands; empty if it was not given. */
+  /** The text or the built-in name of the selected profile, as a server takes it. */
+public Optional<String> requestField() { return Optional.ofNullable(file).map(name -> value().source().map(SourceText::text).orElse(name.toString())); }
+
+/** The option with a leading space, for printed commands; empty if it was not given. */
   public String argument() {
     return file == null ? "" : " --profile " + DisplayText.quoted(file.toString());
   }

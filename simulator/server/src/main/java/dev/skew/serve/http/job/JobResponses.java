@@ -18,7 +18,7 @@ final class JobResponses {
 
   private JobResponses() {}
 
-  /** A route that responds with a JSON document of the job whose ID is the end of the path. */
+  /** A route that responds with a JSON document of the job whose ID is in the path. */
   static Endpoint route(
       HttpMethod method, String path, Function<String, CompletionStage<String>> document) {
     String variable = path.substring(path.indexOf('{') + 1, path.indexOf('}'));

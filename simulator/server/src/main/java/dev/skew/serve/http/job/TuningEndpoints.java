@@ -1,5 +1,11 @@
 package dev.skew.serve.http.job;
 
+import dev.skew.serve.job.Tunings;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import dev.skew.kernel.text.JsonText;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.serve.job.TuningSpec;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
@@ -30,9 +36,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Endpoints that evaluate alert rules over many runs, as {@code skew tune} does. */
 public record TuningEndpoints(
     Jobs jobs,
-    JobResources resources,
-    ScenarioDirectory scenarios,
-    SandboxFactory factory,
+    Tunings tunings, TuningReader reader,
     Executor blocking) {
 
   /** The runs that a tuning of the user's scenarios may need, as many as a search may have. */
@@ -44,8 +48,18 @@ public record TuningEndpoints(
         Access.SERVER.post("/api/tuning-plans", this::plan),
         JobResponses.route(GET, "/api/tunings/{tuning}", id -> jobs.status(TuningTask.name(id))),
         JobResponses.route(
-            DELETE, "/api/tunings/{tuning}", id -> jobs.cancel(TuningTask.name(id))));
-  }
+            DELETE, "/api/tunings/{tuning}", id -> jobs.cancel(TuningTask.name(id))), JobResponses.route(HttpMethods.POST, "/api/tunings/{tuning}/stop", this::stop)); }
+
+/** Other tunings than maps ignore the interruption. */
+private CompletionStage<String> stop(String id) {
+return jobs.interrupt(TuningTask.name(id)).thenApply(status -> {
+JsonNode fields = JsonText.parse(status);
+if (!fields.path("over").asBoolean() && !fields.path("order").hasNonNull("system")) {
+throw new HttpProblem(StatusCodes.CONFLICT, "only a tuning on a system has a partial report; cancel this one with DELETE");
+}
+return status;
+});
+}
 
   private CompletionStage<HttpResponse> start(Call call) {
     return body(call).thenComposeAsync(body -> submit(call, body), blocking);
@@ -61,15 +75,14 @@ public record TuningEndpoints(
   }
 
   /** A request, and the job that has planned its runs. */
-  private record Planned(TuningReader.Parsed parsed, TuneJob job) {}
+  private record Planned(TuningSpec parsed, TuneJob job) {}
 
   private Planned prepare(Call call, TuningBody body) {
-    TuningReader reader =
-        new TuningReader(scenarios, factory, call.context().settings().historySources());
+    
     // Planning a large system takes a while, so it counts as a job.
     Runnable release = call.acquire(Quotas.Kind.JOBS);
     try {
-      TuningReader.Parsed parsed = reader.read(body);
+      TuningSpec parsed = reader.read(body);
       return new Planned(parsed, new TuneJob(parsed.request()));
     } catch (IllegalArgumentException e) {
       throw HttpProblem.badRequest(e);
@@ -80,14 +93,14 @@ public record TuningEndpoints(
 
   private CompletionStage<HttpResponse> submit(Call call, TuningBody body) {
     Planned planned = prepare(call, body);
-    TuningReader.Parsed parsed = planned.parsed();
+    TuningSpec parsed = planned.parsed();
     TuneJob job = planned.job();
     requireWithinLimit(job);
     return Responses.startJob(
         call,
         "/api/tunings",
         parsed.order().notes(),
-        id -> jobs.start(new TuningTask(id, parsed.order(), resources, job, parsed.options())));
+        id -> tunings.start(id, parsed, job));
   }
 
   private CompletionStage<HttpResponse> listPlan(Call call, TuningBody body) {

@@ -1,5 +1,10 @@
 package dev.skew.serve.http.job;
 
+import java.nio.charset.StandardCharsets;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.skew.serve.job.ClientOptions;
+import dev.skew.serve.job.TuningSpec;
+import dev.skew.serve.http.routing.Bodies;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneTarget;
@@ -30,12 +35,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns the body of a request into a {@link TuneRequest}, with the server's scenarios and sources.
  */
-record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, HistorySources sources) {
+public record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, HistorySources sources) implements TuningSpec.Reader {
 
   private static final int MAX_SCENARIOS = 20;
 
-  /** The request for the job, and what the server itself needs. */
-  record Parsed(TuneRequest request, JobOrder order, TuningTask.Options options) {}
+  
 
   /**
    * What to simulate.
@@ -45,34 +49,46 @@ record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, History
    */
   private record Selection(TuneTarget target, MonitoringRequest files, Scenario reference) {}
 
-  Parsed read(TuningBody body) {
+  @Override
+public TuningSpec readStored(String order) {
+ObjectNode fields = (ObjectNode) JsonText.parse(order);
+fields.remove(List.of("history", "pageBudget", "holdout"));
+try {
+return read(Bodies.read(fields.toString().getBytes(StandardCharsets.UTF_8), TuningBody.class));
+} catch (HttpProblem e) {
+throw new IllegalStateException("the server refuses its request (%s)".formatted(e.getMessage()), e);
+}
+}
+
+TuningSpec read(TuningBody body) {
     body.requireOneTarget();
     Selection selection = select(body);
     TuneTarget target = selection.target();
     TuningBody stored = body.stored(selection.files(), target.model());
     MonitoringSetup monitoring = stored.monitoring().read(selection.reference());
-    Optional<RuleFile> against =
+    Optional<ClientOptions> client = Optional.ofNullable(body.client());
+Optional<ClientOptions.Names> names = client.map(ClientOptions::names);
+String routingName = names.map(ClientOptions.Names::routing).orElse("routing");
+Optional<RuleFile> against =
         Optional.ofNullable(stored.against())
             .map(files -> new MonitoringRequest(files, null, null))
-            .map(files -> files.read("against", selection.reference()).rules());
+            .map(files -> files.read("against", selection.reference()).rules()).map(file -> renamed(file, names.map(ClientOptions.Names::against)));
     Optional<HistoryRequest> history =
         HistoryField.of(body.history()).map(field -> field.read(sources));
     TuneRequest request =
         new TuneRequest(
-            rules(selection, monitoring),
+            renamed(rules(selection, monitoring), names.map(ClientOptions.Names::rules)),
             against,
             monitoring.routing(),
-            body.uploads().orElseGet(() -> selection.files().audited(monitoring)),
+            body.uploads().orElseGet(() -> selection.files().audited(monitoring, routingName)),
             target,
-            body.seeds(target),
-            TuneRequest.Effort.DEFAULT,
+            body.seeds(target),body.effort(),
             new TuneRequest.NoiseSources(body.rates(), body.quietSeeds(), history, body.policy()),
-            body.gate(monitoring.routing().isPresent()),
-            OptionStyle.FIELDS);
+            body.gate(monitoring.routing().isPresent()), client.isPresent() ? OptionStyle.FLAGS : OptionStyle.FIELDS);
 
     Optional<TuneFormat> format = body.reportFormat();
     format.ifPresent(each -> each.requireContent(request.gate(), OptionStyle.FIELDS));
-    return new Parsed(
+    return new TuningSpec(
         request,
         new JobOrder(
             JsonText.of(stored),
@@ -83,8 +99,11 @@ record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, History
             !Boolean.FALSE.equals(body.cache()),
             format,
             Boolean.TRUE.equals(body.details()),
-            Boolean.TRUE.equals(body.export())));
-  }
+            Boolean.TRUE.equals(body.export()), client), body.obstacle()); }
+
+private static RuleFile renamed(RuleFile file, Optional<String> name) {
+return new RuleFile(name.orElse(file.name()), file.groups(), file.notes(), file.skipped());
+}
 
   /** Only a system has default rules: the built-in ones that apply to it. */
   private static RuleFile rules(Selection selection, MonitoringSetup monitoring) {

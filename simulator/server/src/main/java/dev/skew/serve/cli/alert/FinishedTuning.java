@@ -1,0 +1,26 @@
+package dev.skew.serve.cli.alert;
+
+import dev.skew.serve.job.TuningOutcome;
+import java.util.Optional;
+import java.util.List;
+import dev.skew.runs.input.RuleFiles;
+import dev.skew.observe.alert.RuleSource;
+/** The results of a tuning that has run in this process or on a server. */
+interface FinishedTuning {
+  TuningOutcome outcome();
+
+  /** Prints the report in the requested format. */
+  void print();
+
+  String html();
+
+  /** All rule files with the recommendations applied; empty if none has changed. */
+  List<RuleSource> editedRules();
+
+  /**
+   * Writes the files of {@code --export}.
+   *
+   * @param written the result of {@code --write}
+   */
+  void export(TuneExport target, Optional<RuleFiles> written);
+}

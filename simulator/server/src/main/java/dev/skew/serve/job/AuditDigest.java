@@ -1,0 +1,15 @@
+package dev.skew.serve.job;
+
+import dev.skew.alerts.report.WiringReport;
+import dev.skew.alerts.repository.RepositoryFile;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.serve.sandbox.AccessTokens;
+import java.util.List;
+/** Tells whether two versions of monitoring files, such as with and without credentials, have the same audit. */
+public final class AuditDigest {
+  private AuditDigest() {}
+
+  public static String of(List<RepositoryFile> files) {
+    return AccessTokens.hash(WiringReport.of(files).map(audit -> JsonText.object(audit::writeTo)).orElse(""));
+  }
+}
