@@ -1,6 +1,5 @@
 package dev.skew.alerts;
 
-import dev.skew.runs.input.RuleFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.alerts.reproduce.Archives;
@@ -9,6 +8,7 @@ import dev.skew.alerts.reproduce.MistakeExport;
 import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.tune.Tunings;
+import dev.skew.runs.input.RuleFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,11 @@ class MistakeArchiveTest {
 
     byte[] archive =
         MistakeArchive.of(
-            List.of(), List.of(mistake("first"), mistake("second")), new RuleFiles.TestedFiles(rules, List.of(MistakeArchive.RULE_FILE)), 1, caller.context());
+            List.of(),
+            List.of(mistake("first"), mistake("second")),
+            new RuleFiles.TestedFiles(rules, List.of(MistakeArchive.RULE_FILE)),
+            1,
+            caller.context());
 
     assertThat(Archives.unzip(archive))
         .containsOnlyKeys("first.tests.yml", "first.om", "rules.yml");

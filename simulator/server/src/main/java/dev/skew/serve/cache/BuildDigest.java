@@ -34,7 +34,7 @@ public final class BuildDigest {
   private BuildDigest() {}
 
   /** Empty if its files cannot be read. */
-public static Optional<String> ofThisProgram() {
+  public static Optional<String> ofThisProgram() {
     return Running.DIGEST;
   }
 

@@ -1,6 +1,5 @@
 package dev.skew.serve.cli;
 
-import dev.skew.serve.cli.console.Interrupts;
 import dev.skew.alerts.backtest.HistoryException;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.promql.Mode;
@@ -22,6 +21,7 @@ import dev.skew.serve.cli.assess.MaturityCommand;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.Interrupts;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.Until;
@@ -154,7 +154,8 @@ public final class Main {
             DisplayText.quoted(System.getProperty("skew.program", "skew")),
             System::nanoTime,
             Path.of(""),
-            cacheDirectory(System.getenv()), Interrupts::onSignal);
+            cacheDirectory(System.getenv()),
+            Interrupts::onSignal);
 
     int exitCode = new Main(services, console).run(arguments);
     if (out.checkError() && isOutputAFile()) {

@@ -1,7 +1,5 @@
 package dev.skew.serve.http;
 
-import dev.skew.serve.job.Tunings;
-import dev.skew.serve.http.job.TuningReader;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.serve.cluster.ClusterMetrics;
@@ -19,6 +17,7 @@ import dev.skew.serve.http.job.ScoreEndpoints;
 import dev.skew.serve.http.job.SearchEndpoints;
 import dev.skew.serve.http.job.SweepEndpoints;
 import dev.skew.serve.http.job.TuningEndpoints;
+import dev.skew.serve.http.job.TuningReader;
 import dev.skew.serve.http.people.PeopleEndpoints;
 import dev.skew.serve.http.routing.Authenticator;
 import dev.skew.serve.http.routing.ClusterPeers;
@@ -57,6 +56,7 @@ import dev.skew.serve.http.telemetry.TraceEndpoints;
 import dev.skew.serve.job.JobResources;
 import dev.skew.serve.job.Jobs;
 import dev.skew.serve.job.Sweeps;
+import dev.skew.serve.job.Tunings;
 import dev.skew.serve.journal.Database;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalProbe;
@@ -97,7 +97,8 @@ public final class HttpServer {
   private final JournalProbe probe;
   private final List<Endpoint> endpoints;
   private final RequestRouter router;
-  private final Attempts attempts;private final Tunings tunings;
+  private final Attempts attempts;
+  private final Tunings tunings;
 
   /**
    * @param url the base URL at which other cluster members reach this server; empty if standalone
@@ -131,7 +132,8 @@ public final class HttpServer {
     DrillPacer pacer = new DrillPacer(sandboxes, system);
     PersonalData personal = personalData(archiver, database);
     JobResources resources = new JobResources(system, jobs, budget);
-this.tunings = new Tunings(system, jobs, resources, tuningReader(scenarios, factory));this.attempts = new Attempts(archiver, limits);
+    this.tunings = new Tunings(system, jobs, resources, tuningReader(scenarios, factory));
+    this.attempts = new Attempts(archiver, limits);
     this.endpoints =
         Stream.of(
                 serverEndpoints(sandboxes, peers, metrics, budget, jobs).all(version),
@@ -177,7 +179,9 @@ this.tunings = new Tunings(system, jobs, resources, tuningReader(scenarios, fact
 
   /** The routes of alert validation and scoring, which share one {@link JobResources}. */
   private List<Endpoint> computeJobs(
-      Jobs jobs, JobResources resources, ScenarioDirectory scenarios,
+      Jobs jobs,
+      JobResources resources,
+      ScenarioDirectory scenarios,
       SandboxFactory factory,
       Course course) {
     Executor blocking = system.dispatchers().lookup(LONG_WORK);
@@ -191,9 +195,11 @@ this.tunings = new Tunings(system, jobs, resources, tuningReader(scenarios, fact
         .toList();
   }
 
-  private TuningReader tuningReader(ScenarioDirectory scenarios, SandboxFactory factory) { return new TuningReader(scenarios, factory, settings.historySources()); }
+  private TuningReader tuningReader(ScenarioDirectory scenarios, SandboxFactory factory) {
+    return new TuningReader(scenarios, factory, settings.historySources());
+  }
 
-private static List<Endpoint> documents() {
+  private static List<Endpoint> documents() {
     return Stream.of(DocsPage.endpoints(), new OperationsEndpoints(Handbook.read()).all())
         .flatMap(List::stream)
         .toList();
@@ -264,7 +270,11 @@ private static List<Endpoint> documents() {
         .newServerAt(settings.host(), settings.port())
         .withSettings(HttpConfiguration.settings(system))
         .bind(route())
-        .thenApply(binding -> { tunings.resumeInterrupted(); return binding.addToCoordinatedShutdown(SHUTDOWN_GRACE, system); });
+        .thenApply(
+            binding -> {
+              tunings.resumeInterrupted();
+              return binding.addToCoordinatedShutdown(SHUTDOWN_GRACE, system);
+            });
   }
 
   private Route route() {

@@ -1,6 +1,7 @@
 package dev.skew.serve.job;
 
 import dev.skew.kernel.text.Paint;
+
 /** Highlights text for a terminal, which may be that of a job's client. */
 public final class AnsiColors {
   private AnsiColors() {}

@@ -5,11 +5,16 @@ import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.sandbox.AccessTokens;
 import java.util.List;
-/** Tells whether two versions of monitoring files, such as with and without credentials, have the same audit. */
+
+/**
+ * Tells whether two versions of monitoring files, such as with and without credentials, have the
+ * same audit.
+ */
 public final class AuditDigest {
   private AuditDigest() {}
 
   public static String of(List<RepositoryFile> files) {
-    return AccessTokens.hash(WiringReport.of(files).map(audit -> JsonText.object(audit::writeTo)).orElse(""));
+    return AccessTokens.hash(
+        WiringReport.of(files).map(audit -> JsonText.object(audit::writeTo)).orElse(""));
   }
 }

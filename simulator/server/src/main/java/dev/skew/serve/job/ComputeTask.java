@@ -7,7 +7,6 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.runs.input.BadInputException;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +39,11 @@ abstract class ComputeTask extends StatusTask implements JobObserver {
     } catch (BadInputException | HistoryException e) {
       finish(failure(String.valueOf(e.getMessage())));
     } catch (RuntimeException e) {
-if (!isCanceled()) { throw e; }
+      if (!isCanceled()) {
+        throw e;
+      }
       // A canceled job has its result. One whose server has stopped gets none: it resumes
-// elsewhere, or reads as interrupted.
+      // elsewhere, or reads as interrupted.
       result.cancel(false);
     }
   }

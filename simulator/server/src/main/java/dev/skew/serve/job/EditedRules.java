@@ -3,8 +3,9 @@ package dev.skew.serve.job;
 import dev.skew.alerts.report.RuleFileUpdater;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.kernel.text.BadFileException;
-import java.util.List;
 import dev.skew.observe.alert.RuleSource;
+import java.util.List;
+
 /**
  * Rule files with the recommendations of a complete report applied.
  *

@@ -13,6 +13,6 @@ interface JobCommand extends PeerMessage {
   /** Starts no more runs, and replies with the status. */
   record Cancel(ActorRef<JobReply> replyTo) implements JobCommand {}
 
-/** Ends a coverage map with a partial report, and replies with the status. */
-record Interrupt(ActorRef<JobReply> replyTo) implements JobCommand {}
+  /** Ends a coverage map with a partial report, and replies with the status. */
+  record Interrupt(ActorRef<JobReply> replyTo) implements JobCommand {}
 }

@@ -9,7 +9,9 @@ public final class JobInterruptedException extends RuntimeException {
     super("the job was interrupted: its server stopped before it finished; submit it again");
   }
 
-JobInterruptedException(String obstacle) {
-super("the job was interrupted: its server stopped before it finished, and it cannot resume because %s; submit it again".formatted(obstacle));
-}
+  JobInterruptedException(String obstacle) {
+    super(
+        "the job was interrupted: its server stopped before it finished, and it cannot resume because %s; submit it again"
+            .formatted(obstacle));
+  }
 }

@@ -15,10 +15,13 @@ final class JobMetrics implements Exporter {
   private static final Metric FINISHED =
       Metric.counter("skew_jobs_finished_total", "Number of jobs that have ended.");
 
-  private static final Metric SHARED_RUNS = Metric.counter("skew_tuning_worker_runs_total", "Number of runs that this server has contributed to the tunings of its cluster.");
+  private static final Metric SHARED_RUNS =
+      Metric.counter(
+          "skew_tuning_worker_runs_total",
+          "Number of runs that this server has contributed to the tunings of its cluster.");
 
-private long sharedRuns;
-private long started;
+  private long sharedRuns;
+  private long started;
   private long finished;
 
   synchronized void onStarted() {
@@ -29,11 +32,14 @@ private long started;
     finished++;
   }
 
-  synchronized void onSharedRun() { sharedRuns++; }
+  synchronized void onSharedRun() {
+    sharedRuns++;
+  }
 
-@Override
+  @Override
   public synchronized void collect(MetricSink sink) {
     sink.sample(UNFINISHED, Labels.EMPTY, (double) (started - finished));
-    sink.sample(FINISHED, Labels.EMPTY, (double) finished);sink.sample(SHARED_RUNS, Labels.EMPTY, (double) sharedRuns);
+    sink.sample(FINISHED, Labels.EMPTY, (double) finished);
+    sink.sample(SHARED_RUNS, Labels.EMPTY, (double) sharedRuns);
   }
 }

@@ -23,12 +23,16 @@ public final class JobOwners {
     return self;
   }
 
-  boolean isInCluster() { return cluster != null; }
+  boolean isInCluster() {
+    return cluster != null;
+  }
 
-/** The number of servers, including this one. */
-int count() { return cluster == null ? 1 : Math.max(1, cluster.state().members().size()); }
+  /** The number of servers, including this one. */
+  int count() {
+    return cluster == null ? 1 : Math.max(1, cluster.state().members().size());
+  }
 
-/** False while this server has not joined its cluster and so cannot know. */
+  /** False while this server has not joined its cluster and so cannot know. */
   public boolean hasStopped(String owner) {
     if (cluster == null) {
       return !owner.equals(self);

@@ -1,6 +1,5 @@
 package dev.skew.serve.job;
 
-import dev.skew.serve.worker.ComputeThreads;
 import com.typesafe.config.Config;
 import dev.skew.alerts.context.JobContext;
 import dev.skew.alerts.context.JobObserver;
@@ -12,15 +11,14 @@ import dev.skew.serve.cache.DiskCache;
 import dev.skew.serve.sandbox.HistoryMemory;
 import dev.skew.serve.sandbox.MemoryBudget;
 import dev.skew.serve.sandbox.ParallelRunner;
+import dev.skew.serve.worker.ComputeThreads;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /** The threads, memory and run cache that a server shares among its jobs. */
 public final class JobResources {
@@ -47,9 +45,11 @@ public final class JobResources {
     this.caches = CompletableFuture.supplyAsync(() -> DiskCache.in(space), threads);
   }
 
-  ComputeThreads threads() { return threads; }
+  ComputeThreads threads() {
+    return threads;
+  }
 
-/** The cache for one tuning. */
+  /** The cache for one tuning. */
   RunCache openCache() {
     return caches.join().get();
   }

@@ -33,7 +33,8 @@ import scala.concurrent.ExecutionContextExecutor;
 /**
  * Runs jobs and stores their results. A finished job is read only from the database, so a client
  * never sees a final result that a crash could lose. A job has a name such as {@code sweep
- * 1f6a03c9}, and was interrupted if its owner has stopped before storing a result. Only {@link Tunings} resume.
+ * 1f6a03c9}, and was interrupted if its owner has stopped before storing a result. Only {@link
+ * Tunings} resume.
  */
 public final class Jobs {
 
@@ -49,7 +50,8 @@ public final class Jobs {
   private final ActorSystem<?> system;
   private final JobActors actors;
   private final JobStore store;
-  private final OrderStore orders;private final JobOwners owners;
+  private final OrderStore orders;
+  private final JobOwners owners;
   private final JobMetrics metrics = new JobMetrics();
   private final ExecutionContextExecutor blocking;
 
@@ -57,7 +59,8 @@ public final class Jobs {
     this.system = system;
     this.actors = new JobActors(system);
     this.store = new JobStore(database, Clock.systemUTC());
-    this.orders = new OrderStore(database);this.owners = new JobOwners(system);
+    this.orders = new OrderStore(database);
+    this.owners = new JobOwners(system);
     // Not skew.blocking-dispatcher: reports can occupy all of its threads.
     this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
   }
@@ -66,11 +69,15 @@ public final class Jobs {
     return owners;
   }
 
-  OrderStore orders() { return orders; }
+  OrderStore orders() {
+    return orders;
+  }
 
-void countSharedRun() { metrics.onSharedRun(); }
+  void countSharedRun() {
+    metrics.onSharedRun();
+  }
 
-public Exporter metrics() {
+  public Exporter metrics() {
     return metrics;
   }
 
@@ -78,15 +85,20 @@ public Exporter metrics() {
   public record Started(CompletionStage<?> result) {}
 
   /** Records a task and queues it. Completes once its status can be read. */
-  public CompletionStage<Started> start(StatusTask task) { return start(task, () -> {}); }
+  public CompletionStage<Started> start(StatusTask task) {
+    return start(task, () -> {});
+  }
 
-/** The same for a task that stores more than its name. */
-CompletionStage<Started> start(StatusTask task, Runnable writeOrder) {
-return CompletableFuture.runAsync(() -> create(task.name, writeOrder), blocking).thenCompose(created -> run(task));
-}
+  /** The same for a task that stores more than its name. */
+  CompletionStage<Started> start(StatusTask task, Runnable writeOrder) {
+    return CompletableFuture.runAsync(() -> create(task.name, writeOrder), blocking)
+        .thenCompose(created -> run(task));
+  }
 
-/** Queues a task that is recorded with this server as its owner. */
-CompletionStage<Started> run(StatusTask task) { return serve(task.name,
+  /** Queues a task that is recorded with this server as its owner. */
+  CompletionStage<Started> run(StatusTask task) {
+    return serve(
+            task.name,
             task.result.thenApply(status -> List.of(Row.of(Resource.STATUS, status))),
             task.behavior())
         .thenRun(() -> queue(task))
@@ -109,12 +121,14 @@ CompletionStage<Started> run(StatusTask task) { return serve(task.name,
   /** Records a job and starts the actor that serves it until the result is stored. */
   CompletionStage<ActorRef<JobCommand>> start(
       String job, CompletionStage<List<Row>> result, Behavior<JobCommand> behavior) {
-    return CompletableFuture.runAsync(() -> create(job, () -> {}), blocking).thenCompose(created -> serve(job, result, behavior));
-}
+    return CompletableFuture.runAsync(() -> create(job, () -> {}), blocking)
+        .thenCompose(created -> serve(job, result, behavior));
+  }
 
-private CompletionStage<ActorRef<JobCommand>> serve(String job, CompletionStage<List<Row>> result, Behavior<JobCommand> behavior) {
-metrics.onStarted();
-CompletionStage<ActorRef<JobCommand>> started = actors.start(key(job), behavior);
+  private CompletionStage<ActorRef<JobCommand>> serve(
+      String job, CompletionStage<List<Row>> result, Behavior<JobCommand> behavior) {
+    metrics.onStarted();
+    CompletionStage<ActorRef<JobCommand>> started = actors.start(key(job), behavior);
     started.thenAcceptBothAsync(
         result, (actor, rows) -> persist(job, () -> finish(job, actor, rows)), blocking);
     return started;
@@ -124,7 +138,10 @@ CompletionStage<ActorRef<JobCommand>> started = actors.start(key(job), behavior)
     task.runOn(system.dispatchers().lookup(DispatcherSelector.fromConfig(task.dispatcher)));
   }
 
-  private void create(String job, Runnable writeOrder) { try { store.create(job, owners.self()); writeOrder.run();
+  private void create(String job, Runnable writeOrder) {
+    try {
+      store.create(job, owners.self());
+      writeOrder.run();
     } catch (JournalUnavailableException e) {
       throw unavailable("the job was not started because the journal is unavailable");
     }
@@ -175,9 +192,11 @@ CompletionStage<ActorRef<JobCommand>> started = actors.start(key(job), behavior)
   }
 
   /** Asks a job for an early result, and returns its status. */
-public CompletionStage<String> interrupt(String job) { return new Read(job, Query.of(Resource.STATUS), JobCommand.Interrupt::new).attempt(); }
+  public CompletionStage<String> interrupt(String job) {
+    return new Read(job, Query.of(Resource.STATUS), JobCommand.Interrupt::new).attempt();
+  }
 
-CompletionStage<String> read(String job, Query query) {
+  CompletionStage<String> read(String job, Query query) {
     return new Read(job, query, replyTo -> new JobCommand.Read(query, replyTo)).attempt();
   }
 
@@ -189,7 +208,9 @@ CompletionStage<String> read(String job, Query query) {
     return new SandboxException(Kind.UNSTORED, reason + "; try again later");
   }
 
-  /** One request. It retries while a result is being stored, or a job is being announced or resumed. */
+  /**
+   * One request. It retries while a result is being stored, or a job is being announced or resumed.
+   */
   private final class Read {
 
     private final String job;
@@ -218,7 +239,9 @@ CompletionStage<String> read(String job, Query query) {
             store
                 .find(job, query)
                 .orElseThrow(() -> new SandboxException(Kind.UNKNOWN, "unknown " + job));
-if (entry.body().isEmpty() && owners.hasStopped(entry.owner())) { requireResumable(); }
+        if (entry.body().isEmpty() && owners.hasStopped(entry.owner())) {
+          requireResumable();
+        }
       } catch (JournalUnavailableException e) {
         return askRunning()
             .thenApply(body -> body.orElseThrow(() -> unavailable("the journal is unavailable")));
@@ -226,18 +249,22 @@ if (entry.body().isEmpty() && owners.hasStopped(entry.owner())) { requireResumab
       if (entry.body().isPresent()) {
         return CompletableFuture.completedStage(entry.body().get());
       }
-      
+
       return askRunning()
           .thenCompose(body -> body.map(CompletableFuture::completedStage).orElseGet(this::retry));
     }
 
     private void requireResumable() {
-Optional<String> obstacle = orders.obstacle(job);
-if (obstacle.isPresent()) { throw new JobInterruptedException(obstacle.get()); }
-if (!orders.hasOrder(job)) { throw new JobInterruptedException(); }
-}
+      Optional<String> obstacle = orders.obstacle(job);
+      if (obstacle.isPresent()) {
+        throw new JobInterruptedException(obstacle.get());
+      }
+      if (!orders.hasOrder(job)) {
+        throw new JobInterruptedException();
+      }
+    }
 
-/** Empty if the job has finished or does not reply. */
+    /** Empty if the job has finished or does not reply. */
     private CompletionStage<Optional<String>> askRunning() {
       return actors
           .ask(key(job), request)

@@ -17,8 +17,8 @@ public abstract class StatusTask extends Task<String> {
   /** Starts no more runs. It is called concurrently with a step. */
   abstract void cancel();
 
-/** Asks for an early result, if the task can give one. It is called concurrently with a step. */
-void interrupt() {}
+  /** Asks for an early result, if the task can give one. It is called concurrently with a step. */
+  void interrupt() {}
 
   /** The actor that responds to requests while the task runs. */
   final Behavior<JobCommand> behavior() {
@@ -30,7 +30,13 @@ void interrupt() {}
               cancel();
               return reply(cancel.replyTo());
             })
-        .onMessage(JobCommand.Interrupt.class, request -> { interrupt(); return reply(request.replyTo()); }).build();
+        .onMessage(
+            JobCommand.Interrupt.class,
+            request -> {
+              interrupt();
+              return reply(request.replyTo());
+            })
+        .build();
   }
 
   private Behavior<JobCommand> reply(ActorRef<JobReply> replyTo) {

@@ -1,15 +1,17 @@
 package dev.skew.serve.job;
 
-import dev.skew.runs.input.ScenarioFile;
-import dev.skew.kernel.text.JsonText;
-import java.util.Optional;
-import dev.skew.serve.sandbox.AccessTokens;
-import java.util.List;
-import java.util.ArrayList;
 import dev.skew.alerts.TuneTarget;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cache.BuildDigest;
+import dev.skew.serve.sandbox.AccessTokens;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
 /**
- * The order of a tuning, with digests of what else decides its report. A server that reads the order again compares them. The field names are stored and must not change.
+ * The order of a tuning, with digests of what else decides its report. A server that reads the
+ * order again compares them. The field names are stored and must not change.
  *
  * @param build empty if it is unknown
  * @param scenarios covers their texts, as an order may only name them
@@ -19,7 +21,12 @@ import dev.skew.serve.cache.BuildDigest;
 record StoredTuning(String order, String build, String scenarios, String monitoring, String audit) {
   static StoredTuning of(TuningSpec spec) {
     String order = spec.order().json();
-    return new StoredTuning(order, BuildDigest.ofThisProgram().orElse(""), scenariosOf(spec), AccessTokens.hash(order), spec.obstacle().isPresent() ? "" : AuditDigest.of(spec.request().monitoring()));
+    return new StoredTuning(
+        order,
+        BuildDigest.ofThisProgram().orElse(""),
+        scenariosOf(spec),
+        AccessTokens.hash(order),
+        spec.obstacle().isPresent() ? "" : AuditDigest.of(spec.request().monitoring()));
   }
 
   static StoredTuning parse(String json) {
@@ -28,7 +35,9 @@ record StoredTuning(String order, String build, String scenarios, String monitor
 
   /** The request, if this server would simulate the same runs. Otherwise it throws the reason. */
   TuningSpec readForRuns(TuningSpec.Reader reader) {
-    require(BuildDigest.ofThisProgram().equals(Optional.of(build)), "it was started with another build of Skew or Java");
+    require(
+        BuildDigest.ofThisProgram().equals(Optional.of(build)),
+        "it was started with another build of Skew or Java");
     TuningSpec spec = reader.readStored(order);
     require(scenariosOf(spec).equals(scenarios), "a scenario that it names has other contents now");
     return spec;
@@ -39,7 +48,9 @@ record StoredTuning(String order, String build, String scenarios, String monitor
     TuningSpec spec = readForRuns(reader);
     StoredTuning now = of(spec);
     require(now.monitoring.equals(monitoring), "the server's project has other files now");
-    require(now.audit.equals(audit), "its audit refers to the original routing file, which is never stored");
+    require(
+        now.audit.equals(audit),
+        "its audit refers to the original routing file, which is never stored");
     return spec;
   }
 

@@ -1,7 +1,8 @@
 package dev.skew.serve.job;
 
-import java.time.Duration;
 import dev.skew.world.fault.Quantities;
+import java.time.Duration;
+
 /** Reads the time budget of a tuning. */
 public final class TimeBudgetText {
   private TimeBudgetText() {}

@@ -1,23 +1,23 @@
 package dev.skew.serve.job;
 
-import dev.skew.serve.worker.WorkerHost;
-import java.time.Duration;
-import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.TuneJob;
-import dev.skew.alerts.context.JobContext;
-import java.util.Optional;
-import dev.skew.serve.worker.RunPlanner;
-import java.util.function.BooleanSupplier;
-import dev.skew.serve.worker.SharedRuns;
-import dev.skew.alerts.context.JobObserver;
-import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneListener;
-import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.runs.parallel.Workers;
+import dev.skew.alerts.TuneRequest;
+import dev.skew.alerts.context.JobContext;
+import dev.skew.alerts.context.JobObserver;
+import dev.skew.alerts.report.TuneReport;
+import dev.skew.alerts.trial.RemoteRuns;
 import dev.skew.alerts.trial.RunCache;
 import dev.skew.alerts.trial.RunSources;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.runs.parallel.Workers;
+import dev.skew.serve.worker.RunPlanner;
+import dev.skew.serve.worker.SharedRuns;
+import dev.skew.serve.worker.WorkerHost;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
-import dev.skew.alerts.trial.RemoteRuns;
 
 /** Runs tunings on this server alone or, in a cluster, on the workers of all servers. */
 final class TuningRunner {
@@ -30,10 +30,14 @@ final class TuningRunner {
     this.jobs = jobs;
     this.resources = resources;
     this.reader = reader;
-    this.host = jobs.owners().isInCluster() ? Optional.of(new WorkerHost(system, resources.threads(), this::workerForPeer)) : Optional.empty();
+    this.host =
+        jobs.owners().isInCluster()
+            ? Optional.of(new WorkerHost(system, resources.threads(), this::workerForPeer))
+            : Optional.empty();
   }
 
-  TuneReport run(String name, TuningSpec spec, TuneJob job, JobContext context, TuneListener listener) {
+  TuneReport run(
+      String name, TuningSpec spec, TuneJob job, JobContext context, TuneListener listener) {
     if (host.isEmpty()) {
       return job.run(context, cache(spec), listener);
     }
@@ -41,8 +45,12 @@ final class TuningRunner {
     RunPlanner own = (unused, isOver) -> worker(job, spec, context.runner(), isOver);
     try (SharedRuns shared = host.get().share(name, own, endOfRuns(spec.request(), observer))) {
       Workers workers = shared.workers(jobs.owners().count(), spec.order().parallelRuns());
-      
-      return job.run(new JobContext(context.runner(), workers, context.memory(), context.now(), observer), cache(spec), listener, shared);
+
+      return job.run(
+          new JobContext(context.runner(), workers, context.memory(), context.now(), observer),
+          cache(spec),
+          listener,
+          shared);
     }
   }
 
@@ -50,17 +58,22 @@ final class TuningRunner {
   private static BooleanSupplier endOfRuns(TuneRequest request, JobObserver observer) {
     long startNanos = System.nanoTime();
     long budgetNanos = request.effort().timeBudget().map(Duration::toNanos).orElse(Long.MAX_VALUE);
-    return () -> observer.isCanceled() || observer.isInterrupted() || System.nanoTime() - startNanos > budgetNanos;
+    return () ->
+        observer.isCanceled()
+            || observer.isInterrupted()
+            || System.nanoTime() - startNanos > budgetNanos;
   }
 
   private RemoteRuns workerForPeer(String name, BooleanSupplier isOver) {
-    TuningSpec spec = StoredTuning.parse(jobs.orders().order(name).orElseThrow()).readForRuns(reader);
+    TuningSpec spec =
+        StoredTuning.parse(jobs.orders().order(name).orElseThrow()).readForRuns(reader);
     return worker(new TuneJob(spec.request()), spec, resources.newRunner(), isOver);
   }
 
-  private RemoteRuns worker(TuneJob job, TuningSpec spec, SimulationRunner runner, BooleanSupplier isOver) {
+  private RemoteRuns worker(
+      TuneJob job, TuningSpec spec, SimulationRunner runner, BooleanSupplier isOver) {
     RunSources sources = new RunSources(cache(spec), RemoteRuns.NONE, runner, isOver);
-RemoteRuns worker = job.worker(sources.stoppableRunner(), sources.cache());
+    RemoteRuns worker = job.worker(sources.stoppableRunner(), sources.cache());
     return order -> {
       Optional<byte[]> answer = worker.run(order);
       answer.ifPresent(entry -> jobs.countSharedRun());

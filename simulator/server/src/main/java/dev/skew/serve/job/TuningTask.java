@@ -1,16 +1,13 @@
 package dev.skew.serve.job;
 
-import dev.skew.runs.input.RuleFiles;
-import dev.skew.alerts.report.MapCommands;
 import dev.skew.alerts.TuneJob;
 import dev.skew.alerts.TuneListener;
 import dev.skew.alerts.TuneTarget;
-import dev.skew.alerts.advice.Tuning;
 import dev.skew.alerts.context.JobContext;
 import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.Harm;
+import dev.skew.alerts.report.MapCommands;
 import dev.skew.alerts.report.MapText;
-import dev.skew.alerts.report.RuleFileUpdater;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.TuneSections;
 import dev.skew.alerts.reproduce.HistoryExport;
@@ -19,12 +16,10 @@ import dev.skew.alerts.reproduce.MistakeExport;
 import dev.skew.alerts.reproduce.Reproductions;
 import dev.skew.alerts.text.Printer;
 import dev.skew.alerts.text.TuneFormat;
-import dev.skew.alerts.trial.RunCache;
 import dev.skew.alerts.trial.TuningTrial;
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleSource;
+import dev.skew.runs.input.RuleFiles;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +31,7 @@ public final class TuningTask extends ComputeTask implements TuneListener {
   /** An export is stored with the status, so it gets no more runs once it has this size. */
   private static final int FULL_EXPORT_BYTES = 8 << 20;
 
-private static final String NAME_PREFIX = "tuning ";
+  private static final String NAME_PREFIX = "tuning ";
 
   /**
    * What a request asks of the server besides the report.
@@ -44,14 +39,15 @@ private static final String NAME_PREFIX = "tuning ";
    * @param ruleFiles to which the recommendations are applied; empty for the built-in rules
    * @param format of an additional copy of the report
    * @param exports whether the status includes the files that reproduce the mistakes
-* @param client present if the command line has sent the request
+   * @param client present if the command line has sent the request
    */
   public record Options(
       List<RuleSource> ruleFiles,
       boolean usesCache,
       Optional<TuneFormat> format,
       boolean isDetailed,
-      boolean exports, Optional<ClientOptions> client) {}
+      boolean exports,
+      Optional<ClientOptions> client) {}
 
   /**
    * What a status shows of the runs so far.
@@ -65,50 +61,80 @@ private static final String NAME_PREFIX = "tuning ";
   private record Gap(String name, double share, String harm, String text) {
     static Gap of(Failure failure) {
       Harm harm = failure.harm();
-      return new Gap(failure.name(), Math.round(harm.share() * 1e4) / 1e4, MapText.harm(harm), MapText.progress(failure));
+      return new Gap(
+          failure.name(),
+          Math.round(harm.share() * 1e4) / 1e4,
+          MapText.harm(harm),
+          MapText.progress(failure));
     }
   }
 
-  private final TuningSpec spec;private final TuneJob job;private final TuningRunner runner;
+  private final TuningSpec spec;
+  private final TuneJob job;
+  private final TuningRunner runner;
   private final Options options;
   private final Map<String, String> scenarioTexts;
   private final long seeds;
-  private volatile Counts counts;private volatile boolean isStopRequested;
+  private volatile Counts counts;
+  private volatile boolean isStopRequested;
 
   /** Throws a {@link BadInputException} if there is nothing to tune. */
   TuningTask(String id, TuningSpec spec, TuneJob job, JobResources resources, TuningRunner runner) {
-super(name(id), "skew.job-dispatcher", id, spec.order(), resources);
-this.spec = spec; this.job = job; this.runner = runner; this.options = spec.options();
+    super(name(id), "skew.job-dispatcher", id, spec.order(), resources);
+    this.spec = spec;
+    this.job = job;
+    this.runner = runner;
+    this.options = spec.options();
     this.scenarioTexts = job.scenarioTexts();
     this.seeds = job.request().seeds().last() - job.request().seeds().first() + 1;
     this.counts = new Counts(job.initialRuns(), 0, 0, List.of());
   }
 
   public static String name(String id) {
-    return NAME_PREFIX + id; }
+    return NAME_PREFIX + id;
+  }
 
-static String id(String name) { return name.substring(NAME_PREFIX.length()); }
+  static String id(String name) {
+    return name.substring(NAME_PREFIX.length());
+  }
 
-@Override void interrupt() { isStopRequested = true; }
+  @Override
+  void interrupt() {
+    isStopRequested = true;
+  }
 
-@Override public boolean isInterrupted() { return isStopRequested && isMap(); }
+  @Override
+  public boolean isInterrupted() {
+    return isStopRequested && isMap();
+  }
 
-private boolean isMap() { return spec.request().target() instanceof TuneTarget.OwnSystem; }
+  private boolean isMap() {
+    return spec.request().target() instanceof TuneTarget.OwnSystem;
+  }
 
   @Override
   JsonObject.Fields run(JobContext context) {
     TuneReport report = withCommands(runner.run(name, spec, job, context, this));
-EditedRules edited = EditedRules.of(options.ruleFiles(), report);
-List<RuleSource> improved = edited.files();
-Optional<String> export = options.exports() && !report.isPartial() ? Optional.of(export(report, context)) : Optional.empty();
-if (options.exports() && report.isPartial() && options.client().isEmpty()) { note("nothing is exported, because the map is partial"); }
+    EditedRules edited = EditedRules.of(options.ruleFiles(), report);
+    List<RuleSource> improved = edited.files();
+    Optional<String> export =
+        options.exports() && !report.isPartial()
+            ? Optional.of(export(report, context))
+            : Optional.empty();
+    if (options.exports() && report.isPartial() && options.client().isEmpty()) {
+      note("nothing is exported, because the map is partial");
+    }
     return json -> {
       writeCounts(json, counts);
-      report.writeTo(json.put("done", report.isPartial() ? counts.seedsDone() : seeds).putObject("result"));
+      report.writeTo(
+          json.put("done", report.isPartial() ? counts.seedsDone() : seeds).putObject("result"));
       json.put("better", improved.size() == 1 ? improved.get(0).text() : null)
           .put("betterFiles", improved)
           .put("reproductions", Reproductions.of(report, scenarioTexts))
-          .putIfPresent("export", export).putIfPresent("outcome", options.client().map(client -> TuningOutcome.of(report, edited))).putIfPresent("html", options.client().filter(ClientOptions::html).map(client -> report.html()))
+          .putIfPresent("export", export)
+          .putIfPresent("outcome", options.client().map(client -> TuningOutcome.of(report, edited)))
+          .putIfPresent(
+              "html", options.client().filter(ClientOptions::html).map(client -> report.html()))
           .putIfPresent("formatted", options.format().map(format -> formatted(report, format)));
     };
   }
@@ -156,15 +182,24 @@ if (options.exports() && report.isPartial() && options.client().isEmpty()) { not
   }
 
   private TuneReport withCommands(TuneReport report) {
-long seed = spec.request().seeds().first();
-return options.client().map(client -> report.with(new MapCommands(client.program(), client.arguments(), seed))).orElse(report);
-}
+    long seed = spec.request().seeds().first();
+    return options
+        .client()
+        .map(client -> report.with(new MapCommands(client.program(), client.arguments(), seed)))
+        .orElse(report);
+  }
 
   private String export(TuneReport report, JobContext context) {
     List<HistoryExport> history =
         HistoryExport.allOf(report.tuning(), HistoryExport.Version.CURRENT);
     List<MistakeExport> mistakes = MistakeExport.allOf(report);
-    RuleFiles.TestedFiles rules = new RuleFiles.TestedFiles(job.request().rules().groups(), options.client().map(client -> client.names().tested()).orElse(List.of(MistakeArchive.RULE_FILE)));
+    RuleFiles.TestedFiles rules =
+        new RuleFiles.TestedFiles(
+            job.request().rules().groups(),
+            options
+                .client()
+                .map(client -> client.names().tested())
+                .orElse(List.of(MistakeArchive.RULE_FILE)));
     byte[] archive =
         context
             .workers()
@@ -174,11 +209,15 @@ return options.client().map(client -> report.with(new MapCommands(client.program
 
   private String formatted(TuneReport report, TuneFormat format) {
     Optional<ClientOptions> client = options.client();
-boolean isWritten = client.filter(ClientOptions::write).isPresent() && !report.isPartial();
-Printer.Painter painter = client.filter(ClientOptions::colors).isPresent() ? AnsiColors::paint : (paint, text) -> text;
-int columns = client.map(ClientOptions::columns).orElse(0);
-TuneSections content = new TuneSections(report, options.isDetailed(), isWritten);
-return Printer.plainText(plain -> format.write(report, content, new Printer(plain.out(), columns, painter)));
+    boolean isWritten = client.filter(ClientOptions::write).isPresent() && !report.isPartial();
+    Printer.Painter painter =
+        client.filter(ClientOptions::colors).isPresent()
+            ? AnsiColors::paint
+            : (paint, text) -> text;
+    int columns = client.map(ClientOptions::columns).orElse(0);
+    TuneSections content = new TuneSections(report, options.isDetailed(), isWritten);
+    return Printer.plainText(
+        plain -> format.write(report, content, new Printer(plain.out(), columns, painter)));
   }
 
   @Override

@@ -1,17 +1,18 @@
 package dev.skew.serve.job;
 
-import java.time.Duration;
 import dev.skew.alerts.TuneJob;
 import dev.skew.kernel.text.JsonText;
-import java.util.Optional;
-import org.slf4j.LoggerFactory;
 import dev.skew.serve.journal.JournalUnavailableException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
 import org.apache.pekko.actor.typed.ActorSystem;
-import dev.skew.alerts.trial.RemoteRuns;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Starts tunings, shares their runs with the cluster, and resumes those whose server has stopped. */
+/**
+ * Starts tunings, shares their runs with the cluster, and resumes those whose server has stopped.
+ */
 public final class Tunings {
   private static final Logger LOG = LoggerFactory.getLogger(Tunings.class);
   private static final Duration SCAN_INTERVAL = Duration.ofSeconds(3);
@@ -24,7 +25,8 @@ public final class Tunings {
   private final TuningSpec.Reader reader;
   private final TuningRunner runner;
 
-  public Tunings(ActorSystem<?> system, Jobs jobs, JobResources resources, TuningSpec.Reader reader) {
+  public Tunings(
+      ActorSystem<?> system, Jobs jobs, JobResources resources, TuningSpec.Reader reader) {
     this.jobs = jobs;
     this.resources = resources;
     this.reader = reader;
@@ -35,13 +37,18 @@ public final class Tunings {
   public CompletionStage<Jobs.Started> start(String id, TuningSpec spec, TuneJob job) {
     TuningTask task = new TuningTask(id, spec, job, resources, runner);
     String stored = JsonText.of(StoredTuning.of(spec));
-    return jobs.start(task, () -> {
-      spec.obstacle().ifPresent(reason -> jobs.orders().putObstacle(task.name, reason));
-      jobs.orders().putOrder(task.name, stored);
-    });
+    return jobs.start(
+        task,
+        () -> {
+          spec.obstacle().ifPresent(reason -> jobs.orders().putObstacle(task.name, reason));
+          jobs.orders().putOrder(task.name, stored);
+        });
   }
 
-  /** Resumes the tunings of stopped servers in the background. In a cluster, it keeps looking for more. */
+  /**
+   * Resumes the tunings of stopped servers in the background. In a cluster, it keeps looking for
+   * more.
+   */
   public void resumeInterrupted() {
     jobs.schedule(Duration.ZERO, this::scan);
   }
@@ -63,14 +70,19 @@ public final class Tunings {
     }
   }
 
-  /** Plans before it takes a job over, so that one that cannot resume keeps its stopped owner and reads as interrupted. */
+  /**
+   * Plans before it takes a job over, so that one that cannot resume keeps its stopped owner and
+   * reads as interrupted.
+   */
   private void resume(OrderStore.Unfinished job) {
     if (job.takeovers() >= MAX_TAKEOVERS) {
       abandon(job, "it has already resumed %d times".formatted(job.takeovers()));
       return;
     }
     Optional<TuningTask> task = jobs.orders().order(job.job()).flatMap(order -> plan(job, order));
-    if (task.isPresent() && !resources.hasStopped() && jobs.orders().takeOver(job, jobs.owners().self())) {
+    if (task.isPresent()
+        && !resources.hasStopped()
+        && jobs.orders().takeOver(job, jobs.owners().self())) {
       LOG.info("resuming {}, whose server has stopped", job.job());
       task.get().note("the job has resumed after its server stopped");
       jobs.run(task.get());
@@ -80,7 +92,9 @@ public final class Tunings {
   private Optional<TuningTask> plan(OrderStore.Unfinished job, String order) {
     try {
       TuningSpec spec = StoredTuning.parse(order).readForReport(reader);
-      return Optional.of(new TuningTask(TuningTask.id(job.job()), spec, new TuneJob(spec.request()), resources, runner));
+      return Optional.of(
+          new TuningTask(
+              TuningTask.id(job.job()), spec, new TuneJob(spec.request()), resources, runner));
     } catch (RuntimeException e) {
       abandon(job, String.valueOf(e.getMessage()));
       return Optional.empty();

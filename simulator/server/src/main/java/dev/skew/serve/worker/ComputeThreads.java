@@ -1,15 +1,16 @@
 package dev.skew.serve.worker;
 
-import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.DispatcherSelector;
+import com.typesafe.config.Config;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import org.apache.pekko.dispatch.ThreadPoolConfig;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
-import com.typesafe.config.Config;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.dispatch.ThreadPoolConfig;
 
 /**
- * Limits how many tasks of a server's jobs compute at a time. Each holds a permit, which it gives up while it waits for another server.
+ * Limits how many tasks of a server's jobs compute at a time. Each holds a permit, which it gives
+ * up while it waits for another server.
  */
 public final class ComputeThreads implements Executor {
   private static final String DISPATCHER = "skew.compute-dispatcher";
@@ -27,10 +28,15 @@ public final class ComputeThreads implements Executor {
   /** Has one permit for each thread of the compute dispatcher. */
   public static ComputeThreads of(ActorSystem<?> system) {
     Config size = system.settings().config().getConfig(DISPATCHER + ".thread-pool-executor");
-    int count = size.getString("fixed-pool-size").equals("off")
-        ? ThreadPoolConfig.scaledPoolSize(size.getInt("core-pool-size-min"), size.getDouble("core-pool-size-factor"), size.getInt("core-pool-size-max"))
-        : size.getInt("fixed-pool-size");
-    return new ComputeThreads(system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER)), count);
+    int count =
+        size.getString("fixed-pool-size").equals("off")
+            ? ThreadPoolConfig.scaledPoolSize(
+                size.getInt("core-pool-size-min"),
+                size.getDouble("core-pool-size-factor"),
+                size.getInt("core-pool-size-max"))
+            : size.getInt("fixed-pool-size");
+    return new ComputeThreads(
+        system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER)), count);
   }
 
   int count() {

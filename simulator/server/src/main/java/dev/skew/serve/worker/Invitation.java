@@ -2,29 +2,22 @@ package dev.skew.serve.worker;
 
 import dev.skew.serve.sandbox.PeerMessage;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.Terminated;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.delivery.ConsumerController;
-import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
-import dev.skew.alerts.trial.RemoteRuns;
-import org.apache.pekko.util.ByteString;
-import org.apache.pekko.stream.SourceRef;
 
 /**
- * Asks a server to work for a tuning until its producer stops. The server reads the request from the journal.
+ * Asks a server to work for a tuning until its producer stops. The server reads the request from
+ * the journal.
  *
  * @param job its name in the journal
- * @param producerId differs between the owners of a job, because a consumer serves only one producer
+ * @param producerId differs between the owners of a job, because a consumer serves only one
+ *     producer
  */
-record Invitation(String job, String producerId, ActorRef<RunProducer.Command> producer) implements PeerMessage {
+record Invitation(String job, String producerId, ActorRef<RunProducer.Command> producer)
+    implements PeerMessage {
   /** The receptionist key under which every server accepts invitations. */
-  static final ServiceKey<Invitation> SERVERS = ServiceKey.create(Invitation.class, "tuning-servers");
+  static final ServiceKey<Invitation> SERVERS =
+      ServiceKey.create(Invitation.class, "tuning-servers");
 
   ServiceKey<ConsumerController.Command<RunOrder>> consumerKey() {
     return ServiceKey.create(ConsumerController.serviceKeyClass(), producerId);

@@ -1,32 +1,34 @@
 package dev.skew.serve.worker;
 
+import dev.skew.alerts.trial.RemoteRuns;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.delivery.ConsumerController;
+import org.apache.pekko.actor.typed.delivery.ConsumerController.Delivery;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.actor.typed.delivery.ConsumerController;
-import org.apache.pekko.actor.typed.receptionist.Receptionist;
-import org.apache.pekko.actor.typed.receptionist.ServiceKey;
-import dev.skew.alerts.trial.RemoteRuns;
-import org.apache.pekko.util.ByteString;
 import org.apache.pekko.stream.SourceRef;
-import org.apache.pekko.actor.typed.delivery.ConsumerController.Delivery;
-import org.apache.pekko.Done;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.StreamRefs;
+import org.apache.pekko.util.ByteString;
 
-/** Executes the orders of one tuning, one at a time. It confirms an order once the producer has taken the answer. */
+/**
+ * Executes the orders of one tuning, one at a time. It confirms an order once the producer has
+ * taken the answer.
+ */
 final class RunConsumer extends AbstractBehavior<RunConsumer.Command> {
-  /** The orders that a consumer may hold. With fewer, Pekko's controller never renews its demand. */
+  /**
+   * The orders that a consumer may hold. With fewer, Pekko's controller never renews its demand.
+   */
   private static final int FLOW_CONTROL_WINDOW = 3;
 
   /** Less than the smallest frame of a cluster. */
@@ -53,14 +55,20 @@ final class RunConsumer extends AbstractBehavior<RunConsumer.Command> {
     return Behaviors.setup(context -> new RunConsumer(context, invitation, runs, threads));
   }
 
-  private RunConsumer(ActorContext<Command> context, Invitation invitation, RemoteRuns runs, Executor threads) {
+  private RunConsumer(
+      ActorContext<Command> context, Invitation invitation, RemoteRuns runs, Executor threads) {
     super(context);
     this.invitation = invitation;
     this.runs = runs;
     this.threads = threads;
-    ConsumerController.Settings settings = ConsumerController.Settings$.MODULE$.create(context.getSystem()).withFlowControlWindow(FLOW_CONTROL_WINDOW);
-    ActorRef<ConsumerController.Command<RunOrder>> controller = context.spawn(ConsumerController.create(invitation.consumerKey(), settings), "controller");
-    ActorRef<Delivery<RunOrder>> deliveries = context.messageAdapter(ConsumerController.deliveryClass(), Delivered::new);
+    ConsumerController.Settings settings =
+        ConsumerController.Settings$.MODULE$
+            .create(context.getSystem())
+            .withFlowControlWindow(FLOW_CONTROL_WINDOW);
+    ActorRef<ConsumerController.Command<RunOrder>> controller =
+        context.spawn(ConsumerController.create(invitation.consumerKey(), settings), "controller");
+    ActorRef<Delivery<RunOrder>> deliveries =
+        context.messageAdapter(ConsumerController.deliveryClass(), Delivered::new);
     controller.tell(new ConsumerController.Start<>(deliveries));
     context.watch(controller);
   }
@@ -78,12 +86,18 @@ final class RunConsumer extends AbstractBehavior<RunConsumer.Command> {
 
   private Behavior<Command> onDelivered(Delivery<RunOrder> delivery) {
     execution = CompletableFuture.supplyAsync(() -> execute(delivery.message()), threads);
-    getContext().pipeToSelf(execution, (answer, failure) -> failure == null ? new Executed(delivery, answer) : new Failed(delivery, failure));
+    getContext()
+        .pipeToSelf(
+            execution,
+            (answer, failure) ->
+                failure == null ? new Executed(delivery, answer) : new Failed(delivery, failure));
     return this;
   }
 
   private ByteString execute(RunOrder order) {
-    return runs.run(order.bytes()).map(ByteString::fromArrayUnsafe).orElse(ByteString.emptyByteString());
+    return runs.run(order.bytes())
+        .map(ByteString::fromArrayUnsafe)
+        .orElse(ByteString.emptyByteString());
   }
 
   /** The tuning repeats the run, and so fails as it would on a single server. */
@@ -94,10 +108,16 @@ final class RunConsumer extends AbstractBehavior<RunConsumer.Command> {
 
   private Behavior<Command> onExecuted(Executed executed) {
     long id = executed.delivery().message().id();
-    SourceRef<ByteString> answer = Source.from(chunks(executed.answer())).runWith(StreamRefs.sourceRef(), getContext().getSystem());
-    getContext().ask(Done.class, invitation.producer(), RESEND_INTERVAL,
-        replyTo -> new RunProducer.Finished(id, answer, replyTo),
-        (done, timeout) -> timeout == null ? new Taken(executed.delivery()) : executed);
+    SourceRef<ByteString> answer =
+        Source.from(chunks(executed.answer()))
+            .runWith(StreamRefs.sourceRef(), getContext().getSystem());
+    getContext()
+        .ask(
+            Done.class,
+            invitation.producer(),
+            RESEND_INTERVAL,
+            replyTo -> new RunProducer.Finished(id, answer, replyTo),
+            (done, timeout) -> timeout == null ? new Taken(executed.delivery()) : executed);
     return this;
   }
 

@@ -1,21 +1,9 @@
 package dev.skew.serve.worker;
 
-import java.util.Base64;
-import dev.skew.serve.sandbox.PeerMessage;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.Terminated;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.actor.typed.delivery.ConsumerController;
-import org.apache.pekko.actor.typed.receptionist.Receptionist;
-import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 import dev.skew.alerts.trial.RemoteRuns;
+import dev.skew.serve.sandbox.PeerMessage;
+import java.util.Base64;
 import org.apache.pekko.util.ByteString;
-import org.apache.pekko.stream.SourceRef;
 
 /**
  * One run of a tuning, as a worker receives it.

@@ -1,38 +1,35 @@
 package dev.skew.serve.worker;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Function;
+import dev.skew.serve.sandbox.PeerMessage;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import dev.skew.serve.sandbox.PeerMessage;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.Deque;
 import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
+import java.util.function.Function;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.delivery.WorkPullingProducerController;
+import org.apache.pekko.actor.typed.delivery.WorkPullingProducerController.RequestNext;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.actor.typed.delivery.ConsumerController;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
-import org.apache.pekko.actor.typed.receptionist.ServiceKey;
-import dev.skew.alerts.trial.RemoteRuns;
-import org.apache.pekko.util.ByteString;
 import org.apache.pekko.stream.SourceRef;
-import org.apache.pekko.actor.typed.delivery.WorkPullingProducerController;
-import org.apache.pekko.actor.typed.delivery.WorkPullingProducerController.RequestNext;
-import org.apache.pekko.Done;
+import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Offers the runs of one tuning through Pekko's work pulling, which chooses a worker with demand, and delivers the orders of a lost worker to another.
+ * Offers the runs of one tuning through Pekko's work pulling, which chooses a worker with demand,
+ * and delivers the orders of a lost worker to another.
  */
 final class RunProducer extends AbstractBehavior<RunProducer.Command> {
   private static final Logger LOG = LoggerFactory.getLogger(RunProducer.class);
@@ -44,9 +41,12 @@ final class RunProducer extends AbstractBehavior<RunProducer.Command> {
   record Submit(ByteString order, CompletableFuture<ByteString> answer) implements Command {}
 
   /** A worker's answer, which is streamed because it can exceed a frame. It may come twice. */
-  record Finished(long id, SourceRef<ByteString> answer, ActorRef<Done> replyTo) implements Command, PeerMessage {}
+  record Finished(long id, SourceRef<ByteString> answer, ActorRef<Done> replyTo)
+      implements Command, PeerMessage {}
 
-  enum Stop implements Command { INSTANCE }
+  enum Stop implements Command {
+    INSTANCE
+  }
 
   private record Demand(ActorRef<RunOrder> sendTo) implements Command {}
 
@@ -58,7 +58,8 @@ final class RunProducer extends AbstractBehavior<RunProducer.Command> {
    * @param host needs no invitation
    * @param pool creates its workers
    */
-  record Owner(ActorRef<Invitation> host, Function<Invitation, Behavior<WorkerPool.Command>> pool) {}
+  record Owner(
+      ActorRef<Invitation> host, Function<Invitation, Behavior<WorkerPool.Command>> pool) {}
 
   private final Invitation invitation;
   private final Owner owner;
@@ -101,16 +102,33 @@ final class RunProducer extends AbstractBehavior<RunProducer.Command> {
     return sendNext();
   }
 
-  /** Waits for the first order, so that a tuning whose runs are all cached occupies no other server. */
+  /**
+   * Waits for the first order, so that a tuning whose runs are all cached occupies no other server.
+   */
   private void recruit() {
     ActorContext<Command> context = getContext();
-    ActorRef<WorkPullingProducerController.Command<RunOrder>> controller = context.spawn(
-        WorkPullingProducerController.create(RunOrder.class, invitation.producerId(), invitation.consumerKey(), Optional.empty()), "controller");
-    ActorRef<RequestNext<RunOrder>> requests = context.messageAdapter(WorkPullingProducerController.requestNextClass(), next -> new Demand(next.sendNextTo()));
+    ActorRef<WorkPullingProducerController.Command<RunOrder>> controller =
+        context.spawn(
+            WorkPullingProducerController.create(
+                RunOrder.class,
+                invitation.producerId(),
+                invitation.consumerKey(),
+                Optional.empty()),
+            "controller");
+    ActorRef<RequestNext<RunOrder>> requests =
+        context.messageAdapter(
+            WorkPullingProducerController.requestNextClass(),
+            next -> new Demand(next.sendNextTo()));
     controller.tell(new WorkPullingProducerController.Start<>(requests));
     context.watchWith(controller, Stop.INSTANCE);
     context.watchWith(context.spawn(owner.pool().apply(invitation), "pool"), Stop.INSTANCE);
-    context.getSystem().receptionist().tell(Receptionist.subscribe(Invitation.SERVERS, context.messageAdapter(Receptionist.Listing.class, Servers::new)));
+    context
+        .getSystem()
+        .receptionist()
+        .tell(
+            Receptionist.subscribe(
+                Invitation.SERVERS,
+                context.messageAdapter(Receptionist.Listing.class, Servers::new)));
   }
 
   private Behavior<Command> onServers(Servers servers) {
@@ -136,10 +154,13 @@ final class RunProducer extends AbstractBehavior<RunProducer.Command> {
   }
 
   private Behavior<Command> onFinished(Finished finished) {
-    CompletionStage<ByteString> received = finished.answer().getSource()
-        .idleTimeout(TRANSFER_TIMEOUT)
-        .runFold(ByteString.emptyByteString(), ByteString::concat, getContext().getSystem())
-        .exceptionally(this::onBrokenTransfer);
+    CompletionStage<ByteString> received =
+        finished
+            .answer()
+            .getSource()
+            .idleTimeout(TRANSFER_TIMEOUT)
+            .runFold(ByteString.emptyByteString(), ByteString::concat, getContext().getSystem())
+            .exceptionally(this::onBrokenTransfer);
     CompletableFuture<ByteString> answer = unanswered.remove(finished.id());
     if (answer != null) {
       received.thenAccept(answer::complete);
@@ -149,7 +170,10 @@ final class RunProducer extends AbstractBehavior<RunProducer.Command> {
   }
 
   private ByteString onBrokenTransfer(Throwable failure) {
-    LOG.warn("a run of {} was lost in transit and is repeated: {}", invitation.job(), failure.getMessage());
+    LOG.warn(
+        "a run of {} was lost in transit and is repeated: {}",
+        invitation.job(),
+        failure.getMessage());
     return ByteString.emptyByteString();
   }
 

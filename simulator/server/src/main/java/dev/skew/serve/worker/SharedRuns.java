@@ -1,28 +1,16 @@
 package dev.skew.serve.worker;
 
-import java.util.concurrent.Executors;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.CompletableFuture;
-import java.util.OptionalInt;
-import dev.skew.runs.parallel.Workers;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.Terminated;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.actor.typed.delivery.ConsumerController;
-import org.apache.pekko.actor.typed.receptionist.Receptionist;
-import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 import dev.skew.alerts.trial.RemoteRuns;
+import dev.skew.runs.parallel.Workers;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.util.ByteString;
-import org.apache.pekko.stream.SourceRef;
-import java.util.concurrent.TimeoutException;
 
 /** The runs of one tuning on a cluster. Only tasks of its {@link #workers} may request them. */
 public final class SharedRuns implements RemoteRuns, AutoCloseable {
@@ -39,7 +27,8 @@ public final class SharedRuns implements RemoteRuns, AutoCloseable {
   private final BooleanSupplier isOver;
   private final ExecutorService waiters = Executors.newCachedThreadPool(SharedRuns::daemon);
 
-  SharedRuns(ActorRef<RunProducer.Command> producer, ComputeThreads threads, BooleanSupplier isOver) {
+  SharedRuns(
+      ActorRef<RunProducer.Command> producer, ComputeThreads threads, BooleanSupplier isOver) {
     this.producer = producer;
     this.threads = threads;
     this.isOver = isOver;
@@ -58,7 +47,9 @@ public final class SharedRuns implements RemoteRuns, AutoCloseable {
    */
   public Workers workers(int servers, OptionalInt parallelRuns) {
     int window = Math.min(RUNS_PER_THREAD * threads.count() * servers, MAX_RUNS_IN_FLIGHT);
-    return new Workers(task -> waiters.execute(() -> threads.withPermit(task)), Math.min(window, parallelRuns.orElse(window)));
+    return new Workers(
+        task -> waiters.execute(() -> threads.withPermit(task)),
+        Math.min(window, parallelRuns.orElse(window)));
   }
 
   @Override
@@ -71,7 +62,11 @@ public final class SharedRuns implements RemoteRuns, AutoCloseable {
 
   private ByteString await(CompletableFuture<ByteString> answer) {
     while (!isOver.getAsBoolean()) {
-      Optional<ByteString> received = answer.thenApply(Optional::of).completeOnTimeout(Optional.empty(), CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS).join();
+      Optional<ByteString> received =
+          answer
+              .thenApply(Optional::of)
+              .completeOnTimeout(Optional.empty(), CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
+              .join();
       if (received.isPresent()) {
         return received.get();
       }

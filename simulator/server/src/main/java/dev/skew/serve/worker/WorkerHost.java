@@ -1,26 +1,19 @@
 package dev.skew.serve.worker;
 
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.Terminated;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.actor.typed.delivery.ConsumerController;
-import org.apache.pekko.actor.typed.receptionist.Receptionist;
-import org.apache.pekko.actor.typed.receptionist.ServiceKey;
-import dev.skew.alerts.trial.RemoteRuns;
-import org.apache.pekko.util.ByteString;
-import org.apache.pekko.stream.SourceRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
 
-/** A server's part in the tunings of a cluster: it works for those of others, and offers the runs of its own. */
+/**
+ * A server's part in the tunings of a cluster: it works for those of others, and offers the runs of
+ * its own.
+ */
 public final class WorkerHost {
   private final ActorSystem<?> system;
   private final ComputeThreads threads;
@@ -34,18 +27,21 @@ public final class WorkerHost {
   public WorkerHost(ActorSystem<?> system, ComputeThreads threads, RunPlanner planner) {
     this.system = system;
     this.threads = threads;
-    this.host = system.systemActorOf(accepting(planner, threads), "worker-host-" + UUID.randomUUID(), Props.empty());
+    this.host =
+        system.systemActorOf(
+            accepting(planner, threads), "worker-host-" + UUID.randomUUID(), Props.empty());
     system.receptionist().tell(Receptionist.register(Invitation.SERVERS, host));
   }
 
   /** An invitation is repeated whenever a server joins or leaves. */
   private static Behavior<Invitation> accepting(RunPlanner planner, ComputeThreads threads) {
-    return Behaviors.receive((context, invitation) -> {
-      if (context.getChild(invitation.producerId()).isEmpty()) {
-        context.spawn(WorkerPool.create(invitation, planner, threads), invitation.producerId());
-      }
-      return Behaviors.same();
-    });
+    return Behaviors.receive(
+        (context, invitation) -> {
+          if (context.getChild(invitation.producerId()).isEmpty()) {
+            context.spawn(WorkerPool.create(invitation, planner, threads), invitation.producerId());
+          }
+          return Behaviors.same();
+        });
   }
 
   /**
@@ -56,8 +52,13 @@ public final class WorkerHost {
    */
   public SharedRuns share(String job, RunPlanner own, BooleanSupplier isOver) {
     AtomicBoolean hasStopped = new AtomicBoolean();
-    RunProducer.Owner owner = new RunProducer.Owner(host, invitation -> WorkerPool.create(invitation, own, threads));
-    ActorRef<RunProducer.Command> producer = system.systemActorOf(RunProducer.create(job, owner, () -> hasStopped.set(true)), "runs-" + UUID.randomUUID(), Props.empty());
+    RunProducer.Owner owner =
+        new RunProducer.Owner(host, invitation -> WorkerPool.create(invitation, own, threads));
+    ActorRef<RunProducer.Command> producer =
+        system.systemActorOf(
+            RunProducer.create(job, owner, () -> hasStopped.set(true)),
+            "runs-" + UUID.randomUUID(),
+            Props.empty());
     return new SharedRuns(producer, threads, () -> hasStopped.get() || isOver.getAsBoolean());
   }
 }

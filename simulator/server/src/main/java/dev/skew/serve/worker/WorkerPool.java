@@ -1,9 +1,9 @@
 package dev.skew.serve.worker;
 
+import dev.skew.alerts.trial.RemoteRuns;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.CompletableFuture;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Terminated;
@@ -11,14 +11,11 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
-import org.apache.pekko.actor.typed.delivery.ConsumerController;
-import org.apache.pekko.actor.typed.receptionist.Receptionist;
-import org.apache.pekko.actor.typed.receptionist.ServiceKey;
-import dev.skew.alerts.trial.RemoteRuns;
-import org.apache.pekko.util.ByteString;
-import org.apache.pekko.stream.SourceRef;
 
-/** The consumers of one server for one tuning: one per thread, from when it has planned the runs until the producer stops. */
+/**
+ * The consumers of one server for one tuning: one per thread, from when it has planned the runs
+ * until the producer stops.
+ */
 final class WorkerPool extends AbstractBehavior<WorkerPool.Command> {
   sealed interface Command {}
 
@@ -30,18 +27,27 @@ final class WorkerPool extends AbstractBehavior<WorkerPool.Command> {
   private final ComputeThreads threads;
   private final AtomicBoolean hasStopped = new AtomicBoolean();
 
-  static Behavior<Command> create(Invitation invitation, RunPlanner planner, ComputeThreads threads) {
+  static Behavior<Command> create(
+      Invitation invitation, RunPlanner planner, ComputeThreads threads) {
     return Behaviors.setup(context -> new WorkerPool(context, invitation, planner, threads));
   }
 
-  private WorkerPool(ActorContext<Command> context, Invitation invitation, RunPlanner planner, ComputeThreads threads) {
+  private WorkerPool(
+      ActorContext<Command> context,
+      Invitation invitation,
+      RunPlanner planner,
+      ComputeThreads threads) {
     super(context);
     this.invitation = invitation;
     this.threads = threads;
     context.watch(invitation.producer());
     context.pipeToSelf(
-        CompletableFuture.supplyAsync(() -> planner.plan(invitation.job(), hasStopped::get), threads),
-        (runs, failure) -> failure == null ? new Planned(runs) : new Declined(Objects.requireNonNullElse(failure.getCause(), failure)));
+        CompletableFuture.supplyAsync(
+            () -> planner.plan(invitation.job(), hasStopped::get), threads),
+        (runs, failure) ->
+            failure == null
+                ? new Planned(runs)
+                : new Declined(Objects.requireNonNullElse(failure.getCause(), failure)));
   }
 
   @Override
@@ -56,13 +62,21 @@ final class WorkerPool extends AbstractBehavior<WorkerPool.Command> {
 
   private Behavior<Command> onPlanned(Planned planned) {
     for (int i = 0; i < threads.count(); i++) {
-      getContext().watch(getContext().spawn(RunConsumer.create(invitation, planned.runs(), threads), "consumer-" + i));
+      getContext()
+          .watch(
+              getContext()
+                  .spawn(RunConsumer.create(invitation, planned.runs(), threads), "consumer-" + i));
     }
     return this;
   }
 
   private Behavior<Command> onDeclined(Declined declined) {
-    getContext().getLog().warn("this server takes no runs of {}: {}", invitation.job(), declined.reason().getMessage());
+    getContext()
+        .getLog()
+        .warn(
+            "this server takes no runs of {}: {}",
+            invitation.job(),
+            declined.reason().getMessage());
     return Behaviors.stopped();
   }
 

@@ -1,6 +1,5 @@
 package dev.skew.serve.cli;
 
-import java.util.concurrent.CompletableFuture;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.cli.console.Console;
@@ -12,6 +11,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
@@ -29,7 +29,7 @@ public final class Terminal {
 
   private final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
 
-public Terminal(SimulationRunner runner) {
+  public Terminal(SimulationRunner runner) {
     this.runner = runner;
   }
 
@@ -63,14 +63,16 @@ public Terminal(SimulationRunner runner) {
   }
 
   /** Presses Ctrl-C, which takes effect as soon as a command handles it. */
-public void interrupt() { interrupted.complete(true); }
+  public void interrupt() {
+    interrupted.complete(true);
+  }
 
-private Runnable onInterrupt(Runnable handler) {
-CompletableFuture<Void> handled = interrupted.thenRun(handler);
-return () -> handled.cancel(false);
-}
+  private Runnable onInterrupt(Runnable handler) {
+    CompletableFuture<Void> handled = interrupted.thenRun(handler);
+    return () -> handled.cancel(false);
+  }
 
-public Answer type(String... arguments) {
+  public Answer type(String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     AtomicLong clockNanos = new AtomicLong();
@@ -80,7 +82,9 @@ public Answer type(String... arguments) {
             "1.2.3",
             "./skew",
             () -> clockNanos.addAndGet(1_000_000_000L),
-            directory, cacheDirectory, this::onInterrupt);
+            directory,
+            cacheDirectory,
+            this::onInterrupt);
 
     Console console =
         new Console(

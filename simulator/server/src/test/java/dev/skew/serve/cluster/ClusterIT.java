@@ -55,7 +55,7 @@ class ClusterIT {
         servers.add(ClusterServer.inOwnJvm(postgres, logs.resolve("server-" + i)));
       } else {
         servers.get(0).awaitReady();
-        servers.add(ClusterServer.inThisJvm(postgres));
+        servers.add(ClusterServer.inThisJvm(postgres, logs.resolve("data-" + i)));
       }
     }
     for (ClusterServer each : servers) {

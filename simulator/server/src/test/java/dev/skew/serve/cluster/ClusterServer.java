@@ -63,19 +63,20 @@ final class ClusterServer implements AutoCloseable {
                 "--port=" + port)
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
-    builder.environment().putAll(environment(journal));
-    builder.environment().put("SKEW_DATA", log + ".data");
-Process process = builder.start();
+    builder.environment().putAll(environment(journal, Path.of(log + ".data")));
+
+    Process process = builder.start();
     return new ClusterServer(
         port, process.onExit().thenApply(exited -> read(log)), process::destroyForcibly);
   }
 
   /** Starts a server in this JVM, where the code is already loaded and compiled. */
-  static ClusterServer inThisJvm(PostgresServer journal) throws IOException, JournalException {
+  static ClusterServer inThisJvm(PostgresServer journal, Path data)
+      throws IOException, JournalException {
     int port = FreePorts.next();
     Config config =
         ConfigFactory.parseMap(Map.of("skew.cluster.enabled", true, "skew.http.port", port))
-            .withFallback(ConfigFactory.parseMap(environment(journal)))
+            .withFallback(ConfigFactory.parseMap(environment(journal, data)))
             .withFallback(ConfigFactory.defaultReferenceUnresolved())
             .resolve();
     Server server = Server.start(config, "test").toCompletableFuture().join();
@@ -88,12 +89,15 @@ Process process = builder.start();
         server::stop);
   }
 
-  private static Map<String, String> environment(PostgresServer journal) throws IOException {
+  private static Map<String, String> environment(PostgresServer journal, Path data)
+      throws IOException {
     return Map.of(
         "SKEW_CLUSTER_PORT",
         String.valueOf(FreePorts.next()),
         "SKEW_SCENARIOS",
         Checkout.path("scenarios").toString(),
+        "SKEW_DATA",
+        data.toString(),
         "SKEW_JOURNAL",
         "postgresql",
         "SKEW_JOURNAL_URL",

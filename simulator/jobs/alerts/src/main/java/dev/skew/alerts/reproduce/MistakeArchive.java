@@ -1,6 +1,5 @@
 package dev.skew.alerts.reproduce;
 
-import dev.skew.runs.input.RuleFiles;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.skew.alerts.context.JobContext;
@@ -10,6 +9,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.ruletest.RuleTestWriter;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.runs.file.OutputFile;
+import dev.skew.runs.input.RuleFiles;
 import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,23 +32,26 @@ public final class MistakeArchive implements MistakeExport.Destination {
   private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
   private final ZipOutputStream zip;
-  private final List<RuleGroup> rules;private final List<String> ruleFiles;
+  private final List<RuleGroup> rules;
+  private final List<String> ruleFiles;
 
   private MistakeArchive(ZipOutputStream zip, RuleFiles.TestedFiles tested) {
     this.zip = zip;
-    this.rules = PlainRules.withUniqueNames(tested.groups()); this.ruleFiles = tested.names();
+    this.rules = PlainRules.withUniqueNames(tested.groups());
+    this.ruleFiles = tested.names();
   }
 
   /**
    * Packs the tests of history, which are small, and then repeats the run of each mistake.
    *
    * @param rules with the names under which the tests load them, usually {@link #RULE_FILE}
-* @param fullBytes the size from which further files are left out, each with a warning
+   * @param fullBytes the size from which further files are left out, each with a warning
    */
   public static byte[] of(
       List<HistoryExport> history,
       List<MistakeExport> mistakes,
-      RuleFiles.TestedFiles rules, int fullBytes,
+      RuleFiles.TestedFiles rules,
+      int fullBytes,
       JobContext context) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
@@ -92,9 +95,7 @@ public final class MistakeArchive implements MistakeExport.Destination {
 
   @Override
   public void writeTest(String fileName, String testName, Monitoring run) {
-    write(
-        fileName,
-        out -> RuleTestWriter.write(run.scrapedRun(testName), rules, ruleFiles, out));
+    write(fileName, out -> RuleTestWriter.write(run.scrapedRun(testName), rules, ruleFiles, out));
   }
 
   @Override

@@ -1,28 +1,33 @@
 package dev.skew.serve.cli.alert;
 
-import org.jspecify.annotations.Nullable;
-import dev.skew.alerts.context.OptionStyle;
-import java.util.Optional;
 import dev.skew.alerts.TuneRequest;
+import dev.skew.alerts.context.OptionStyle;
 import dev.skew.serve.job.TimeBudgetText;
-import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.Services;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import dev.skew.serve.cli.console.ExitCode;
 
 /** The options of {@code tune} that choose how much of a coverage map is simulated. */
 final class EffortOptions {
-@Option(names = "--exhaustive", description = "Simulate every run of a coverage map in full, instead of only the part that decides its result.")
-private boolean isExhaustive;
+  @Option(
+      names = "--exhaustive",
+      description =
+          "Simulate every run of a coverage map in full, instead of only the part that decides its result.")
+  private boolean isExhaustive;
 
-@Option(names = "--time-budget", paramLabel = "DURATION", description = "Stop a coverage map after this time, such as 2m, and report which faults were not run. The next call continues from the cache.")
-private @Nullable String timeBudget;
+  @Option(
+      names = "--time-budget",
+      paramLabel = "DURATION",
+      description =
+          "Stop a coverage map after this time, such as 2m, and report which faults were not run. The next call continues from the cache.")
+  private @Nullable String timeBudget;
 
-TuneRequest.Effort read() {
-try {
-return new TuneRequest.Effort(isExhaustive, Optional.ofNullable(timeBudget).map(TimeBudgetText::parse));
-} catch (IllegalArgumentException e) {
-throw OptionStyle.FLAGS.invalid("time-budget", e.getMessage());
-}
-}
+  TuneRequest.Effort read() {
+    try {
+      return new TuneRequest.Effort(
+          isExhaustive, Optional.ofNullable(timeBudget).map(TimeBudgetText::parse));
+    } catch (IllegalArgumentException e) {
+      throw OptionStyle.FLAGS.invalid("time-budget", e.getMessage());
+    }
+  }
 }

@@ -1,10 +1,11 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.serve.job.TuningOutcome;
-import java.util.Optional;
-import java.util.List;
-import dev.skew.runs.input.RuleFiles;
 import dev.skew.observe.alert.RuleSource;
+import dev.skew.runs.input.RuleFiles;
+import dev.skew.serve.job.TuningOutcome;
+import java.util.List;
+import java.util.Optional;
+
 /** The results of a tuning that has run in this process or on a server. */
 interface FinishedTuning {
   TuningOutcome outcome();

@@ -1,19 +1,16 @@
 package dev.skew.serve.cli.alert;
 
 import dev.skew.alerts.report.TuneReport;
-import dev.skew.serve.job.TuningOutcome;
-import java.util.Optional;
-import java.util.List;
-import dev.skew.serve.job.EditedRules;
-import dev.skew.serve.cli.console.LocalJob;
-import dev.skew.runs.input.RuleFiles;
-import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.observe.alert.RuleSource;
 import dev.skew.alerts.report.TuneSections;
+import dev.skew.observe.alert.RuleSource;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.runs.input.RuleFiles;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.Services;
-import picocli.CommandLine.Option;
-import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.LocalJob;
+import dev.skew.serve.job.EditedRules;
+import dev.skew.serve.job.TuningOutcome;
+import java.util.List;
+import java.util.Optional;
 
 /** A tuning that has run in this process. */
 final class LocalTuning implements FinishedTuning {
@@ -24,25 +21,49 @@ final class LocalTuning implements FinishedTuning {
   private final SimulationRunner runner;
   private final Console console;
 
-  LocalTuning(TuneReport report, RuleFiles rules, TuneOutputs outputs, SimulationRunner runner, Console console) {
+  LocalTuning(
+      TuneReport report,
+      RuleFiles rules,
+      TuneOutputs outputs,
+      SimulationRunner runner,
+      Console console) {
     this.report = report;
     this.rules = rules;
-    this.edited = outputs.rulePath().isPresent() ? EditedRules.of(rules.sources(), report) : EditedRules.NONE;
+    this.edited =
+        outputs.rulePath().isPresent() ? EditedRules.of(rules.sources(), report) : EditedRules.NONE;
     this.outputs = outputs;
     this.runner = runner;
     this.console = console;
   }
 
-  @Override public TuningOutcome outcome() { return TuningOutcome.of(report, edited); }
-
-  @Override public void print() {
-    boolean isWritten = outputs.rulePath().isPresent() && !report.isPartial();
-    outputs.format().write(report, new TuneSections(report, outputs.isDetailed(), isWritten), LocalJob.printer(console));
+  @Override
+  public TuningOutcome outcome() {
+    return TuningOutcome.of(report, edited);
   }
 
-  @Override public String html() { return report.html(); }
+  @Override
+  public void print() {
+    boolean isWritten = outputs.rulePath().isPresent() && !report.isPartial();
+    outputs
+        .format()
+        .write(
+            report,
+            new TuneSections(report, outputs.isDetailed(), isWritten),
+            LocalJob.printer(console));
+  }
 
-  @Override public List<RuleSource> editedRules() { return edited.files(); }
+  @Override
+  public String html() {
+    return report.html();
+  }
 
-  @Override public void export(TuneExport target, Optional<RuleFiles> written) { target.write(report, rules, written, runner, console); }
+  @Override
+  public List<RuleSource> editedRules() {
+    return edited.files();
+  }
+
+  @Override
+  public void export(TuneExport target, Optional<RuleFiles> written) {
+    target.write(report, rules, written, runner, console);
+  }
 }

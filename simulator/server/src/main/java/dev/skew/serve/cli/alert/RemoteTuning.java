@@ -1,29 +1,41 @@
 package dev.skew.serve.cli.alert;
 
-import java.util.Base64;
-import java.util.Objects;
-import dev.skew.serve.job.TuningOutcome;
-import java.util.Optional;
-import java.util.List;
-import dev.skew.runs.input.RuleFiles;
 import dev.skew.observe.alert.RuleSource;
+import dev.skew.runs.input.RuleFiles;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.Services;
-import picocli.CommandLine.Option;
-import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.job.TuningOutcome;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** A tuning that has run on a server. Its status has all that the command's options asked for. */
-record RemoteTuning(TuningStatus status, RuleFiles rules, Console console) implements FinishedTuning {
-@Override public TuningOutcome outcome() { return Objects.requireNonNull(status.outcome()); }
+record RemoteTuning(TuningStatus status, RuleFiles rules, Console console)
+    implements FinishedTuning {
+  @Override
+  public TuningOutcome outcome() {
+    return Objects.requireNonNull(status.outcome());
+  }
 
-@Override public void print() { console.out().print(Objects.requireNonNull(status.formatted())); }
+  @Override
+  public void print() {
+    console.out().print(Objects.requireNonNull(status.formatted()));
+  }
 
-@Override public String html() { return Objects.requireNonNull(status.html()); }
+  @Override
+  public String html() {
+    return Objects.requireNonNull(status.html());
+  }
 
-@Override public List<RuleSource> editedRules() { return status.betterFiles(); }
+  @Override
+  public List<RuleSource> editedRules() {
+    return status.betterFiles();
+  }
 
-/** Only tests of history load the written rules, and a server receives no history. */
-@Override public void export(TuneExport target, Optional<RuleFiles> written) {
-target.unpack(Base64.getDecoder().decode(Objects.requireNonNull(status.export())), rules, console);
-}
+  /** Only tests of history load the written rules, and a server receives no history. */
+  @Override
+  public void export(TuneExport target, Optional<RuleFiles> written) {
+    target.unpack(
+        Base64.getDecoder().decode(Objects.requireNonNull(status.export())), rules, console);
+  }
 }

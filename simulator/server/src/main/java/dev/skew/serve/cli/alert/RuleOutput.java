@@ -1,7 +1,5 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.alerts.advice.Tuning;
-import dev.skew.alerts.report.RuleFileUpdater;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
@@ -49,12 +47,12 @@ record RuleOutput(RuleFiles rules, Path target, List<Path> files) {
 
   /** Writes every rule file, changed or not, once all edits are verified. Returns their paths. */
   List<Path> write(FinishedTuning tuning) {
-if (!tuning.outcome().editProblems().isEmpty()) {
-List<String> problems = new ArrayList<>(List.of(target + ": not written"));
-problems.addAll(tuning.outcome().editProblems());
-throw new BadInputException(problems);
-}
-List<RuleSource> edited = edited(tuning);
+    if (!tuning.outcome().editProblems().isEmpty()) {
+      List<String> problems = new ArrayList<>(List.of(target + ": not written"));
+      problems.addAll(tuning.outcome().editProblems());
+      throw new BadInputException(problems);
+    }
+    List<RuleSource> edited = edited(tuning);
     Map<Path, String> texts = new LinkedHashMap<>();
     for (int i = 0; i < files.size(); i++) {
       texts.put(files.get(i), edited.get(i).text());
@@ -80,9 +78,11 @@ List<RuleSource> edited = edited(tuning);
     return new RuleFiles(files, groups, rules.model(), entries, List.of());
   }
 
-  private List<RuleSource> edited(FinishedTuning tuning) { return tuning.editedRules().isEmpty() ? rules.sources() : tuning.editedRules(); }
+  private List<RuleSource> edited(FinishedTuning tuning) {
+    return tuning.editedRules().isEmpty() ? rules.sources() : tuning.editedRules();
+  }
 
-private static void requireWritable(Path file) {
+  private static void requireWritable(Path file) {
     Path existing = absolute(file);
     while (!Files.exists(existing)) {
       existing = parent(existing);

@@ -1,14 +1,10 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.serve.job.TuningOutcome;
-import dev.skew.alerts.advice.TuningPlan;
-import dev.skew.kernel.text.BadFileException;
-import dev.skew.serve.cli.console.Interruption;
 import dev.skew.alerts.TuneJob;
 import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneTarget;
-import dev.skew.alerts.advice.Tuning;
 import dev.skew.alerts.advice.Tuning.Seeds;
+import dev.skew.alerts.advice.TuningPlan;
 import dev.skew.alerts.context.OptionStyle;
 import dev.skew.alerts.report.Gate;
 import dev.skew.alerts.report.MapCommands;
@@ -17,15 +13,14 @@ import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.TuneSections;
 import dev.skew.alerts.report.WiringReport;
 import dev.skew.alerts.repository.RepositoryFile;
-import dev.skew.alerts.text.Printer;
 import dev.skew.alerts.text.TuneFormat;
 import dev.skew.alerts.text.TuneText;
 import dev.skew.alerts.threshold.SearchPolicy;
 import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.alerts.trial.RunCache;
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.SourceText;
-import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleFiles;
@@ -34,9 +29,11 @@ import dev.skew.serve.cache.CacheSpace;
 import dev.skew.serve.cache.DiskCache;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.Interruption;
 import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Threads;
+import dev.skew.serve.job.TuningOutcome;
 import dev.skew.setup.project.Project;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +129,6 @@ public final class TuneCommand extends CliCommand {
           "Let rules count for --require although the meaning of their metrics is assumed.")
   private boolean allowsAssumed;
 
-
   @Option(
       names = "--jobs",
       paramLabel = "N",
@@ -151,14 +147,13 @@ public final class TuneCommand extends CliCommand {
       description = "Simulate every run, download all history, and keep neither.")
   private boolean skipsCache;
 
-
   @Mixin private EffortOptions effort = new EffortOptions();
 
-@Mixin private TuneOutputs outputs = new TuneOutputs();
+  @Mixin private TuneOutputs outputs = new TuneOutputs();
 
-@Mixin private TuneServer server = new TuneServer();
+  @Mixin private TuneServer server = new TuneServer();
 
-@Mixin private HistoryOptions history = new HistoryOptions();
+  @Mixin private HistoryOptions history = new HistoryOptions();
 
   @Mixin private SearchOptions policy = new SearchOptions();
 
@@ -185,72 +180,115 @@ public final class TuneCommand extends CliCommand {
     TuneBaseline baseline = TuneBaseline.of(against, scenarios.hasSystem());
     TuneTarget target = scenarios.read(baseline.system(), console);
     TuneInputs inputs = inputs(read(rules, target), baseline.rules(), target);
-TuneRequest request = inputs.request();
-request.notes().forEach(console::note);
-Optional<TuneJob> local = server.isGiven() ? Optional.empty() : Optional.of(new TuneJob(request));
-Optional<TuningPlan> plan = local.flatMap(TuneJob::plan);
-plan.ifPresent(each -> scenarios.saveIfRequested(each, console));
-if (scenarios.isDryRun()) {
-new TuneText(LocalJob.printer(console)).write(TuneSections.plan(plan.orElseThrow()));
-return ExitCode.MET;
-}
-TuneOutputs.Targets targets = outputs.prepare(inputs.rules());
-MapCommands commands = new MapCommands(services.program(), isProject ? "" : systemArguments(), request.seeds().first());
-try (Interruption interruption = new Interruption(services.interrupts(), console)) {
-if (scenarios.hasSystem()) { interruption.expect("stopping for a partial report"); }
-else if (server.isGiven()) { interruption.expect("canceling the job on the server"); }
-Optional<FinishedTuning> tuning = local.isPresent()
- ? Optional.of(new LocalTuning(run(local.get(), interruption).with(commands), inputs.rules(), outputs, services.runner(), console))
- : submit(inputs, commands, interruption);
-if (tuning.isPresent()) { deliver(tuning.get(), targets, request); }
-if (interruption.isRequested()) { return ExitCode.INTERRUPTED; }
-return tuning.orElseThrow().outcome().met() ? ExitCode.MET : ExitCode.FAILED;
-}
-}
+    TuneRequest request = inputs.request();
+    request.notes().forEach(console::note);
+    Optional<TuneJob> local =
+        server.isGiven() ? Optional.empty() : Optional.of(new TuneJob(request));
+    Optional<TuningPlan> plan = local.flatMap(TuneJob::plan);
+    plan.ifPresent(each -> scenarios.saveIfRequested(each, console));
+    if (scenarios.isDryRun()) {
+      new TuneText(LocalJob.printer(console)).write(TuneSections.plan(plan.orElseThrow()));
+      return ExitCode.MET;
+    }
+    TuneOutputs.Targets targets = outputs.prepare(inputs.rules());
+    MapCommands commands =
+        new MapCommands(
+            services.program(), isProject ? "" : systemArguments(), request.seeds().first());
+    try (Interruption interruption = new Interruption(services.interrupts(), console)) {
+      if (scenarios.hasSystem()) {
+        interruption.expect("stopping for a partial report");
+      } else if (server.isGiven()) {
+        interruption.expect("canceling the job on the server");
+      }
+      Optional<FinishedTuning> tuning =
+          local.isPresent()
+              ? Optional.of(
+                  new LocalTuning(
+                      run(local.get(), interruption).with(commands),
+                      inputs.rules(),
+                      outputs,
+                      services.runner(),
+                      console))
+              : submit(inputs, commands, interruption);
+      if (tuning.isPresent()) {
+        deliver(tuning.get(), targets, request);
+      }
+      if (interruption.isRequested()) {
+        return ExitCode.INTERRUPTED;
+      }
+      return tuning.orElseThrow().outcome().met() ? ExitCode.MET : ExitCode.FAILED;
+    }
+  }
 
-/** Empty if Ctrl-C has left no report. */
-private Optional<FinishedTuning> submit(TuneInputs inputs, MapCommands commands, Interruption interruption) {
-TuningSubmission submission = new TuningSubmission(inputs, outputs, commands, console);
-TuningClient client = new TuningClient(server.open(console), interruption, services.wallNanos(), console);
-return client.run(submission.body(!skipsCache, jobs), scenarios.hasSystem()).map(status -> new RemoteTuning(status, inputs.rules(), console));
-}
+  /** Empty if Ctrl-C has left no report. */
+  private Optional<FinishedTuning> submit(
+      TuneInputs inputs, MapCommands commands, Interruption interruption) {
+    TuningSubmission submission = new TuningSubmission(inputs, outputs, commands, console);
+    TuningClient client =
+        new TuningClient(server.open(console), interruption, services.wallNanos(), console);
+    return client
+        .run(submission.body(!skipsCache, jobs), scenarios.hasSystem())
+        .map(status -> new RemoteTuning(status, inputs.rules(), console));
+  }
 
-private void deliver(FinishedTuning tuning, TuneOutputs.Targets targets, TuneRequest request) throws BadFileException {
-outputs.report(tuning, console);
-if (tuning.outcome().partial()) { return; }
-Optional<RuleOutput> output = targets.rules();
-output.ifPresent(each -> printValidationHint(each.write(tuning), tuning.outcome(), request.seeds()));
-if (targets.export().isPresent()) {
-Optional<RuleFiles> written = output.isEmpty() ? Optional.empty() : Optional.of(output.get().written(tuning, request.target().profile().dialect()));
-tuning.export(targets.export().get(), written);
-}
-}
+  private void deliver(FinishedTuning tuning, TuneOutputs.Targets targets, TuneRequest request)
+      throws BadFileException {
+    outputs.report(tuning, console);
+    if (tuning.outcome().partial()) {
+      return;
+    }
+    Optional<RuleOutput> output = targets.rules();
+    output.ifPresent(
+        each -> printValidationHint(each.write(tuning), tuning.outcome(), request.seeds()));
+    if (targets.export().isPresent()) {
+      Optional<RuleFiles> written =
+          output.isEmpty()
+              ? Optional.empty()
+              : Optional.of(output.get().written(tuning, request.target().profile().dialect()));
+      tuning.export(targets.export().get(), written);
+    }
+  }
 
-private TuneInputs inputs(RuleFiles files, List<Path> earlierRules, TuneTarget target) {
+  private TuneInputs inputs(RuleFiles files, List<Path> earlierRules, TuneTarget target) {
     Optional<SourceText> routingText =
         Optional.ofNullable(routing)
             .map(file -> new SourceText(file.toString(), InputFiles.routingText(file)));
     Optional<Routing> routes = routingText.map(RuleFiles::routing);
     routes.ifPresent(each -> each.notes().forEach(console::note));
-    Optional<RuleFiles> earlier = earlierRules.isEmpty() ? Optional.empty() : Optional.of(read(earlierRules, target));
-TuneRequest request = new TuneRequest(files.merged(), earlier.map(RuleFiles::merged),
-        routes,
-        projectMonitoring.isEmpty()
-            ? routingText.map(text -> WiringReport.filesOf(files.sources(), text)).orElse(List.of())
-            : projectMonitoring,
-        target,
-        seeds == null
-            ? Seeds.of(1, target.defaultSeedCount())
-            : Seeds.of(seeds.first(), seeds.last()),
-        effort.read(), new TuneRequest.NoiseSources(
-            rates(),
-            Optional.ofNullable(quietSeeds).map(each -> Seeds.of(each.first(), each.last())),
-            scenarios.isDryRun()
-                ? Optional.empty()
-                : history.request(console, services, skipsCache),
-            scenarios.isDryRun() ? SearchPolicy.DEFAULT : policy.read()),
-        gate(),
-        OptionStyle.FLAGS);return new TuneInputs(request, files, earlier, routingText, scenarios.profileField(), scenarios.model(), !projectMonitoring.isEmpty());
+    Optional<RuleFiles> earlier =
+        earlierRules.isEmpty() ? Optional.empty() : Optional.of(read(earlierRules, target));
+    TuneRequest request =
+        new TuneRequest(
+            files.merged(),
+            earlier.map(RuleFiles::merged),
+            routes,
+            projectMonitoring.isEmpty()
+                ? routingText
+                    .map(text -> WiringReport.filesOf(files.sources(), text))
+                    .orElse(List.of())
+                : projectMonitoring,
+            target,
+            seeds == null
+                ? Seeds.of(1, target.defaultSeedCount())
+                : Seeds.of(seeds.first(), seeds.last()),
+            effort.read(),
+            new TuneRequest.NoiseSources(
+                rates(),
+                Optional.ofNullable(quietSeeds).map(each -> Seeds.of(each.first(), each.last())),
+                scenarios.isDryRun()
+                    ? Optional.empty()
+                    : history.request(console, services, skipsCache),
+                scenarios.isDryRun() ? SearchPolicy.DEFAULT : policy.read()),
+            gate(),
+            OptionStyle.FLAGS);
+    return new TuneInputs(
+        request,
+        files,
+        earlier,
+        routingText,
+        scenarios.profileField(),
+        scenarios.model(),
+        !projectMonitoring.isEmpty());
   }
 
   private Gate gate() {
@@ -261,7 +299,8 @@ TuneRequest request = new TuneRequest(files.merged(), earlier.map(RuleFiles::mer
   private TuneReport run(TuneJob job, Interruption interruption) {
     Optional<CacheSpace> space = cacheSpace();
     RunCache cache = space.map(each -> DiskCache.in(each).get()).orElse(RunCache.NONE);
-    try (LocalJob local = new LocalJob(services, console, Threads.count(jobs), interruption::isRequested)) {
+    try (LocalJob local =
+        new LocalJob(services, console, Threads.count(jobs), interruption::isRequested)) {
       return job.run(local.context(), cache, new TuneProgress(console, services.wallNanos()));
     } finally {
       // If a run fails, others are still in progress, and must not write after the command ends.
@@ -320,10 +359,12 @@ TuneRequest request = new TuneRequest(files.merged(), earlier.map(RuleFiles::mer
     }
   }
 
-  private void printValidationHint(List<Path> written, TuningOutcome outcome, Seeds tuned) { if (outputs.format() != TuneFormat.TEXT) {
+  private void printValidationHint(List<Path> written, TuningOutcome outcome, Seeds tuned) {
+    if (outputs.format() != TuneFormat.TEXT) {
       return;
     }
-    Path outputPath = outputs.rulePath().orElseThrow();String target = String.valueOf(written.size() == 1 ? written.get(0) : outputPath);
+    Path outputPath = outputs.rulePath().orElseThrow();
+    String target = String.valueOf(written.size() == 1 ? written.get(0) : outputPath);
     if (!outcome.advised()) {
       console.printf("%nRules written to %s, unchanged.%n", target);
       return;
@@ -354,14 +395,14 @@ TuneRequest request = new TuneRequest(files.merged(), earlier.map(RuleFiles::mer
     }
   }
 
-
   private void validateOptions() {
     outputs.validate();
-server.validate();
-server.refuse(scenarios.isDryRun(), "--dry-run", "it runs nothing");
-server.refuse(scenarios.savesPlan(), "--save-plan", "the plan stays on the server");
-server.refuse(cacheDirectory != null, "--cache", "a server has its own cache");
-server.refuse(history.isGiven(), "--prometheus or --history", "the command line sends no history");
+    server.validate();
+    server.refuse(scenarios.isDryRun(), "--dry-run", "it runs nothing");
+    server.refuse(scenarios.savesPlan(), "--save-plan", "the plan stays on the server");
+    server.refuse(cacheDirectory != null, "--cache", "a server has its own cache");
+    server.refuse(
+        history.isGiven(), "--prometheus or --history", "the command line sends no history");
     Threads.count(jobs);
     if (cacheDirectory != null && Files.isRegularFile(cacheDirectory)) {
       throw new BadInputException("--cache " + cacheDirectory + ": not a directory");
@@ -374,9 +415,7 @@ server.refuse(history.isGiven(), "--prometheus or --history", "the command line 
               + cacheDirectory
               + ": cannot be created; choose another directory, or use --no-cache");
     }
-    if (scenarios.isDryRun()
-        && (!requirements.isEmpty()
-            || !outputs.isDefault())) {
+    if (scenarios.isDryRun() && (!requirements.isEmpty() || !outputs.isDefault())) {
       throw new BadInputException(
           "--dry-run has no results; remove --require, --format, --write, --report and --export");
     }

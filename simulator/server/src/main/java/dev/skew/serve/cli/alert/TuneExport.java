@@ -1,16 +1,9 @@
 package dev.skew.serve.cli.alert;
 
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.io.UncheckedIOException;
-import java.io.ByteArrayInputStream;
-import java.util.zip.ZipInputStream;
-import java.util.regex.Pattern;
-import java.util.zip.ZipEntry;
-import dev.skew.alerts.reproduce.MistakeArchive;
 import dev.skew.alerts.advice.TuningPlan;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.reproduce.HistoryExport;
+import dev.skew.alerts.reproduce.MistakeArchive;
 import dev.skew.alerts.reproduce.MistakeExport;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.Monitoring;
@@ -23,20 +16,26 @@ import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 
 /** Exports plans, and tests of mistakes and of history that run without Skew. */
 record TuneExport(Path directory) {
-/** What the tests of a server load if promtool cannot load the user's own files. */
-private static final String PLAIN_RULES = "export.plain-rules.yml";
+  /** What the tests of a server load if promtool cannot load the user's own files. */
+  private static final String PLAIN_RULES = "export.plain-rules.yml";
 
-private static final Pattern EXPORTED_FILE = Pattern.compile("[^/\\\\:\\p{Cc}]+\\.(tests\\.yml|om)");
-
-
+  private static final Pattern EXPORTED_FILE =
+      Pattern.compile("[^/\\\\:\\p{Cc}]+\\.(tests\\.yml|om)");
 
   /** Called before the runs, so that a bad path fails fast. */
   static TuneExport into(Path directory) {
@@ -99,33 +98,48 @@ private static final Pattern EXPORTED_FILE = Pattern.compile("[^/\\\\:\\p{Cc}]+\
   }
 
   /** The rule files that the tests of a server should load, relative to this directory. */
-List<String> testedNames(RuleFiles rules) {
-return rules.areLoadableByPromtool() ? rules.prepareForTest(directory.resolve("export.tests.yml")).names() : List.of(PLAIN_RULES);
-}
+  List<String> testedNames(RuleFiles rules) {
+    return rules.areLoadableByPromtool()
+        ? rules.prepareForTest(directory.resolve("export.tests.yml")).names()
+        : List.of(PLAIN_RULES);
+  }
 
-/** Writes the tests in a server's {@link MistakeArchive}. */
-void unpack(byte[] archive, RuleFiles rules, Console console) {
-boolean hasTests = false;
-try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
-for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-String name = entry.getName();
-if (EXPORTED_FILE.matcher(name).matches()) { copy(zip, name, console); hasTests = true; }
-else if (!name.equals(MistakeArchive.RULE_FILE)) { throw new BadInputException("--export: the server sent an unexpected file: " + Console.printable(name)); }
-else if (hasTests && !rules.areLoadableByPromtool()) { copy(zip, PLAIN_RULES, console); }
-}
-} catch (IOException e) { throw new UncheckedIOException(e); }
-if (!hasTests) { printNoMistakes(console); }
-}
+  /** Writes the tests in a server's {@link MistakeArchive}. */
+  void unpack(byte[] archive, RuleFiles rules, Console console) {
+    boolean hasTests = false;
+    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        String name = entry.getName();
+        if (EXPORTED_FILE.matcher(name).matches()) {
+          copy(zip, name, console);
+          hasTests = true;
+        } else if (!name.equals(MistakeArchive.RULE_FILE)) {
+          throw new BadInputException(
+              "--export: the server sent an unexpected file: " + Console.printable(name));
+        } else if (hasTests && !rules.areLoadableByPromtool()) {
+          copy(zip, PLAIN_RULES, console);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (!hasTests) {
+      printNoMistakes(console);
+    }
+  }
 
-private void printNoMistakes(Console console) { console.err().println("no missed faults or false positives to export to " + directory); }
+  private void printNoMistakes(Console console) {
+    console.err().println("no missed faults or false positives to export to " + directory);
+  }
 
-private void copy(ZipInputStream entry, String name, Console console) {
-Path file = directory.resolve(name);
-OutputFile.replace(file, out -> new InputStreamReader(entry, StandardCharsets.UTF_8).transferTo(out));
-console.err().println("written to " + file);
-}
+  private void copy(ZipInputStream entry, String name, Console console) {
+    Path file = directory.resolve(name);
+    OutputFile.replace(
+        file, out -> new InputStreamReader(entry, StandardCharsets.UTF_8).transferTo(out));
+    console.err().println("written to " + file);
+  }
 
-private void writeMistakes(
+  private void writeMistakes(
       List<MistakeExport> mistakes, SimulationRunner runner, RuleFiles rules, Console console) {
 
     for (MistakeExport each : mistakes) {

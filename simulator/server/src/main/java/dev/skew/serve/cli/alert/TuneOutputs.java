@@ -1,17 +1,15 @@
 package dev.skew.serve.cli.alert;
 
-import org.jspecify.annotations.Nullable;
+import dev.skew.alerts.text.TuneFormat;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
-import java.util.Optional;
-import java.nio.file.Files;
-import dev.skew.alerts.text.TuneFormat;
 import dev.skew.runs.input.RuleFiles;
-import java.nio.file.Path;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.Services;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import dev.skew.serve.cli.console.ExitCode;
 
 /** The options of {@code tune} that choose what it prints and writes. */
 final class TuneOutputs {
@@ -49,26 +47,38 @@ final class TuneOutputs {
           "Output format: text, json, html, junit or markdown (default: ${DEFAULT-VALUE}).")
   private TuneFormat format = TuneFormat.TEXT;
 
-/** The targets of {@code --write} and {@code --export}, once they are checked. */
-record Targets(Optional<RuleOutput> rules, Optional<TuneExport> export) {}
+  /** The targets of {@code --write} and {@code --export}, once they are checked. */
+  record Targets(Optional<RuleOutput> rules, Optional<TuneExport> export) {}
 
-TuneFormat format() { return format; }
+  TuneFormat format() {
+    return format;
+  }
 
-boolean isDetailed() { return isDetailed; }
+  boolean isDetailed() {
+    return isDetailed;
+  }
 
-boolean hasHtmlReport() { return reportFile != null; }
+  boolean hasHtmlReport() {
+    return reportFile != null;
+  }
 
-Optional<Path> rulePath() { return Optional.ofNullable(outputPath); }
+  Optional<Path> rulePath() {
+    return Optional.ofNullable(outputPath);
+  }
 
-Optional<Path> exportPath() { return Optional.ofNullable(export); }
+  Optional<Path> exportPath() {
+    return Optional.ofNullable(export);
+  }
 
-/** Whether only the text report is requested. */
-boolean isDefault() { return format == TuneFormat.TEXT && outputPath == null && reportFile == null && export == null; }
+  /** Whether only the text report is requested. */
+  boolean isDefault() {
+    return format == TuneFormat.TEXT && outputPath == null && reportFile == null && export == null;
+  }
 
-void validate() {
-requireParentDirectory("--write", outputPath);
-requireParentDirectory("--report", reportFile);
-}
+  void validate() {
+    requireParentDirectory("--write", outputPath);
+    requireParentDirectory("--report", reportFile);
+  }
 
   /** Called before the runs, so that a bad path fails fast. */
   private static void requireParentDirectory(String option, @Nullable Path file) {
@@ -78,21 +88,26 @@ requireParentDirectory("--report", reportFile);
     }
   }
 
-Targets prepare(RuleFiles rules) {
-return new Targets(rulePath().map(path -> RuleOutput.of(rules, path)), exportPath().map(TuneExport::into));
-}
+  Targets prepare(RuleFiles rules) {
+    return new Targets(
+        rulePath().map(path -> RuleOutput.of(rules, path)), exportPath().map(TuneExport::into));
+  }
 
-/** Prints the report, writes its page, and says which files a partial one leaves out. */
-void report(FinishedTuning tuning, Console console) {
-tuning.print();
-if (reportFile != null) { OutputFile.replace(reportFile, tuning.html()); }
-if (tuning.outcome().partial()) {
-rulePath().ifPresent(path -> warnOfOmission("--write", path, console));
-exportPath().ifPresent(path -> warnOfOmission("--export", path, console));
-}
-}
+  /** Prints the report, writes its page, and says which files a partial one leaves out. */
+  void report(FinishedTuning tuning, Console console) {
+    tuning.print();
+    if (reportFile != null) {
+      OutputFile.replace(reportFile, tuning.html());
+    }
+    if (tuning.outcome().partial()) {
+      rulePath().ifPresent(path -> warnOfOmission("--write", path, console));
+      exportPath().ifPresent(path -> warnOfOmission("--export", path, console));
+    }
+  }
 
-private static void warnOfOmission(String option, Path path, Console console) {
-console.warn("%s: nothing is written to %s, because the map is partial; run the command again and let it finish".formatted(option, path));
-}
+  private static void warnOfOmission(String option, Path path, Console console) {
+    console.warn(
+        "%s: nothing is written to %s, because the map is partial; run the command again and let it finish"
+            .formatted(option, path));
+  }
 }

@@ -1,14 +1,13 @@
 package dev.skew.serve.cli.alert;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.skew.alerts.TuneListener;
-import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.report.MapText;
 import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.Console;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** Shows the progress of a tuning on standard error. */
@@ -39,9 +38,11 @@ final class TuneProgress implements TuneListener {
       console.clearLive();
       console.err().println("running the baseline system");
     }
-    start(progress.runs()); }
+    start(progress.runs());
+  }
 
-void start(int runs) { line = new BatchProgress(console, runs, "run", wallNanos);
+  void start(int runs) {
+    line = new BatchProgress(console, runs, "run", wallNanos);
     startNanos = wallNanos.getAsLong();
     loggedNanos = startNanos - LOG_INTERVAL_NANOS;
     line.show();
@@ -59,12 +60,22 @@ void start(int runs) { line = new BatchProgress(console, runs, "run", wallNanos)
   }
 
   /** Shows the status of a tuning on a server. */
-void onStatus(int done, int runs, List<String> gaps) { preview(gaps); line.show(done, runs); log(); }
+  void onStatus(int done, int runs, List<String> gaps) {
+    preview(gaps);
+    line.show(done, runs);
+    log();
+  }
 
-/** Prints the new gaps, unless the tuning is so short that its report will come quickly. */
+  /** Prints the new gaps, unless the tuning is so short that its report will come quickly. */
   private void preview(List<String> gaps) {
-if (wallNanos.getAsLong() - startNanos < LOG_INTERVAL_NANOS) { return; }
-for (String gap : gaps) { if (shownGaps.add(gap)) { console.clearLive(); console.err().println(gap); }
+    if (wallNanos.getAsLong() - startNanos < LOG_INTERVAL_NANOS) {
+      return;
+    }
+    for (String gap : gaps) {
+      if (shownGaps.add(gap)) {
+        console.clearLive();
+        console.err().println(gap);
+      }
     }
   }
 

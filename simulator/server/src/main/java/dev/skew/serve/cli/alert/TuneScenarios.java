@@ -84,13 +84,19 @@ final class TuneScenarios {
     return new ScenarioFile(file.file(), file.text(), profile.apply(file.asSystem(), console));
   }
 
-  boolean savesPlan() { return directory != null; }
+  boolean savesPlan() {
+    return directory != null;
+  }
 
-Optional<String> profileField() { return profile.requestField(); }
+  Optional<String> profileField() {
+    return profile.requestField();
+  }
 
-Optional<Model> model() { return Optional.ofNullable(model.value()); }
+  Optional<Model> model() {
+    return Optional.ofNullable(model.value());
+  }
 
-boolean isDryRun() {
+  boolean isDryRun() {
     return isDryRun;
   }
 

@@ -1,124 +1,180 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.kernel.text.JsonObject;
-import dev.skew.runs.input.BadInputException;
-import dev.skew.alerts.TuneTarget;
-import dev.skew.observe.alert.RuleFile;
-import dev.skew.alerts.report.Gate;
-import dev.skew.alerts.report.Requirement;
-import dev.skew.observe.alert.RuleRedaction;
-import dev.skew.rehearse.scenario.Model;
-import dev.skew.alerts.report.WiringReport;
-import dev.skew.kernel.text.JsonText;
-import dev.skew.serve.job.ClientOptions;
-import dev.skew.runs.input.RuleFiles;
-import dev.skew.rehearse.scenario.SourceText;
-import dev.skew.world.fault.Quantities;
-import dev.skew.observe.alert.RuleSource;
-import org.jspecify.annotations.Nullable;
-import java.util.Locale;
-import dev.skew.runs.input.ScenarioFile;
-import java.util.TreeMap;
-import dev.skew.rehearse.meter.Sentences;
-import dev.skew.serve.job.AuditDigest;
-import java.util.stream.Collectors;
-import java.util.List;
 import dev.skew.alerts.TuneRequest;
+import dev.skew.alerts.TuneTarget;
+import dev.skew.alerts.report.Gate;
 import dev.skew.alerts.report.MapCommands;
-import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.Services;
-import picocli.CommandLine.Option;
-import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.alerts.report.Requirement;
+import dev.skew.alerts.report.WiringReport;
 import dev.skew.alerts.repository.RepositoryFile;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleRedaction;
+import dev.skew.observe.alert.RuleSource;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.RuleFiles;
+import dev.skew.runs.input.ScenarioFile;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.job.AuditDigest;
+import dev.skew.serve.job.ClientOptions;
+import dev.skew.world.fault.Quantities;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the inputs of {@code tune} as the body of {@code POST /api/tunings}. */
-record TuningSubmission(TuneInputs inputs, TuneOutputs outputs, MapCommands commands, Console console) {
-TuningSubmission {
-if (outputs.rulePath().isPresent()) { inputs.rules().sources().forEach(TuningSubmission::requireOnlyRules); }
-}
+record TuningSubmission(
+    TuneInputs inputs, TuneOutputs outputs, MapCommands commands, Console console) {
+  TuningSubmission {
+    if (outputs.rulePath().isPresent()) {
+      inputs.rules().sources().forEach(TuningSubmission::requireOnlyRules);
+    }
+  }
 
-/** A server edits files without their other resources, which {@code --write} would then lose. */
-private static void requireOnlyRules(RuleSource file) {
-if (!RuleRedaction.apply(file.text()).equals(file.text())) {
-throw new BadInputException(file.name() + ": has more than rules, and a server receives only those; remove --write or --server");
-}
-}
+  /** A server edits files without their other resources, which {@code --write} would then lose. */
+  private static void requireOnlyRules(RuleSource file) {
+    if (!RuleRedaction.apply(file.text()).equals(file.text())) {
+      throw new BadInputException(
+          file.name()
+              + ": has more than rules, and a server receives only those; remove --write or --server");
+    }
+  }
 
-/** The body as JSON. */
-String body(boolean usesCache, @Nullable Integer jobs) {
-return JsonText.object(json -> {
-writeFiles(json);
-writeTarget(json);
-writeRuns(json);
-writeGate(json);
-json.put("cache", usesCache).put("jobs", jobs).put("format", outputs.format().name().toLowerCase(Locale.ROOT)).put("details", outputs.isDetailed()).put("export", outputs.exportPath().isPresent()).put("client", client());
-});
-}
+  /** The body as JSON. */
+  String body(boolean usesCache, @Nullable Integer jobs) {
+    return JsonText.object(
+        json -> {
+          writeFiles(json);
+          writeTarget(json);
+          writeRuns(json);
+          writeGate(json);
+          json.put("cache", usesCache)
+              .put("jobs", jobs)
+              .put("format", outputs.format().name().toLowerCase(Locale.ROOT))
+              .put("details", outputs.isDetailed())
+              .put("export", outputs.exportPath().isPresent())
+              .put("client", client());
+        });
+  }
 
-private void writeFiles(JsonObject json) {
-json.putUnlessEmpty("rules", redacted(inputs.rules()))
-.putIfPresent("against", inputs.against().map(TuningSubmission::redacted))
-.putIfPresent("routing", inputs.routing().map(this::routingText))
-.putIfPresent("profile", inputs.profile());
-if (inputs.auditsProject()) {
-json.put("monitoring", audited().stream().map(TuningSubmission::upload).toList());
-console.note("sending %s of the project's monitoring for the audit, with any credentials; the server does not store them".formatted(Sentences.count(audited().size(), "file")));
-}
-}
+  private void writeFiles(JsonObject json) {
+    json.putUnlessEmpty("rules", redacted(inputs.rules()))
+        .putIfPresent("against", inputs.against().map(TuningSubmission::redacted))
+        .putIfPresent("routing", inputs.routing().map(this::routingText))
+        .putIfPresent("profile", inputs.profile());
+    if (inputs.auditsProject()) {
+      json.put("monitoring", audited().stream().map(TuningSubmission::upload).toList());
+      console.note(
+          "sending %s of the project's monitoring for the audit, with any credentials; the server does not store them"
+              .formatted(Sentences.count(audited().size(), "file")));
+    }
+  }
 
-private static List<SourceText> redacted(RuleFiles files) {
-return files.sources().stream().map(each -> SourceText.ofRules(each.name(), each.text())).toList();
-}
+  private static List<SourceText> redacted(RuleFiles files) {
+    return files.sources().stream()
+        .map(each -> SourceText.ofRules(each.name(), each.text()))
+        .toList();
+  }
 
-private List<RepositoryFile> audited() { return inputs.auditsProject() ? inputs.request().monitoring() : List.of(); }
+  private List<RepositoryFile> audited() {
+    return inputs.auditsProject() ? inputs.request().monitoring() : List.of();
+  }
 
-private static SourceText upload(RepositoryFile file) {
-try { return new SourceText(file.name(), file.content().get()); }
-catch (BadInputException e) { throw new BadInputException(e.getMessage() + "; take it out of the project's monitoring, or remove --server"); }
-}
+  private static SourceText upload(RepositoryFile file) {
+    try {
+      return new SourceText(file.name(), file.content().get());
+    } catch (BadInputException e) {
+      throw new BadInputException(
+          e.getMessage() + "; take it out of the project's monitoring, or remove --server");
+    }
+  }
 
-/** Leaves out the credentials, unless the report would then have another audit. */
-private String routingText(SourceText file) {
-SourceText redacted = new SourceText(file.name(), inputs.request().routing().orElseThrow().text());
-if (inputs.auditsProject() || auditWith(redacted).equals(auditWith(file))) { return redacted.text(); }
-console.note("sending %s for the audit, with any credentials; the server does not store them".formatted(file.name()));
-return file.text();
-}
+  /** Leaves out the credentials, unless the report would then have another audit. */
+  private String routingText(SourceText file) {
+    SourceText redacted =
+        new SourceText(file.name(), inputs.request().routing().orElseThrow().text());
+    if (inputs.auditsProject() || auditWith(redacted).equals(auditWith(file))) {
+      return redacted.text();
+    }
+    console.note(
+        "sending %s for the audit, with any credentials; the server does not store them"
+            .formatted(file.name()));
+    return file.text();
+  }
 
-private String auditWith(SourceText routing) { return AuditDigest.of(WiringReport.filesOf(inputs.rules().sources(), routing)); }
+  private String auditWith(SourceText routing) {
+    return AuditDigest.of(WiringReport.filesOf(inputs.rules().sources(), routing));
+  }
 
-private void writeTarget(JsonObject json) {
-TuneTarget target = inputs.request().target();
-json.putIfPresent("model", inputs.model().map(Model::number));
-if (target instanceof TuneTarget.OwnSystem own) {
-json.put("system", text(own.system())).putIfPresent("againstSystem", own.earlier().map(TuningSubmission::text)).put("faults", own.faults()).put("adopt", own.adopts());
-} else if (target instanceof TuneTarget.Timelines timelines) {
-json.put("scenario", timelines.scenarios().stream().map(TuningSubmission::text).toList()).put("perEntry", timelines.isPerEntry());
-} else if (target instanceof TuneTarget.Automatic automatic) {
-json.put("faults", automatic.faults()).put("adopt", automatic.adopts());
-}
-}
+  private void writeTarget(JsonObject json) {
+    TuneTarget target = inputs.request().target();
+    json.putIfPresent("model", inputs.model().map(Model::number));
+    if (target instanceof TuneTarget.OwnSystem own) {
+      json.put("system", text(own.system()))
+          .putIfPresent("againstSystem", own.earlier().map(TuningSubmission::text))
+          .put("faults", own.faults())
+          .put("adopt", own.adopts());
+    } else if (target instanceof TuneTarget.Timelines timelines) {
+      json.put("scenario", timelines.scenarios().stream().map(TuningSubmission::text).toList())
+          .put("perEntry", timelines.isPerEntry());
+    } else if (target instanceof TuneTarget.Automatic automatic) {
+      json.put("faults", automatic.faults()).put("adopt", automatic.adopts());
+    }
+  }
 
-/** A server takes a text without a line break for a name. */
-private static String text(ScenarioFile file) { return file.text().contains("\n") ? file.text() : file.text() + "\n"; }
+  /** A server takes a text without a line break for a name. */
+  private static String text(ScenarioFile file) {
+    return file.text().contains("\n") ? file.text() : file.text() + "\n";
+  }
 
-private void writeRuns(JsonObject json) {
-TuneRequest request = inputs.request();
-json.put("firstSeed", request.seeds().first()).put("lastSeed", request.seeds().last()).put("baseline", new TreeMap<>(request.noise().weeklyRates()))
-.put("exhaustive", request.effort().isExhaustive()).putIfPresent("timeBudget", request.effort().timeBudget().map(Quantities::duration));
-request.noise().quietSeeds().ifPresent(seeds -> json.put("firstQuietSeed", seeds.first()).put("lastQuietSeed", seeds.last()));
-}
+  private void writeRuns(JsonObject json) {
+    TuneRequest request = inputs.request();
+    json.put("firstSeed", request.seeds().first())
+        .put("lastSeed", request.seeds().last())
+        .put("baseline", new TreeMap<>(request.noise().weeklyRates()))
+        .put("exhaustive", request.effort().isExhaustive())
+        .putIfPresent("timeBudget", request.effort().timeBudget().map(Quantities::duration));
+    request
+        .noise()
+        .quietSeeds()
+        .ifPresent(
+            seeds -> json.put("firstQuietSeed", seeds.first()).put("lastQuietSeed", seeds.last()));
+  }
 
-private void writeGate(JsonObject json) {
-Gate gate = inputs.request().gate();
-json.putUnlessEmpty("require", gate.requirements().stream().map(Requirement::text).collect(Collectors.joining(",")))
-.put("allowUntested", gate.allowsUntested()).put("allowUndelivered", gate.allowsUndelivered()).put("allowAssumed", gate.allowsAssumed());
-}
+  private void writeGate(JsonObject json) {
+    Gate gate = inputs.request().gate();
+    json.putUnlessEmpty(
+            "require",
+            gate.requirements().stream().map(Requirement::text).collect(Collectors.joining(",")))
+        .put("allowUntested", gate.allowsUntested())
+        .put("allowUndelivered", gate.allowsUndelivered())
+        .put("allowAssumed", gate.allowsAssumed());
+  }
 
-private ClientOptions client() {
-ClientOptions.Names names = new ClientOptions.Names(inputs.request().rules().name(), inputs.request().against().map(RuleFile::name).orElse(""), inputs.routing().map(SourceText::name).orElse(""),
-audited().stream().map(RepositoryFile::path).toList(),
-outputs.exportPath().map(directory -> new TuneExport(directory).testedNames(inputs.rules())).orElse(List.of()));
-return new ClientOptions(commands.program(), commands.arguments(), names, Math.min(console.columns(), ClientOptions.MAX_COLUMNS), console.colors(), outputs.hasHtmlReport(), outputs.rulePath().isPresent());
-}
+  private ClientOptions client() {
+    ClientOptions.Names names =
+        new ClientOptions.Names(
+            inputs.request().rules().name(),
+            inputs.request().against().map(RuleFile::name).orElse(""),
+            inputs.routing().map(SourceText::name).orElse(""),
+            audited().stream().map(RepositoryFile::path).toList(),
+            outputs
+                .exportPath()
+                .map(directory -> new TuneExport(directory).testedNames(inputs.rules()))
+                .orElse(List.of()));
+    return new ClientOptions(
+        commands.program(),
+        commands.arguments(),
+        names,
+        Math.min(console.columns(), ClientOptions.MAX_COLUMNS),
+        console.colors(),
+        outputs.hasHtmlReport(),
+        outputs.rulePath().isPresent());
+  }
 }

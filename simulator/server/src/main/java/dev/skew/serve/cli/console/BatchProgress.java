@@ -37,9 +37,13 @@ public final class BatchProgress {
   }
 
   /** Shows the counts of a batch that runs elsewhere. */
-public synchronized void show(int finished, int total) { done = finished; experiments = total; show(); }
+  public synchronized void show(int finished, int total) {
+    done = finished;
+    experiments = total;
+    show();
+  }
 
-public synchronized void show() {
+  public synchronized void show() {
     console.live(text());
   }
 

@@ -1,11 +1,11 @@
 package dev.skew.serve.cli.console;
 
-import dev.skew.serve.job.AnsiColors;
 import com.google.errorprone.annotations.FormatMethod;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.runs.input.InputMessages;
+import dev.skew.serve.job.AnsiColors;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.Locale;
@@ -105,5 +105,6 @@ public record Console(
   }
 
   public String paint(Paint paint, String text) {
-    return colors ? AnsiColors.paint(paint, text) : text; }
+    return colors ? AnsiColors.paint(paint, text) : text;
+  }
 }

@@ -8,8 +8,8 @@ public final class ExitCode {
   public static final int BAD_INPUT = 2;
   public static final int INTERNAL_ERROR = 3;
 
-/** As a shell reports a process that Ctrl-C has ended. */
-public static final int INTERRUPTED = 130;
+  /** As a shell reports a process that Ctrl-C has ended. */
+  public static final int INTERRUPTED = 130;
 
   private ExitCode() {}
 }

@@ -18,11 +18,13 @@ public final class Interruption implements AutoCloseable {
    * @param reaction tells the user what the command does instead
    */
   public void expect(String reaction) {
-    removeHandler = interrupts.onNext(() -> {
-      console.clearLive();
-      console.err().println(reaction + "; press Ctrl-C again to exit at once");
-      isRequested = true;
-    });
+    removeHandler =
+        interrupts.onNext(
+            () -> {
+              console.clearLive();
+              console.err().println(reaction + "; press Ctrl-C again to exit at once");
+              isRequested = true;
+            });
   }
 
   public boolean isRequested() {

@@ -12,15 +12,20 @@ public interface Interrupts {
    */
   Runnable onNext(Runnable handler);
 
-  /** Handles SIGINT. A shutdown hook would not do, because the JVM ignores signals while one runs. */
+  /**
+   * Handles SIGINT. A shutdown hook would not do, because the JVM ignores signals while one runs.
+   */
   static Runnable onSignal(Runnable handler) {
     AtomicBoolean isRepeated = new AtomicBoolean();
-    Object previous = Signals.register("INT", () -> {
-      if (isRepeated.getAndSet(true)) {
-        Runtime.getRuntime().exit(ExitCode.INTERRUPTED);
-      }
-      handler.run();
-    });
+    Object previous =
+        Signals.register(
+            "INT",
+            () -> {
+              if (isRepeated.getAndSet(true)) {
+                Runtime.getRuntime().exit(ExitCode.INTERRUPTED);
+              }
+              handler.run();
+            });
     return () -> Signals.unregister("INT", previous);
   }
 }

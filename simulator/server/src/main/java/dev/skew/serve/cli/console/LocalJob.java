@@ -1,12 +1,12 @@
 package dev.skew.serve.cli.console;
 
-import java.util.function.BooleanSupplier;
 import dev.skew.alerts.backtest.MemoryLimit;
 import dev.skew.alerts.context.JobContext;
 import dev.skew.alerts.context.JobObserver;
 import dev.skew.alerts.text.Printer;
 import java.time.Instant;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 
 /** Lends the threads, the heap and the console of this process to a job, until it is closed. */
 public final class LocalJob implements JobObserver, AutoCloseable {
@@ -18,12 +18,17 @@ public final class LocalJob implements JobObserver, AutoCloseable {
 
   private final Services services;
   private final Console console;
-  private final Threads threads;private final BooleanSupplier isInterrupted;
+  private final Threads threads;
+  private final BooleanSupplier isInterrupted;
   private OptionalLong loggedNanos = OptionalLong.empty();
 
-  public LocalJob(Services services, Console console, int threadCount) { this(services, console, threadCount, () -> false); }
+  public LocalJob(Services services, Console console, int threadCount) {
+    this(services, console, threadCount, () -> false);
+  }
 
-public LocalJob(Services services, Console console, int threadCount, BooleanSupplier isInterrupted) { this.isInterrupted = isInterrupted;
+  public LocalJob(
+      Services services, Console console, int threadCount, BooleanSupplier isInterrupted) {
+    this.isInterrupted = isInterrupted;
     this.services = services;
     this.console = console;
     this.threads = new Threads(threadCount);
@@ -39,9 +44,12 @@ public LocalJob(Services services, Console console, int threadCount, BooleanSupp
         services.runner(), threads.workers(), MemoryLimit.ofHeap(), Instant.now(), this);
   }
 
-  @Override public boolean isInterrupted() { return isInterrupted.getAsBoolean(); }
+  @Override
+  public boolean isInterrupted() {
+    return isInterrupted.getAsBoolean();
+  }
 
-@Override
+  @Override
   public void note(Object message) {
     console.clearLive();
     console.note(message);

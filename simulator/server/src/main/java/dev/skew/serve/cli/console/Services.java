@@ -23,7 +23,8 @@ public record Services(
     String program,
     LongSupplier wallNanos,
     Path directory,
-    Optional<Path> cacheDirectory, Interrupts interrupts) {
+    Optional<Path> cacheDirectory,
+    Interrupts interrupts) {
 
   /** Runs a simulation and measures its wall time. */
   public FinishedRun run(RunRequest request, RunListener listener) {

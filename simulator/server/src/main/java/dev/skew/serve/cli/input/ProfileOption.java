@@ -1,14 +1,14 @@
 package dev.skew.serve.cli.input;
 
-import java.util.Optional;
-import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ProfileWarnings;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -51,9 +51,12 @@ public final class ProfileOption {
   }
 
   /** The text or the built-in name of the selected profile, as a server takes it. */
-public Optional<String> requestField() { return Optional.ofNullable(file).map(name -> value().source().map(SourceText::text).orElse(name.toString())); }
+  public Optional<String> requestField() {
+    return Optional.ofNullable(file)
+        .map(name -> value().source().map(SourceText::text).orElse(name.toString()));
+  }
 
-/** The option with a leading space, for printed commands; empty if it was not given. */
+  /** The option with a leading space, for printed commands; empty if it was not given. */
   public String argument() {
     return file == null ? "" : " --profile " + DisplayText.quoted(file.toString());
   }

@@ -1,6 +1,5 @@
 package dev.skew.serve.cli.server;
 
-import java.util.Set;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
@@ -40,7 +40,9 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
   private static final int RECOVERY_RETRIES = 11;
 
   private static final ObjectMapper JSON = JsonText.mapper();
-  private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(10);private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(30);private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(30);
+  private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
 
   /** Created on first use. A client has its own threads and connections. */
   private static final class Shared {
@@ -97,18 +99,29 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
   }
 
   /** Posts a JSON text, and returns the body of the response. */
-public String postText(String path, String json) { return send(request(path).POST(BodyPublishers.ofString(json)).build()); }
+  public String postText(String path, String json) {
+    return send(request(path).POST(BodyPublishers.ofString(json)).build());
+  }
 
-/** Sends a request without a body. Empty if the server, or a proxy in front of it, is unavailable for now. */
-public Optional<HttpResponse<String>> attempt(String method, String path) {
-HttpRequest request = request(path).timeout(ATTEMPT_TIMEOUT).method(method, BodyPublishers.noBody()).build();
-try {
-return Optional.of(Shared.CLIENT.send(request, HttpResponse.BodyHandlers.ofString())).filter(response -> !UNAVAILABLE.contains(response.statusCode()));
-} catch (IOException e) { return Optional.empty(); }
-catch (InterruptedException e) { Thread.currentThread().interrupt(); throw new BadInputException("interrupted"); }
-}
+  /**
+   * Sends a request without a body. Empty if the server, or a proxy in front of it, is unavailable
+   * for now.
+   */
+  public Optional<HttpResponse<String>> attempt(String method, String path) {
+    HttpRequest request =
+        request(path).timeout(ATTEMPT_TIMEOUT).method(method, BodyPublishers.noBody()).build();
+    try {
+      return Optional.of(Shared.CLIENT.send(request, HttpResponse.BodyHandlers.ofString()))
+          .filter(response -> !UNAVAILABLE.contains(response.statusCode()));
+    } catch (IOException e) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new BadInputException("interrupted");
+    }
+  }
 
-/** Sends any request on a connection of its own, and completes when the headers arrive. */
+  /** Sends any request on a connection of its own, and completes when the headers arrive. */
   public CompletionStage<HttpResponse<Flow.Publisher<List<ByteBuffer>>>> stream(
       String method, String path, Map<String, String> headers, byte[] body) {
     HttpRequest.Builder request =
@@ -151,7 +164,7 @@ catch (InterruptedException e) { Thread.currentThread().interrupt(); throw new B
   }
 
   /** The body of a successful response. Otherwise it throws the server's reason. */
-public String body(HttpResponse<String> response) {
+  public String body(HttpResponse<String> response) {
     response.headers().firstValue("X-Skew-Divergence").ifPresent(onDivergence);
     if (response.statusCode() >= 400) {
       throw new BadInputException(reasons(response.statusCode(), read(response.body())));

@@ -1,12 +1,9 @@
 package dev.skew.serve.http.job;
 
-import java.util.stream.IntStream;
-import dev.skew.alerts.TuneRequest;
-import dev.skew.serve.job.ClientOptions;
-import dev.skew.serve.job.TimeBudgetText;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.advice.Tuning.Seeds;
 import dev.skew.alerts.report.Gate;
@@ -21,10 +18,13 @@ import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
 import dev.skew.serve.http.scenario.UploadedFiles;
+import dev.skew.serve.job.ClientOptions;
+import dev.skew.serve.job.TimeBudgetText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +63,10 @@ record TuningBody(
     @Nullable Integer jobs,
     @Nullable String format,
     @Nullable Boolean details,
-    @Nullable Boolean export,@Nullable Boolean exhaustive, @Nullable String timeBudget, @Nullable ClientOptions client,
+    @Nullable Boolean export,
+    @Nullable Boolean exhaustive,
+    @Nullable String timeBudget,
+    @Nullable ClientOptions client,
     @JsonProperty("monitoring") @Nullable List<@Nullable SourceText> audited) {
 
   private static final long MAX_SEEDS = 1000;
@@ -142,28 +145,50 @@ record TuningBody(
         jobs,
         format,
         details,
-        export, exhaustive, timeBudget, client, null);
+        export,
+        exhaustive,
+        timeBudget,
+        client,
+        null);
   }
 
   /** Why a job could not resume from the stored request. */
-Optional<String> obstacle() {
-if (HistoryField.of(history).isPresent()) { return Optional.of("its history is never stored"); }
-return audited == null ? Optional.empty() : Optional.of("its monitoring files are never stored");
-}
+  Optional<String> obstacle() {
+    if (HistoryField.of(history).isPresent()) {
+      return Optional.of("its history is never stored");
+    }
+    return audited == null
+        ? Optional.empty()
+        : Optional.of("its monitoring files are never stored");
+  }
 
-/** The command line has already selected its files, so they are not searched again. */
-Optional<List<RepositoryFile>> uploads() {
-if (audited == null) { return Optional.empty(); }
-List<SourceText> files = UploadedFiles.validate(audited);
-if (client == null) { return Optional.of(RepositoryFile.uploaded(files)); }
-List<String> paths = client.names().monitoring();
-if (paths.size() != files.size()) { throw HttpProblem.badRequest("client.names.monitoring must have one path for each file of monitoring"); }
-return Optional.of(IntStream.range(0, files.size()).mapToObj(i -> new RepositoryFile(files.get(i).name(), paths.get(i), files.get(i)::text)).toList());
-}
+  /** The command line has already selected its files, so they are not searched again. */
+  Optional<List<RepositoryFile>> uploads() {
+    if (audited == null) {
+      return Optional.empty();
+    }
+    List<SourceText> files = UploadedFiles.validate(audited);
+    if (client == null) {
+      return Optional.of(RepositoryFile.uploaded(files));
+    }
+    List<String> paths = client.names().monitoring();
+    if (paths.size() != files.size()) {
+      throw HttpProblem.badRequest(
+          "client.names.monitoring must have one path for each file of monitoring");
+    }
+    return Optional.of(
+        IntStream.range(0, files.size())
+            .mapToObj(
+                i -> new RepositoryFile(files.get(i).name(), paths.get(i), files.get(i)::text))
+            .toList());
+  }
 
-TuneRequest.Effort effort() {
-return new TuneRequest.Effort(Boolean.TRUE.equals(exhaustive), Optional.ofNullable(timeBudget).map(text -> HttpProblem.parse("timeBudget", () -> TimeBudgetText.parse(text))));
-}
+  TuneRequest.Effort effort() {
+    return new TuneRequest.Effort(
+        Boolean.TRUE.equals(exhaustive),
+        Optional.ofNullable(timeBudget)
+            .map(text -> HttpProblem.parse("timeBudget", () -> TimeBudgetText.parse(text))));
+  }
 
   Gate gate(boolean isRouted) {
     List<Requirement> requirements =

@@ -1,14 +1,9 @@
 package dev.skew.serve.http.job;
 
-import dev.skew.serve.job.Tunings;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
-import org.apache.pekko.http.javadsl.model.HttpMethods;
-import dev.skew.kernel.text.JsonText;
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.serve.job.TuningSpec;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
 import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.alerts.TuneJob;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.advice.TuningPlan;
@@ -16,28 +11,27 @@ import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.TuneSections;
 import dev.skew.alerts.text.Printer;
 import dev.skew.alerts.text.TuneText;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Quotas;
 import dev.skew.serve.http.routing.Responses;
-import dev.skew.serve.http.sandbox.SandboxFactory;
-import dev.skew.serve.http.scenario.ScenarioDirectory;
-import dev.skew.serve.job.JobResources;
 import dev.skew.serve.job.Jobs;
+import dev.skew.serve.job.TuningSpec;
 import dev.skew.serve.job.TuningTask;
+import dev.skew.serve.job.Tunings;
 import dev.skew.serve.sandbox.MonitoringNotes;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** Endpoints that evaluate alert rules over many runs, as {@code skew tune} does. */
-public record TuningEndpoints(
-    Jobs jobs,
-    Tunings tunings, TuningReader reader,
-    Executor blocking) {
+public record TuningEndpoints(Jobs jobs, Tunings tunings, TuningReader reader, Executor blocking) {
 
   /** The runs that a tuning of the user's scenarios may need, as many as a search may have. */
   private static final int MAX_RUNS = 10_000;
@@ -47,19 +41,24 @@ public record TuningEndpoints(
         Access.SERVER.post("/api/tunings", this::start),
         Access.SERVER.post("/api/tuning-plans", this::plan),
         JobResponses.route(GET, "/api/tunings/{tuning}", id -> jobs.status(TuningTask.name(id))),
-        JobResponses.route(
-            DELETE, "/api/tunings/{tuning}", id -> jobs.cancel(TuningTask.name(id))), JobResponses.route(HttpMethods.POST, "/api/tunings/{tuning}/stop", this::stop)); }
+        JobResponses.route(DELETE, "/api/tunings/{tuning}", id -> jobs.cancel(TuningTask.name(id))),
+        JobResponses.route(HttpMethods.POST, "/api/tunings/{tuning}/stop", this::stop));
+  }
 
-/** Other tunings than maps ignore the interruption. */
-private CompletionStage<String> stop(String id) {
-return jobs.interrupt(TuningTask.name(id)).thenApply(status -> {
-JsonNode fields = JsonText.parse(status);
-if (!fields.path("over").asBoolean() && !fields.path("order").hasNonNull("system")) {
-throw new HttpProblem(StatusCodes.CONFLICT, "only a tuning on a system has a partial report; cancel this one with DELETE");
-}
-return status;
-});
-}
+  /** Other tunings than maps ignore the interruption. */
+  private CompletionStage<String> stop(String id) {
+    return jobs.interrupt(TuningTask.name(id))
+        .thenApply(
+            status -> {
+              JsonNode fields = JsonText.parse(status);
+              if (!fields.path("over").asBoolean() && !fields.path("order").hasNonNull("system")) {
+                throw new HttpProblem(
+                    StatusCodes.CONFLICT,
+                    "only a tuning on a system has a partial report; cancel this one with DELETE");
+              }
+              return status;
+            });
+  }
 
   private CompletionStage<HttpResponse> start(Call call) {
     return body(call).thenComposeAsync(body -> submit(call, body), blocking);
@@ -78,7 +77,7 @@ return status;
   private record Planned(TuningSpec parsed, TuneJob job) {}
 
   private Planned prepare(Call call, TuningBody body) {
-    
+
     // Planning a large system takes a while, so it counts as a job.
     Runnable release = call.acquire(Quotas.Kind.JOBS);
     try {
@@ -97,10 +96,7 @@ return status;
     TuneJob job = planned.job();
     requireWithinLimit(job);
     return Responses.startJob(
-        call,
-        "/api/tunings",
-        parsed.order().notes(),
-        id -> tunings.start(id, parsed, job));
+        call, "/api/tunings", parsed.order().notes(), id -> tunings.start(id, parsed, job));
   }
 
   private CompletionStage<HttpResponse> listPlan(Call call, TuningBody body) {

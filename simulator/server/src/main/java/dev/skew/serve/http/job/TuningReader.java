@@ -1,11 +1,7 @@
 package dev.skew.serve.http.job;
 
-import java.nio.charset.StandardCharsets;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.skew.serve.job.ClientOptions;
-import dev.skew.serve.job.TuningSpec;
-import dev.skew.serve.http.routing.Bodies;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.context.OptionStyle;
@@ -18,15 +14,19 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.history.HistorySources;
+import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.http.scenario.ScenarioDirectory.ScenarioSource;
+import dev.skew.serve.job.ClientOptions;
 import dev.skew.serve.job.JobOrder;
+import dev.skew.serve.job.TuningSpec;
 import dev.skew.serve.job.TuningTask;
 import dev.skew.serve.sandbox.MonitoringSetup;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns the body of a request into a {@link TuneRequest}, with the server's scenarios and sources.
  */
-public record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, HistorySources sources) implements TuningSpec.Reader {
+public record TuningReader(
+    ScenarioDirectory scenarios, SandboxFactory factory, HistorySources sources)
+    implements TuningSpec.Reader {
 
   private static final int MAX_SCENARIOS = 20;
-
-  
 
   /**
    * What to simulate.
@@ -50,29 +50,32 @@ public record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, 
   private record Selection(TuneTarget target, MonitoringRequest files, Scenario reference) {}
 
   @Override
-public TuningSpec readStored(String order) {
-ObjectNode fields = (ObjectNode) JsonText.parse(order);
-fields.remove(List.of("history", "pageBudget", "holdout"));
-try {
-return read(Bodies.read(fields.toString().getBytes(StandardCharsets.UTF_8), TuningBody.class));
-} catch (HttpProblem e) {
-throw new IllegalStateException("the server refuses its request (%s)".formatted(e.getMessage()), e);
-}
-}
+  public TuningSpec readStored(String order) {
+    ObjectNode fields = (ObjectNode) JsonText.parse(order);
+    fields.remove(List.of("history", "pageBudget", "holdout"));
+    try {
+      return read(
+          Bodies.read(fields.toString().getBytes(StandardCharsets.UTF_8), TuningBody.class));
+    } catch (HttpProblem e) {
+      throw new IllegalStateException(
+          "the server refuses its request (%s)".formatted(e.getMessage()), e);
+    }
+  }
 
-TuningSpec read(TuningBody body) {
+  TuningSpec read(TuningBody body) {
     body.requireOneTarget();
     Selection selection = select(body);
     TuneTarget target = selection.target();
     TuningBody stored = body.stored(selection.files(), target.model());
     MonitoringSetup monitoring = stored.monitoring().read(selection.reference());
     Optional<ClientOptions> client = Optional.ofNullable(body.client());
-Optional<ClientOptions.Names> names = client.map(ClientOptions::names);
-String routingName = names.map(ClientOptions.Names::routing).orElse("routing");
-Optional<RuleFile> against =
+    Optional<ClientOptions.Names> names = client.map(ClientOptions::names);
+    String routingName = names.map(ClientOptions.Names::routing).orElse("routing");
+    Optional<RuleFile> against =
         Optional.ofNullable(stored.against())
             .map(files -> new MonitoringRequest(files, null, null))
-            .map(files -> files.read("against", selection.reference()).rules()).map(file -> renamed(file, names.map(ClientOptions.Names::against)));
+            .map(files -> files.read("against", selection.reference()).rules())
+            .map(file -> renamed(file, names.map(ClientOptions.Names::against)));
     Optional<HistoryRequest> history =
         HistoryField.of(body.history()).map(field -> field.read(sources));
     TuneRequest request =
@@ -82,9 +85,11 @@ Optional<RuleFile> against =
             monitoring.routing(),
             body.uploads().orElseGet(() -> selection.files().audited(monitoring, routingName)),
             target,
-            body.seeds(target),body.effort(),
+            body.seeds(target),
+            body.effort(),
             new TuneRequest.NoiseSources(body.rates(), body.quietSeeds(), history, body.policy()),
-            body.gate(monitoring.routing().isPresent()), client.isPresent() ? OptionStyle.FLAGS : OptionStyle.FIELDS);
+            body.gate(monitoring.routing().isPresent()),
+            client.isPresent() ? OptionStyle.FLAGS : OptionStyle.FIELDS);
 
     Optional<TuneFormat> format = body.reportFormat();
     format.ifPresent(each -> each.requireContent(request.gate(), OptionStyle.FIELDS));
@@ -99,11 +104,14 @@ Optional<RuleFile> against =
             !Boolean.FALSE.equals(body.cache()),
             format,
             Boolean.TRUE.equals(body.details()),
-            Boolean.TRUE.equals(body.export()), client), body.obstacle()); }
+            Boolean.TRUE.equals(body.export()),
+            client),
+        body.obstacle());
+  }
 
-private static RuleFile renamed(RuleFile file, Optional<String> name) {
-return new RuleFile(name.orElse(file.name()), file.groups(), file.notes(), file.skipped());
-}
+  private static RuleFile renamed(RuleFile file, Optional<String> name) {
+    return new RuleFile(name.orElse(file.name()), file.groups(), file.notes(), file.skipped());
+  }
 
   /** Only a system has default rules: the built-in ones that apply to it. */
   private static RuleFile rules(Selection selection, MonitoringSetup monitoring) {

@@ -158,10 +158,12 @@ public record MonitoringRequest(
   }
 
   /** The rules and the routing as files to audit; none without a routing. */
-  public List<RepositoryFile> audited(MonitoringSetup read) { return audited(read, "routing"); }
+  public List<RepositoryFile> audited(MonitoringSetup read) {
+    return audited(read, "routing");
+  }
 
-/** The same with another name for the routing. */
-public List<RepositoryFile> audited(MonitoringSetup read, String routingName) {
+  /** The same with another name for the routing. */
+  public List<RepositoryFile> audited(MonitoringSetup read, String routingName) {
     return routing == null
         ? List.of()
         : WiringReport.filesOf(read.files().sources(), new SourceText(routingName, routing));
