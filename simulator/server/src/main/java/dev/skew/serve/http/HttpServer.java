@@ -115,14 +115,13 @@ public final class HttpServer {
     this.system = system;
     this.settings = settings;
     this.probe = probe(system);
-    HttpSettings.Limits limits = settings.limits();
     Sandboxes sandboxes = archiver.sandboxes();
-    Streams streams = new Streams(limits.streams());
+    Streams streams = new Streams(settings.limits().streams());
     ServerMetrics metrics = new ServerMetrics(streams::count);
     Executor blocking = system.dispatchers().lookup(LONG_WORK);
     ClusterPeers peers = new ClusterPeers(system, url);
     var scenarios = new ScenarioDirectory(Catalog.served(settings.scenarios()), project);
-    SandboxFactory factory = new SandboxFactory(sandboxes, limits, budget);
+    SandboxFactory factory = new SandboxFactory(sandboxes, settings.limits(), budget);
     BudgetedRunner runner = new BudgetedRunner(budget);
     Database database = new Database(journal(system));
     Jobs jobs = new Jobs(system, database);
@@ -133,7 +132,7 @@ public final class HttpServer {
     PersonalData personal = personalData(archiver, database);
     JobResources resources = new JobResources(system, jobs, budget);
     this.tunings = new Tunings(system, jobs, resources, tuningReader(scenarios, factory));
-    this.attempts = new Attempts(archiver, limits);
+    this.attempts = new Attempts(archiver, settings.limits());
     this.endpoints =
         Stream.of(
                 serverEndpoints(sandboxes, peers, metrics, budget, jobs).all(version),
@@ -149,7 +148,7 @@ public final class HttpServer {
                 new DraftEndpoints(scenarios, factory, settings.historySources(), blocking).all(),
                 computeJobs(jobs, resources, scenarios, factory, course),
                 new EventEndpoints(sandboxes, system.executionContext(), streams).all(),
-                telemetry(sandboxes, limits.queryTime(), sql),
+                telemetry(sandboxes, settings.limits().queryTime(), sql),
                 new SceneEndpoints(sandboxes, runner, blocking).all(),
                 new GrafanaDashboardEndpoints(Catalog.bundled()).all(),
                 new RunbookEndpoints(sandboxes).all(),

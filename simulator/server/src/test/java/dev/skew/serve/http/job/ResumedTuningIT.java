@@ -30,10 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 @Timeout(600)
 class ResumedTuningIT {
-  
 
   @Test
-  void aTuningResumesWithTheSameReportOrSaysWhyItCannot(@TempDir Path directory) throws IOException {
+  void aTuningResumesWithTheSameReportOrSaysWhyItCannot(@TempDir Path directory)
+      throws IOException {
     Path named = Files.createDirectory(directory.resolve("scenarios")).resolve("site.yaml");
     Files.writeString(named, SmallMap.SYSTEM);
     String settings = "scenarios = \"%s\"".formatted(named.getParent());
@@ -93,7 +93,8 @@ class ResumedTuningIT {
   }
 
   @Test
-  void theCommandLineWaitsForARestartAndSubmitsAgainWhatCannotResume(@TempDir Path directory) throws Exception {
+  void theCommandLineWaitsForARestartAndSubmitsAgainWhatCannotResume(@TempDir Path directory)
+      throws Exception {
     Path project = Files.createDirectory(directory.resolve("project"));
     Files.writeString(project.resolve("scenario.yaml"), SmallMap.SYSTEM);
     Files.writeString(project.resolve("rules.yml"), SmallMap.RULES);
