@@ -1,5 +1,6 @@
 package dev.skew.alerts;
 
+import java.util.function.Consumer;
 import dev.skew.alerts.TuneListener.Progress;
 import dev.skew.alerts.TuneListener.Version;
 import dev.skew.alerts.advice.Tuner;

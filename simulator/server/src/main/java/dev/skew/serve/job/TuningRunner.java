@@ -67,7 +67,7 @@ final class TuningRunner {
   private RemoteRuns workerForPeer(String name, BooleanSupplier isOver) {
     TuningSpec spec =
         StoredTuning.parse(jobs.orders().order(name).orElseThrow()).readForRuns(reader);
-    return worker(new TuneJob(spec.request()), spec, resources.newRunner(), isOver);
+    return worker(new TuneJob(spec.request(), cache(spec)), spec, resources.newRunner(), isOver);
   }
 
   private RemoteRuns worker(

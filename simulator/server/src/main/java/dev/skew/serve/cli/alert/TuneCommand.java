@@ -180,10 +180,19 @@ public final class TuneCommand extends CliCommand {
     TuneBaseline baseline = TuneBaseline.of(against, scenarios.hasSystem());
     TuneTarget target = scenarios.read(baseline.system(), console);
     TuneInputs inputs = inputs(read(rules, target), baseline.rules(), target);
+    inputs.request().notes().forEach(console::note);
+    Optional<CacheSpace> space = cacheSpace();
+    try {
+      return tune(inputs, isProject, space.map(each -> DiskCache.in(each).get()).orElse(RunCache.NONE));
+    } finally {
+      // If a run fails, others are still in progress, and must not write after the command ends.
+      space.ifPresent(CacheSpace::close);
+    }
+  }
+
+  private int tune(TuneInputs inputs, boolean isProject, RunCache cache) throws BadFileException {
     TuneRequest request = inputs.request();
-    request.notes().forEach(console::note);
-    Optional<TuneJob> local =
-        server.isGiven() ? Optional.empty() : Optional.of(new TuneJob(request));
+    Optional<TuneJob> local = server.isGiven() ? Optional.empty() : Optional.of(new TuneJob(request, cache));
     Optional<TuningPlan> plan = local.flatMap(TuneJob::plan);
     plan.ifPresent(each -> scenarios.saveIfRequested(each, console));
     if (scenarios.isDryRun()) {
@@ -204,7 +213,7 @@ public final class TuneCommand extends CliCommand {
           local.isPresent()
               ? Optional.of(
                   new LocalTuning(
-                      run(local.get(), interruption).with(commands),
+                      run(local.get(), cache, interruption).with(commands),
                       inputs.rules(),
                       outputs,
                       services.runner(),
@@ -296,16 +305,11 @@ public final class TuneCommand extends CliCommand {
         requirements, routing != null, allowsUntested, allowsUndelivered, allowsAssumed);
   }
 
-  private TuneReport run(TuneJob job, Interruption interruption) {
-    Optional<CacheSpace> space = cacheSpace();
-    RunCache cache = space.map(each -> DiskCache.in(each).get()).orElse(RunCache.NONE);
+  private TuneReport run(TuneJob job, RunCache cache, Interruption interruption) {
     try (LocalJob local =
         new LocalJob(services, console, Threads.count(jobs), interruption::isRequested)) {
       return job.run(local.context(), cache, new TuneProgress(console, services.wallNanos()));
-    } finally {
-      // If a run fails, others are still in progress, and must not write after the command ends.
-      space.ifPresent(CacheSpace::close);
-    }
+}
   }
 
   /** Takes the missing inputs from the project. Returns whether it gave all of them. */
@@ -347,7 +351,7 @@ public final class TuneCommand extends CliCommand {
   private Optional<CacheSpace> cacheSpace() {
     return Optional.ofNullable(cacheDirectory)
         .or(services::cacheDirectory)
-        .filter(each -> !skipsCache)
+        .filter(each -> !skipsCache && !server.isGiven() && !scenarios.isDryRun())
         .map(each -> new CacheSpace(each, DiskCache.DEFAULT_MAX_BYTES));
   }
 

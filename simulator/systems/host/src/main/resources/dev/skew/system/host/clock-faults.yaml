@@ -31,4 +31,5 @@
   risk: alerts lose their data
   description: the exporters of the hosts answer without metrics
   command: chaos scrape drop --job node --keep-targets
+  settles: true
   aims: [{ when: absent }]

@@ -68,8 +68,8 @@
   command: chaos host memory-leak --rate ${0.0061*memory}MiB/s --limit ${limit} --nodes ${first}
   buildUp: 3m
   sizes:
-    - { name: host-memory-high, what: 85% of the, limit: "${0.8301*memory}MiB" }
-    - { name: host-memory-very-high, what: 93% of the, limit: "${0.9094*memory}MiB" }
+    - { name: host-memory-high, what: 85% of the, limit: "${0.8301*memory}MiB", settles: true }
+    - { name: host-memory-very-high, what: 93% of the, limit: "${0.9094*memory}MiB", settles: true }
     - { name: host-memory-exhausted, what: almost all, limit: "${0.96436*memory}MiB" }
   aims: [{ metric: node_memory_(?!Swap|MemTotal).*|node_pressure_memory_.*|node_vmstat_pgmajfault }]
 - family: host-oom-loop
@@ -110,8 +110,8 @@
   command: chaos host log-growth --rate ${4*disk}MiB/s --limit ${limit} --nodes ${first}
   buildUp: 4m
   sizes:
-    - { name: host-disk-high, what: 86% of the, limit: "${0.77*disk}GiB" }
-    - { name: host-disk-very-high, what: 96% of the, limit: "${0.87*disk}GiB" }
+    - { name: host-disk-high, what: 86% of the, limit: "${0.77*disk}GiB", settles: true }
+    - { name: host-disk-very-high, what: 96% of the, limit: "${0.87*disk}GiB", settles: true }
     - { name: host-disk-filling, what: the, limit: 0B, exhausts: true }
   aims: [{ metric: &space node_filesystem_(avail|free)_bytes }]
 - name: host-disk-growing
@@ -130,7 +130,7 @@
   command: chaos host inode-leak --rate ${300*disk}/s --limit ${limit} --nodes ${first}
   buildUp: 4m
   sizes:
-    - { name: host-inodes-high, what: 86% of, limit: "${55500*disk}" }
+    - { name: host-inodes-high, what: 86% of, limit: "${55500*disk}", settles: true }
     - { name: host-inodes-exhausted, what: up, limit: 0, exhausts: true }
   aims:
     - { metric: node_filesystem_files_free }
@@ -158,7 +158,7 @@
   command: chaos host fd-leak --rate 5000/s --limit ${limit} --nodes ${first}
   buildUp: 4m
   sizes:
-    - { name: host-files-high, what: 85% of, limit: 890000 }
+    - { name: host-files-high, what: 85% of, limit: 890000, settles: true }
     - { name: host-files-exhausted, what: up, limit: 0, exhausts: true }
   aims: [{ metric: node_filefd_allocated }]
 - name: host-conntrack-full
