@@ -1,6 +1,5 @@
 package dev.skew.alerts;
 
-import java.util.function.Consumer;
 import dev.skew.alerts.TuneListener.Progress;
 import dev.skew.alerts.TuneListener.Version;
 import dev.skew.alerts.advice.Tuner;
@@ -39,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -289,9 +289,16 @@ public final class TuneJob {
   /** The runs of a batch are independent, and their outcomes decide the next batch. */
   private Tuning simulate(Tuner tuner, Version version, JobContext context, TuneListener listener) {
     listener.onStart(progress(tuner, version));
-    boolean continues = context.workers().run(() -> FailedSeedException.attributeTo(request.seeds().first(), () -> prepareUnlessStopped(tuner)));
+    boolean continues =
+        context
+            .workers()
+            .run(
+                () ->
+                    FailedSeedException.attributeTo(
+                        request.seeds().first(), () -> prepareUnlessStopped(tuner)));
     while (continues) {
-      continues = runBatch(tuner, context, trial -> listener.onRun(trial, progress(tuner, version)));
+      continues =
+          runBatch(tuner, context, trial -> listener.onRun(trial, progress(tuner, version)));
     }
     context.observer().stopIfCanceled();
     context.observer().onActivity("comparing candidate settings");
@@ -311,7 +318,9 @@ public final class TuneJob {
   private boolean runBatch(Tuner tuner, JobContext context, Consumer<TuningTrial> onRun) {
     List<TuningTrial> batch = tuner.next();
     int doneAfterBatch = tuner.done() + batch.size();
-    context.workers().forEachWhile(
+    context
+        .workers()
+        .forEachWhile(
             batch,
             trial -> outcome(tuner, trial, context.observer()),
             (trial, outcome) -> {

@@ -12,9 +12,9 @@ import java.util.Set;
 interface MapMethod {
 
   /** Called once before the first run. It may simulate. */
-default void prepare() {}
+  default void prepare() {}
 
-/**
+  /**
    * Runs a trial, and repeats it if its outcome calls for that.
    *
    * @param idle the runs without a fault so far

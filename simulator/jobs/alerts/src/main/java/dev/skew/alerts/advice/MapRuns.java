@@ -144,9 +144,11 @@ final class MapRuns {
         .anyMatch(set -> run.firesAfter(set, run.idleAmong(idle)));
   }
 
-  void prepare() { method.prepare(); }
+  void prepare() {
+    method.prepare();
+  }
 
-TrialOutcome run(TuningTrial trial) {
+  TrialOutcome run(TuningTrial trial) {
     return method.run(trial, idle);
   }
 

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** Simulates only as much of each trial, and only as many seeds, as decide its outcome. */
 final class QuickMethod implements MapMethod {

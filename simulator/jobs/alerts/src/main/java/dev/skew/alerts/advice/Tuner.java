@@ -266,7 +266,10 @@ public final class Tuner {
     return done;
   }
 
-  /** Finds out whether a quick map can take its shortcuts, which needs a run. Call it before the first batch. */
+  /**
+   * Finds out whether a quick map can take its shortcuts, which needs a run. Call it before the
+   * first batch.
+   */
   public void prepare() {
     map.ifPresent(MapRuns::prepare);
   }

@@ -183,7 +183,8 @@ public final class TuneCommand extends CliCommand {
     inputs.request().notes().forEach(console::note);
     Optional<CacheSpace> space = cacheSpace();
     try {
-      return tune(inputs, isProject, space.map(each -> DiskCache.in(each).get()).orElse(RunCache.NONE));
+      return tune(
+          inputs, isProject, space.map(each -> DiskCache.in(each).get()).orElse(RunCache.NONE));
     } finally {
       // If a run fails, others are still in progress, and must not write after the command ends.
       space.ifPresent(CacheSpace::close);
@@ -192,7 +193,8 @@ public final class TuneCommand extends CliCommand {
 
   private int tune(TuneInputs inputs, boolean isProject, RunCache cache) throws BadFileException {
     TuneRequest request = inputs.request();
-    Optional<TuneJob> local = server.isGiven() ? Optional.empty() : Optional.of(new TuneJob(request, cache));
+    Optional<TuneJob> local =
+        server.isGiven() ? Optional.empty() : Optional.of(new TuneJob(request, cache));
     Optional<TuningPlan> plan = local.flatMap(TuneJob::plan);
     plan.ifPresent(each -> scenarios.saveIfRequested(each, console));
     if (scenarios.isDryRun()) {
@@ -309,7 +311,7 @@ public final class TuneCommand extends CliCommand {
     try (LocalJob local =
         new LocalJob(services, console, Threads.count(jobs), interruption::isRequested)) {
       return job.run(local.context(), cache, new TuneProgress(console, services.wallNanos()));
-}
+    }
   }
 
   /** Takes the missing inputs from the project. Returns whether it gave all of them. */
