@@ -1,5 +1,6 @@
 package dev.skew.alerts.advice;
 
+import dev.skew.alerts.trial.NamedFault;
 import dev.skew.alerts.trial.Score;
 import dev.skew.alerts.trial.Score.Detection;
 import dev.skew.rehearse.tune.rule.Candidates.RuleVariant;
@@ -8,6 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /**
  * The result of sweeping a rule's settings.
@@ -59,17 +63,21 @@ public record SettingSweep(
     return new SettingSweep(tried, front, best);
   }
 
-  /** The mean undetected time with this variant, over the faults that any variant detects. */
-  public double meanUndetectedSeconds(ScoredVariant variant) {
-
-    return variant.score().detections().entrySet().stream()
-        .filter(
-            each ->
-                tried.stream().anyMatch(other -> other.score().detectedCount(each.getKey()) > 0))
-        .map(Map.Entry::getValue)
-        .mapToDouble(Detection::meanUndetectedSeconds)
-        .average()
-        .orElse(0);
+  /** Gives the mean undetected time of a variant, over the faults that any variant detects. */
+  public ToDoubleFunction<ScoredVariant> meanUndetectedSeconds() {
+    Set<NamedFault> detectable = // never iterated
+        tried.stream()
+            .flatMap(variant -> variant.score().detections().entrySet().stream())
+            .filter(each -> each.getValue().detectedCount() > 0)
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet());
+    return variant ->
+        variant.score().detections().entrySet().stream()
+            .filter(each -> detectable.contains(each.getKey()))
+            .map(Map.Entry::getValue)
+            .mapToDouble(Detection::meanUndetectedSeconds)
+            .average()
+            .orElse(0);
   }
 
   /** One variant per distinct result, the current one first. */

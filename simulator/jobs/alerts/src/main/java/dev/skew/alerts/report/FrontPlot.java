@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Plots undetected time against false positives for all settings of a rule; the best are at the
@@ -23,11 +24,13 @@ public final class FrontPlot {
   private static final int BOTTOM = 200;
 
   private final RuleTuning rule;
+  private final ToDoubleFunction<ScoredVariant> meanUndetected;
   private final double maxFalsePositives;
   private final double maxUndetectedSeconds;
 
   private FrontPlot(RuleTuning rule) {
     this.rule = rule;
+    this.meanUndetected = rule.sweep().meanUndetectedSeconds();
     List<ScoredVariant> tried = rule.sweep().tried();
     this.maxFalsePositives =
         Math.max(1, tried.stream().mapToDouble(FrontPlot::falsePositives).max().orElse(1));
@@ -44,7 +47,7 @@ public final class FrontPlot {
   }
 
   private double undetectedSeconds(ScoredVariant tried) {
-    return rule.sweep().meanUndetectedSeconds(tried);
+    return meanUndetected.applyAsDouble(tried);
   }
 
   private double x(ScoredVariant tried) {

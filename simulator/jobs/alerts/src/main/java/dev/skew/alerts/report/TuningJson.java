@@ -22,6 +22,7 @@ import dev.skew.observe.template.AlertTemplate;
 import dev.skew.rehearse.tune.PlannedFault;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 
 /** Writes a tuning as JSON. Delays are in seconds, or null if there was no detection. */
 public final class TuningJson {
@@ -170,8 +171,9 @@ public final class TuningJson {
           .put("reason", rule.silence().get().reason());
     }
     SettingSweep sweep = rule.sweep();
-    json.putObjects("tried", sweep.distinct(), (out, each) -> variant(out, sweep, each))
-        .putObjects("front", sweep.front(), (out, each) -> variant(out, sweep, each));
+    ToDoubleFunction<ScoredVariant> undetected = sweep.meanUndetectedSeconds();
+    json.putObjects("tried", sweep.distinct(), (out, each) -> variant(out, undetected, each))
+        .putObjects("front", sweep.front(), (out, each) -> variant(out, undetected, each));
     rule.history().ifPresent(each -> HistoryJson.rule(json.putObject("history"), each, rule));
     rule.advice().ifPresent(advice -> advice(json.putObject("advice"), advice));
   }
@@ -183,9 +185,10 @@ public final class TuningJson {
     json.putObjects("bounds", advice.bounds(), TuningJson::bound).put("caveats", advice.caveats());
   }
 
-  private static void variant(JsonObject json, SettingSweep sweep, ScoredVariant scored) {
+  private static void variant(
+      JsonObject json, ToDoubleFunction<ScoredVariant> undetected, ScoredVariant scored) {
     setting(json, scored.variant().rule());
-    json.putRounded("unnoticedSeconds", sweep.meanUndetectedSeconds(scored))
+    json.putRounded("unnoticedSeconds", undetected.applyAsDouble(scored))
         .put("falseAlarmsPerWeek", interval(scored.score().falseAlarmsPerWeek()));
   }
 
