@@ -49,6 +49,8 @@ public record SystemRhythm(
   private static final long MAX_CYCLE_MILLIS = Duration.ofDays(1).toMillis();
 
   /**
+   * Reads the times from the settings of a system.
+   *
    * @param system with the workloads that run
    * @param faults those that apply to it, which name its jobs
    */

@@ -27,6 +27,8 @@ class PartialMapTest {
 
   @Test
   void anInterruptedMapHasItsWorstFaultAndContinuesFromTheCache() throws IOException {
+    // Both faults are far past this threshold, so each takes one simulation.
+    site.rules(SmallSite.ERRORS.formatted(0.02, "1m"));
     TuneCase request =
         site.map("app-errors-web", "app-outage-web")
             .require("coverage>=1,recall>=0")

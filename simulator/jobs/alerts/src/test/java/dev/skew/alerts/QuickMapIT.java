@@ -9,7 +9,9 @@ import dev.skew.alerts.trial.RemoteRuns;
 import dev.skew.alerts.trial.RunCache;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QuickMapIT {
 
   private static final String OUTAGE = "app-outage-web";
+  private static final String MEMORY =
+      "alert: %s, expr: node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes < %s, for: 10m, labels: {severity: critical}";
 
   private final SmallSite site;
 
@@ -63,11 +67,49 @@ class QuickMapIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"host-disk-filling-web", "host-memory-high-web"})
+  @ValueSource(strings = {"host-disk-filling-web", "host-memory-exhausted-web"})
   void aFillingDiskOrALeakIsNotCutShort(String fault) throws IOException {
     JsonNode failure = site.failure(fault);
 
     assertThat(failure.get("simulatedSeconds")).isEqualTo(failure.get("seconds"));
+  }
+
+  @Test
+  void aLeakWithALimitIsSimulatedUntilItHasStopped() throws IOException {
+    String leak = "host-memory-high-web";
+    site.rules(MEMORY.formatted("Low", 0.2), MEMORY.formatted("Gone", 0.05));
+
+    JsonNode failure = site.failure(leak);
+    JsonNode whole = MapReports.failure(site.map(leak).exhaustive().json(), leak);
+
+    assertThat(failure.get("simulatedSeconds").asInt())
+        .isBetween(300, failure.get("seconds").asInt() - 1);
+    assertThat(failure.get("alerts").findValuesAsText("rule")).containsExactly("Low");
+    assertThat(failure.at("/alerts/0/seconds").asDouble())
+        .isCloseTo(whole.at("/alerts/0/seconds").asDouble(), within(30.0));
+  }
+
+  @Test
+  void aLoopThatDriftsAgainstTheScrapesIsNoLastingOutage(@TempDir Path directory)
+      throws IOException {
+    CaseFiles files = new CaseFiles(directory);
+    files.write("system.yaml", Files.readString(Checkout.path("docs/example/system.yaml")));
+    files.write(
+        "rules.yml",
+        "groups: [{ name: g, rules: [{ alert: StaysDown, expr: up == 0, for: 5m, labels: { severity: critical } }] }]");
+
+    JsonNode report =
+        files.tune("rules.yml").onSystem("system.yaml").faults("host-oom-loop-orders").json();
+
+    assertThat(MapReports.with(report, "gap")).containsExactly("host-oom-loop-orders");
+  }
+
+  @Test
+  void aLoopOfCommandsEndsEarlyButGetsASecondSeed() throws IOException {
+    JsonNode failure = site.failure("app-restart-loop-web");
+
+    assertThat(failure.get("runs").asInt()).isEqualTo(2);
+    assertThat(failure.get("simulatedSeconds").asInt()).isLessThan(failure.get("seconds").asInt());
   }
 
   @Test

@@ -73,6 +73,10 @@ final class RunDoubts {
       doubts.add(Doubt.OTHER_SEED);
     }
     if (harm == Harm.Level.LASTING) {
+      // The seed decides which moments of a loop the scrapes see.
+      if (planner.faults().named(run.name()).fault().every().isPresent()) {
+        doubts.add(Doubt.OTHER_SEED);
+      }
       planner
           .rules()
           .versions()

@@ -54,9 +54,7 @@ final class Backlogs implements Onlooker {
     nextNanos += INTERVAL_NANOS;
     long atMillis = atNanos / SimTime.MILLISECOND;
     Optional<SignalSource> services = cluster.find(SignalSource.class);
-    List<NodeHandle> servers = new ArrayList<>(cluster.guests().servers());
-    cluster.hosts().forEach(host -> servers.add(host.handle()));
-    for (NodeHandle server : servers) {
+    for (NodeHandle server : servers()) {
       services.ifPresent(
           each -> each.collectMeasured(server, atNanos, new Sampler(server, atMillis)));
     }
@@ -64,6 +62,13 @@ final class Backlogs implements Onlooker {
       long percent = 100 * each.server().usage().residentBytes() / each.spec().memoryBytes();
       memory.computeIfAbsent(each, key -> new Samples()).add(atMillis, (double) percent);
     }
+  }
+
+  /** The servers on machines and in pods. */
+  List<NodeHandle> servers() {
+    List<NodeHandle> servers = new ArrayList<>(cluster.guests().servers());
+    cluster.hosts().forEach(host -> servers.add(host.handle()));
+    return servers;
   }
 
   /** Whether a backlog has been growing since a time of the run. */

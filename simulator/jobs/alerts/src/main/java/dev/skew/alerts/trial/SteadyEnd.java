@@ -26,6 +26,7 @@ final class SteadyEnd implements RunListener {
   private final Shortcut.EarlyEnd terms;
   private final SteadyRequests requests;
   private final Supplier<SteadyTelemetry> newTelemetry;
+  private final boolean faultRepeats;
 
   // Times of the simulation, which starts later than the trial.
   private final long eventMillis;
@@ -53,6 +54,7 @@ final class SteadyEnd implements RunListener {
     this.fromMillis = terms.fromMillis() - shortcut.skippedMillis();
 
     boolean hasFault = part.fault().isPresent();
+    this.faultRepeats = hasFault && part.scenario().timeline().get(0).repeat() != null;
     this.eventMillis =
         hasFault
             ? part.scenario().timeline().get(0).window().from().toMillis()
@@ -112,8 +114,20 @@ final class SteadyEnd implements RunListener {
     long finalFrom = finalUntil - tail.lengthMillis();
     return finalFrom >= eventMillis
         && requests.isSteady(finalFrom, finalUntil)
+        && !restartsAtOwnPace(tail)
         && !Objects.requireNonNull(backlogs).anyGrows(tail.endMillis() - tail.lengthMillis())
         && Objects.requireNonNull(telemetry).isSteady(tail);
+  }
+
+  /**
+   * A loop that no command paces drifts against the scrapes. It can look like a lasting outage, or
+   * like health, for several minutes.
+   */
+  private boolean restartsAtOwnPace(Tail tail) {
+    long sinceNanos = (tail.endMillis() - tail.lengthMillis()) * SimTime.MILLISECOND;
+    return !faultRepeats
+        && Objects.requireNonNull(backlogs).servers().stream()
+            .anyMatch(server -> server.startedNanos() > sinceNanos);
   }
 
   boolean hasEndedRun() {

@@ -86,7 +86,6 @@
       mapped: true
       description: one server leaks memory and is killed about every minute
       command: chaos host memory-leak --process server --rate 1GiB/s --nodes ${first}
-      settles: true
       moves: node_vmstat_oom_kill|node_systemd_service_restart_total|process_(start_time|resident_memory).*
   aims: [{ metric: "${moves}" }]
 - name: host-unit-failed

@@ -460,10 +460,10 @@
   risk: messages are not processed
   description: the consumer fails ${what} deliveries
   command: chaos service release --service ${service} --version ${version} --fail ${share}
-  settles: true
   sizes:
+    # A rare message fails many times in a row, which a short run does not show.
     - { name: app-messages-failing, what: 30% of the, share: 30% }
-    - { name: app-messages-rejected, what: all, share: 100% }
+    - { name: app-messages-rejected, what: all, share: 100%, settles: true }
   aims:
     - { signal: message_duration, part: count, selects: { result: failure }, rejects: { result: success } }
     - { signal: queue_redelivered }
