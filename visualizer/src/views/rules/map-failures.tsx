@@ -78,7 +78,7 @@ function Failure({ failure, job }: { failure: Schema<"MapFailure">; job: Job }) 
             ` · ${rule} resolves after ${duration(quietAfterSeconds)}`,
         )}
       </p>
-      <Remedy failure={failure} />
+      <Remedy failure={failure} isMapPartial={job.result?.map?.partial === true} />
     </li>
   );
 }

@@ -14,3 +14,9 @@ it("shows advice in place of a suggested rule", () => {
 it("says so if a gap has no remedy", () => {
   expect(renderToStaticMarkup(<Remedy failure={GAP} />)).toContain("No suggested rule fires");
 });
+
+it("does not claim on a partial map that no rule would fire", () => {
+  expect(renderToStaticMarkup(<Remedy failure={GAP} isMapPartial />)).toContain(
+    "A partial map suggests no rules",
+  );
+});

@@ -2,7 +2,8 @@ import type { Schema } from "../../api/client";
 import { findingOf, ruleText } from "./map-findings";
 
 /** How to get a page for a failure: advice on an existing alert, or a suggested rule. */
-export function Remedy({ failure }: { failure: Schema<"MapFailure"> }) {
+export function Remedy(props: { failure: Schema<"MapFailure">; isMapPartial?: boolean }) {
+  const { failure, isMapPartial = false } = props;
   const { advice, catcher } = failure;
   if (advice) {
     return <p>{advice}</p>;
@@ -18,5 +19,8 @@ export function Remedy({ failure }: { failure: Schema<"MapFailure"> }) {
       </details>
     );
   }
-  return findingOf(failure) === "gap" && <p className="dim">No suggested rule fires for it.</p>;
+  const noRule = isMapPartial
+    ? "A partial map suggests no rules."
+    : "No suggested rule fires for it.";
+  return findingOf(failure) === "gap" && <p className="dim">{noRule}</p>;
 }

@@ -15,7 +15,7 @@ import { Delivery, Requirements } from "./gate";
 import { HistoryIncidents } from "./history-incidents";
 import { HistoryRules } from "./history-rules";
 import { OverlayGrids } from "./overlay-grid";
-import { PartialMap, StopAndReport } from "./partial-map";
+import { StopAndReport } from "./stop-and-report";
 import { Unavailable } from "./unavailable";
 import { DetectionErrors } from "./detection-errors";
 import { Noise } from "./noise";
@@ -73,7 +73,6 @@ export function TuningResult(props: {
       {data.gaps && <GapsSoFar gaps={data.gaps} />}
       {report && (
         <>
-          {report.map && <PartialMap map={report.map} />}
           {report.audit && <AuditDefects audit={report.audit} />}
           <p className={styles.verdict}>{report.summary?.[0] ?? verdict(report)}</p>
           {report.summary?.slice(1).map((line) => (
