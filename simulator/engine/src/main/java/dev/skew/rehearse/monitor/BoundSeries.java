@@ -11,6 +11,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.MetricSettings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.meter.Durations;
 import dev.skew.world.meter.Signal;
@@ -50,8 +51,13 @@ final class BoundSeries {
   }
 
   private static List<Binding> bindingsOf(Scenario scenario, DiscoveredTarget target) {
-    List<Binding> all =
-        scenario.monitoring().metrics().bindingsOf(target.service(), scenario.model());
+    MetricSettings metrics = scenario.monitoring().metrics();
+    List<Binding> all = new ArrayList<>(metrics.bindingsOf(target.service(), scenario.model()));
+    for (String role : scenario.machinery().services().application().rolesOf(target.service())) {
+      List<Binding> further = new ArrayList<>(metrics.bindingsOf(role, scenario.model()));
+      further.removeIf(each -> all.stream().anyMatch(known -> known.name().equals(each.name())));
+      all.addAll(further);
+    }
     return target.exporter(scenario.monitoring()).isEmpty()
         ? all
         : all.stream().filter(each -> each.signal() != Signal.REQUEST_DURATION).toList();

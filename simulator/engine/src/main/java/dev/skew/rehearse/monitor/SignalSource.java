@@ -5,6 +5,7 @@ import dev.skew.observe.exporter.MachineClock;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.meter.SignalSink;
 import dev.skew.world.node.NodeHandle;
+import java.util.Optional;
 
 /** A deployment whose processes report signals, which the monitoring profile exports as metrics. */
 public interface SignalSource {
@@ -14,6 +15,9 @@ public interface SignalSource {
 
   /** Reports what a process, which can be that of a pod, measures itself. */
   void collectMeasured(NodeHandle server, long atNanos, SignalSink sink);
+
+  /** The service that a process belongs to; empty while it is down, or if it is no service. */
+  Optional<String> serviceOf(NodeHandle server);
 
   /** How long a scrape of a running process would wait for a worker. */
   default long scrapeWaitNanos(Cluster.Host host, MachineClock clock) {

@@ -123,7 +123,16 @@ public enum ModelFeature {
    * Course drills can have the same healthy system with different incidents: see {@link
    * SystemSeeds}.
    */
-  SHARED_SYSTEMS(Model.V5);
+  SHARED_SYSTEMS(Model.V5),
+
+  /** Coverage maps plan failures of zones, of load and of monitoring. */
+  DISTRIBUTED_FAULTS(Model.V5),
+
+  /** A call over an open connection needs no name lookup. */
+  OPEN_CONNECTIONS(Model.V5),
+
+  /** A runtime gives its processes a heap, and caches and queues have planned freezes. */
+  PROCESS_LIMITS(Model.V5);
 
   private final Model first;
 

@@ -3,6 +3,7 @@ package dev.skew.rehearse.scenario;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlNodes;
 import dev.skew.rehearse.scenario.Topology.Node;
+import dev.skew.world.fault.FaultScope;
 import dev.skew.world.plugin.Plugin;
 import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
@@ -176,6 +177,13 @@ final class TopologyTable {
     }
   }
 
+  private static boolean isRoleOfAnother(String service, FaultScope scope) {
+    return scope
+        .find(CallGraph.class)
+        .filter(graph -> graph.application().isRole(service))
+        .isPresent();
+  }
+
   private static void rejectEmptyServices(Values values) {
     for (SystemSchema system : SystemSchema.all()) {
       List<String> named =
@@ -200,6 +208,7 @@ final class TopologyTable {
                         "has machines for %s, which also runs as a workload; remove one of them"
                             .formatted(service));
                   } else if (hasInstances
+                      && !isRoleOfAnother(service, names)
                       && !hasNodes(service, system, names)
                       && !placed.contains(service)) {
                     values.reject(

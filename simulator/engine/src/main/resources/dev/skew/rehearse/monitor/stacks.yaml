@@ -67,3 +67,19 @@
     image: (.*/)?golang([:@].*)?
   hints:
     variable: GOMAXPROCS|GOMEMLIMIT|GOGC
+
+- runtime: nodejs
+  workers: 100000
+  pool: 10
+  shows:
+    # prom-client's collectDefaultMetrics.
+    metric: nodejs_(eventloop|heap|gc|active|version|external)_\w+
+    command: (.*[\s/"'])?(node(js)?\s(.*\s)?\S+\.[cm]?[jt]s|(npm|yarn|pnpm)( run)? start\S*|pm2-runtime|nodemon|ts-node|(nest|next) start)([\s"'].*)?
+  suggests:
+    # Other stacks set these to build their assets.
+    variable: NODE_(ENV|OPTIONS)
+    command: (\S*/)?node(js)?\s.*
+    # Not calico/node.
+    image: ((.*/)?(library|bitnami|distroless|chainguard|docker\.io)/)?node(js\d*(-debian\d+)?)?([:@].*)?
+  excludes:
+    variable: RAILS_ENV|RACK_ENV|DJANGO_SETTINGS_MODULE

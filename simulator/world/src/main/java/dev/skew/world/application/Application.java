@@ -13,11 +13,13 @@ import java.util.function.UnaryOperator;
  *
  * @param components by service name; a service without an entry calls each of its edges in turn
  * @param pools by edge name, such as {@code web:orders}
+ * @param clients by edge name, unless they have the default settings
  * @param conditions the effects of active faults
  */
 public record Application(
     Map<String, Component> components,
     Map<String, Pool> pools,
+    Map<String, Client> clients,
     NameResolution names,
     Conditions conditions) {
 
@@ -25,11 +27,12 @@ public record Application(
   public static final int MAX_SERVICES = 100;
 
   public static final Application NONE =
-      new Application(Map.of(), Map.of(), NameResolution.DEFAULT, Conditions.NONE);
+      new Application(Map.of(), Map.of(), Map.of(), NameResolution.DEFAULT, Conditions.NONE);
 
   public Application {
     components = Collections.unmodifiableMap(new LinkedHashMap<>(components));
     pools = Collections.unmodifiableMap(new LinkedHashMap<>(pools));
+    clients = Map.copyOf(clients); // never iterated
   }
 
   /** The kind of a service. */
@@ -56,16 +59,50 @@ public record Application(
     return component == null ? Server.DEFAULT : component.server();
   }
 
+  /** The client of an edge, such as {@code web:orders}. */
+  public Client clientOf(String edge) {
+    return clients.getOrDefault(edge, Client.DEFAULT);
+  }
+
+  public Storage storageOf(String service) {
+    Component component = components.get(service);
+    return component == null ? Storage.DEFAULT : component.storage();
+  }
+
+  /** Whether a cache or a queue is a further role of the server of another. */
+  public boolean isRole(String service) {
+    return storageOf(service).partOf().isPresent();
+  }
+
+  /** The component whose processes run a service: itself, unless it is a further role. */
+  public String hostOf(String service) {
+    return storageOf(service).partOf().orElse(service);
+  }
+
+  /** The further roles of the server of a cache or a queue. */
+  public List<String> rolesOf(String host) {
+    return components.keySet().stream()
+        .filter(each -> isRole(each) && hostOf(each).equals(host))
+        .toList();
+  }
+
+  /** Whether a caller that gives up shows in the metrics of a service, or of its backends. */
+  public boolean noticesAbandonment(String service) {
+    return kindOf(service) instanceof Kind.Ingress ingress
+        ? ingress.routes().stream().anyMatch(route -> noticesAbandonment(route.to()))
+        : serverOf(service).countsAbandoned() != Server.Abandoned.WHEN_FINISHED;
+  }
+
   /** A copy with the pool of an edge added or replaced. */
   public Application withPool(String edge, Pool pool) {
     Map<String, Pool> changed = new LinkedHashMap<>(pools);
     changed.put(edge, pool);
-    return new Application(components, changed, names, conditions);
+    return new Application(components, changed, clients, names, conditions);
   }
 
   /** A copy with changed conditions. */
   public Application withConditions(UnaryOperator<Conditions> change) {
-    return new Application(components, pools, names, change.apply(conditions));
+    return new Application(components, pools, clients, names, change.apply(conditions));
   }
 
   /** The virtual time at which the certificate of a service expires; empty if it has no TLS. */

@@ -17,7 +17,8 @@ public record Component(
     List<Endpoint> endpoints,
     List<ScheduledJob> jobs,
     Optional<Tokens> tokens,
-    Server server) {
+    Server server,
+    Storage storage) {
 
   public Component {
     calls = List.copyOf(calls);
@@ -28,6 +29,13 @@ public record Component(
   /** A service that only calls others, one after the other. */
   public static Component calling(List<Step> calls) {
     return new Component(
-        Kind.PLAIN, 0, calls, List.of(), List.of(), Optional.empty(), Server.DEFAULT);
+        Kind.PLAIN,
+        0,
+        calls,
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        Server.DEFAULT,
+        Storage.DEFAULT);
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.world.application;
 
+import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,9 @@ import java.util.Optional;
  * @param timesQueue whether the duration of a request includes its wait for a worker
  * @param cancelsWaits whether a request stops waiting for a connection when its caller gives up
  * @param idleBytes the resident memory of the idle process
+ * @param requestBytes the memory of a request in progress, if it is not the usual amount
+ * @param heap empty if only its machine or container limits its memory
+ * @param hasEventLoop whether one thread runs all of its code
  */
 public record Server(
     String runtime,
@@ -22,12 +26,36 @@ public record Server(
     Optional<Duration> workerTimeout,
     boolean timesQueue,
     boolean cancelsWaits,
-    long idleBytes) {
+    long idleBytes,
+    Optional<Long> requestBytes,
+    Optional<Heap> heap,
+    boolean hasEventLoop,
+    Abandoned countsAbandoned) {
 
   public static final String NO_RUNTIME = "none";
 
   public static final Server DEFAULT =
-      new Server("", Health.DEFAULT, false, Optional.empty(), true, false, 128L << 20);
+      new Server(
+          "",
+          Health.DEFAULT,
+          false,
+          Optional.empty(),
+          true,
+          false,
+          128L << 20,
+          Optional.empty(),
+          Optional.empty(),
+          false,
+          Abandoned.WHEN_FINISHED);
+
+  /** How the request metrics count a request whose caller has given up. */
+  public enum Abandoned implements Keyword {
+    /** With its own status, if it ever ends. */
+    WHEN_FINISHED,
+    /** At once with the status 499, and not again. */
+    AS_499,
+    NEVER
+  }
 
   /**
    * The health endpoint. Any check needs a worker.

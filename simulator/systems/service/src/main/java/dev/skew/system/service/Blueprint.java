@@ -11,6 +11,7 @@ import dev.skew.system.service.HandlerTable.EndpointParts;
 import dev.skew.system.service.PoolTable.PoolParts;
 import dev.skew.system.service.ServerTable.ServerParts;
 import dev.skew.world.application.Application;
+import dev.skew.world.application.Client;
 import dev.skew.world.application.Component;
 import dev.skew.world.application.Conditions;
 import dev.skew.world.application.Endpoint;
@@ -75,6 +76,11 @@ record Blueprint(
       return service.name();
     }
 
+    /** The component whose processes run it. */
+    String host() {
+      return parts.storage().partOf().map(Located::value).orElse(name());
+    }
+
     /** The calls of its endpoints and jobs. */
     List<Located<Step>> steps() {
       return Stream.concat(
@@ -96,10 +102,11 @@ record Blueprint(
       boolean parallel,
       String cachedIn,
       boolean hasTimeout,
-      boolean hasRetry) {
+      boolean hasRetry,
+      CallTable.ClientParts client) {
 
     static Edge of(Call call) {
-      return new Edge(call, Optional.empty(), false, "", false, false);
+      return new Edge(call, Optional.empty(), false, "", false, false, CallTable.ClientParts.NONE);
     }
 
     String name() {
@@ -167,12 +174,15 @@ record Blueprint(
     }
     Map<String, Pool> pools = new LinkedHashMap<>();
     all.values().forEach(edge -> pool(edge).ifPresent(pool -> pools.put(edge.name(), pool)));
+    Map<String, Client> clients = new LinkedHashMap<>();
+    all.forEach((name, edge) -> clients.put(name, client(edge, pools.containsKey(name))));
+    clients.values().removeIf(Client.DEFAULT::equals);
     return new CallGraph(
         services.stream().map(Declared::service).toList(),
         all.values().stream().map(this::withDefaultsOfKind).toList(),
         deadlines,
         cancellation,
-        new Application(components, pools, dns, Conditions.NONE));
+        new Application(components, pools, clients, dns, Conditions.NONE));
   }
 
   private Server server(Declared service) {
@@ -198,7 +208,11 @@ record Blueprint(
         parts.workerTimeout().filter(limit -> !limit.equals(TimeLimit.NONE)),
         parts.timesQueue().orElse(true),
         parts.cancelsWaits().orElse(false),
-        parts.memory().orElse(Server.DEFAULT.idleBytes()));
+        parts.memory().resident().orElse(Server.DEFAULT.idleBytes()),
+        parts.memory().perRequest(),
+        parts.memory().toHeap(service.runtime().heap()),
+        parts.eventLoop().orElse(false),
+        parts.countsAbandoned().orElse(Server.DEFAULT.countsAbandoned()));
   }
 
   /** Whether a call of a health check stands for all databases. A declared service wins. */
@@ -223,15 +237,20 @@ record Blueprint(
         .map(own -> own.toPool(defaults, caller.service().concurrency()));
   }
 
-  /** Caches, queues and key-value stores have client libraries that a runtime does not imply. */
+  private Client client(Edge edge, boolean hasPool) {
+    CallTable.ClientParts parts =
+        edge.client().or(standardEdge.client()).or(runtimeDefaults(edge.call()).client());
+    return new Client(
+        parts.idleTimeout().orElse(hasPool ? TimeLimit.NONE : Duration.ZERO),
+        parts.offlineQueue().orElse(false));
+  }
+
+  /** Key-value stores have client libraries that a runtime does not imply. */
   private Edge runtimeDefaults(Call call) {
-    boolean isRequest =
-        service(call.to())
-            .map(
-                callee ->
-                    callee.parts().cache().isEmpty() && callee.parts().messageQueue().isEmpty())
-            .orElseGet(() -> isPooled(call.to()));
-    return (isRequest ? service(call.from()).orElseThrow().runtime() : ServiceRuntime.NONE).edge();
+    ServiceRuntime runtime = service(call.from()).orElseThrow().runtime();
+    return service(call.to())
+        .map(callee -> callee.parts().isCacheOrQueue() ? runtime.cacheEdge() : runtime.edge())
+        .orElseGet(() -> isPooled(call.to()) ? runtime.databaseEdge() : Edge.of(Call.DEFAULT));
   }
 
   private Call withDefaultsOfKind(Edge edge) {
@@ -286,7 +305,8 @@ record Blueprint(
                         steps(service, job.calls())))
             .toList(),
         parts.tokens(),
-        server);
+        server,
+        parts.storage().toStorage());
   }
 
   /** An edge to a cache through which another edge reads only holds the settings of the lookups. */

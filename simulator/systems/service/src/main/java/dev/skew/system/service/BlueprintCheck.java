@@ -59,6 +59,7 @@ final class BlueprintCheck {
       service.steps().forEach(step -> checkStep(service, step));
       place.later(scope -> checkPlacement(service, scope, graph));
       parts.probes().forEach(this::checkProbe);
+      parts.storage().partOf().ifPresent(host -> checkRole(service, host));
       service
           .server()
           .health()
@@ -80,13 +81,43 @@ final class BlueprintCheck {
             || parts.messageQueue().isPresent()
             || parts.external().isPresent()
             || !parts.probes().isEmpty();
-    if (needsMachine
-        && Placed.ofRole(ServiceSystem.ROLE, scope).stream()
-            .anyMatch(each -> each.program().equals(service.name()))) {
+    if (needsMachine && isPlaced(service.name(), scope)) {
       report.accept(
           "cannot have %s run as a workload: stateful and external services, queues and probers need { role: %s, service: %s } in topology.nodes"
               .formatted(service.name(), ServiceSystem.ROLE, service.name()));
     }
+  }
+
+  private static boolean isPlaced(String service, FaultScope scope) {
+    return Placed.ofRole(ServiceSystem.ROLE, scope).stream()
+        .anyMatch(each -> each.program().equals(service));
+  }
+
+  private static long machinesOf(String service, FaultScope scope) {
+    return scope.withRole(ServiceSystem.ROLE).stream()
+        .filter(each -> ServicePlan.serviceOf(each.id().name()).equals(service))
+        .count();
+  }
+
+  private void checkRole(Declared role, Located<String> host) {
+    if (!isService(host.value(), host.reporter())) {
+      return;
+    }
+    ComponentTable.Parts server = blueprint.service(host.value()).orElseThrow().parts();
+    if (!server.isCacheOrQueue() || server.storage().partOf().isPresent()) {
+      host.reject("must name a cache or a queue that has no partOf itself, got " + host.value());
+    }
+    place.later(
+        scope -> {
+          if (machinesOf(role.name(), scope) > 0 || isPlaced(role.name(), scope)) {
+            host.reject(
+                "%s runs on the nodes of %s; remove its own".formatted(role.name(), host.value()));
+          } else if (isPlaced(host.value(), scope)) {
+            host.reject(
+                "a server with several roles cannot run as a workload; use { role: %s, service: %s } in topology.nodes"
+                    .formatted(ServiceSystem.ROLE, host.value()));
+          }
+        });
   }
 
   private void checkEdge(Edge edge, Consumer<String> report) {
@@ -142,10 +173,7 @@ final class BlueprintCheck {
     }
     place.later(
         scope -> {
-          long instances =
-              scope.withRole(ServiceSystem.ROLE).stream()
-                  .filter(each -> ServicePlan.serviceOf(each.id().name()).equals(service.name()))
-                  .count();
+          long instances = machinesOf(service.host(), scope);
           if (instances > 1) {
             queue.reject(
                 "a message queue has one instance, got %d; set count to 1 and use partitions"

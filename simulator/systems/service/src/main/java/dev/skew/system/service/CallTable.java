@@ -21,6 +21,17 @@ import java.util.Optional;
 /** The fields of an edge of {@code services}: how one service calls another. */
 final class CallTable {
 
+  /** The settings of a client library as written. */
+  record ClientParts(Optional<Duration> idleTimeout, Optional<Boolean> offlineQueue) {
+
+    static final ClientParts NONE = new ClientParts(Optional.empty(), Optional.empty());
+
+    ClientParts or(ClientParts other) {
+      return new ClientParts(
+          idleTimeout.or(other::idleTimeout), offlineQueue.or(other::offlineQueue));
+    }
+  }
+
   private static final Shape<Duration> TIME =
       Scalars.duration(Duration.ofMillis(1), Duration.ofHours(1));
 
@@ -203,6 +214,19 @@ final class CallTable {
           Edge::cachedIn,
           "Shared cache that reads try first, and fill after a miss.");
 
+  private static final Field<ClientParts, Optional<Duration>> IDLE_TIMEOUT =
+      Field.of(
+          "idleTimeout",
+          Shapes.optional(new TimeLimit(Scalars.duration(Duration.ZERO, Duration.ofHours(1)))),
+          ClientParts::idleTimeout,
+          "Time without a call after which the caller must connect, and resolve the name, again (default: that of the runtime; otherwise none with a pool, and 0s without).");
+  private static final Field<ClientParts, Optional<Boolean>> OFFLINE_QUEUE =
+      Field.of(
+          "offlineQueue",
+          Shapes.optional(Scalars.BOOLEAN),
+          ClientParts::offlineQueue,
+          "Let calls wait while the client reconnects, as ioredis does (default: that of the runtime, or false).");
+
   private static final List<Field<Call, ?>> COMMON =
       List.of(
           FRACTION,
@@ -227,7 +251,8 @@ final class CallTable {
                       false,
                       "",
                       values.isGiven(TIMEOUT),
-                      values.isGiven(RETRY_OF)));
+                      values.isGiven(RETRY_OF),
+                      client(values)));
 
   static final ObjectShape<Edge> EDGE =
       withCallFields(
@@ -243,7 +268,7 @@ final class CallTable {
 
   private static ObjectShape.Builder<Edge> withCallFields(ObjectShape.Builder<Edge> builder) {
     COMMON.forEach(field -> builder.with(field.in(Edge::call)));
-    return builder;
+    return builder.with(IDLE_TIMEOUT.in(Edge::client), OFFLINE_QUEUE.in(Edge::client));
   }
 
   private static Edge edge(Values values) {
@@ -253,7 +278,12 @@ final class CallTable {
         values.get(PARALLEL),
         values.get(CACHED_IN),
         values.isGiven(TIMEOUT),
-        values.isGiven(RETRY_OF));
+        values.isGiven(RETRY_OF),
+        client(values));
+  }
+
+  private static ClientParts client(Values values) {
+    return new ClientParts(values.get(IDLE_TIMEOUT), values.get(OFFLINE_QUEUE));
   }
 
   private static Call call(Values values, String from, String to) {

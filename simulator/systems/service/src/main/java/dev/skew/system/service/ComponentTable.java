@@ -76,7 +76,8 @@ final class ComponentTable {
       Optional<Located<Kind.MessageQueue>> messageQueue,
       Optional<Kind.External> external,
       List<Located<ProbeParts>> probes,
-      Optional<Tokens> tokens) {
+      Optional<Tokens> tokens,
+      StorageTable.StorageParts storage) {
 
     static final Parts PLAIN =
         new Parts(
@@ -88,7 +89,12 @@ final class ComponentTable {
             Optional.empty(),
             Optional.empty(),
             List.of(),
-            Optional.empty());
+            Optional.empty(),
+            StorageTable.StorageParts.NONE);
+
+    boolean isCacheOrQueue() {
+      return cache.isPresent() || messageQueue.isPresent();
+    }
 
     /** Whether it is one of the team's application servers. */
     boolean isApplication() {
@@ -187,9 +193,10 @@ final class ComponentTable {
               "Size of the working set, which determines how long a cold cache takes to fill.")
           .field(
               "ttl",
-              Shapes.optional(Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(1))),
+              Shapes.optional(
+                  new TimeLimit(Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(1)))),
               Kind.Cache::ttl,
-              "Lifetime of the entries in the working set (default: unlimited).")
+              "Lifetime of the entries in the working set (default: none).")
           .makeRecord();
 
   private static final ObjectShape<Kind.MessageQueue> QUEUE_SHAPE =
@@ -317,14 +324,17 @@ final class ComponentTable {
   /** Adds the fields and their checks to the shape of a service. */
   static <T> ObjectShape.Builder<T> addTo(
       ObjectShape.Builder<T> builder, Function<T, Parts> parts) {
-    return builder
+    builder
         .with(ERRORS.in(parts), ENDPOINTS.in(parts), JOBS.in(parts), INGRESS.in(parts))
         .with(CACHE.in(parts), QUEUE.in(parts), EXTERNAL.in(parts), PROBES.in(parts))
-        .with(TOKENS.in(parts))
+        .with(TOKENS.in(parts));
+    StorageTable.ALL.forEach(field -> builder.with(field.in(parts.andThen(Parts::storage))));
+    return builder
         .unique(ENDPOINTS.in(parts), EndpointParts::name, "duplicate endpoint \"%s\"; remove one")
         .unique(JOBS.in(parts), JobParts::name, "duplicate job \"%s\"; remove one")
         .unique(PROBES.in(parts), each -> each.value().url(), "duplicate probe \"%s\"; remove one")
         .check(ComponentTable::checkKind)
+        .check(values -> StorageTable.check(values, values.isGiven(CACHE) || values.isGiven(QUEUE)))
         .check(
             values ->
                 HandlerTable.checkShares(
@@ -339,11 +349,17 @@ final class ComponentTable {
         values.get(ENDPOINTS),
         values.get(JOBS),
         values.get(INGRESS),
-        values.get(CACHE),
+        values.get(CACHE).map(ComponentTable::withFiniteTtl),
         values.get(QUEUE),
         values.get(EXTERNAL),
         values.get(PROBES),
-        values.get(TOKENS));
+        values.get(TOKENS),
+        StorageTable.parts(values));
+  }
+
+  private static Kind.Cache withFiniteTtl(Kind.Cache cache) {
+    return new Kind.Cache(
+        cache.hitRatio(), cache.keys(), cache.ttl().filter(ttl -> !ttl.equals(TimeLimit.NONE)));
   }
 
   private static void checkKind(Values values) {

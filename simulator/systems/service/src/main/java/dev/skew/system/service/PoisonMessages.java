@@ -41,7 +41,7 @@ final class PoisonMessages {
   }
 
   private void endIfGone(ServiceEvent.DeadLettered event) {
-    if (!((ServiceSoftware) cluster.software(event.node())).holdsPoison()) {
+    if (!((ServiceSoftware) cluster.software(event.node())).holdsPoison(event.service())) {
       faultsOf(event.service()).forEach(ActiveFault::end);
     }
   }

@@ -61,7 +61,7 @@ record Queuectl(Hosts hosts, Call call, Arguments args) {
   }
 
   private static List<Partition> partitions(ServiceDeployment services, String queue) {
-    return services.software(services.instancesOf(queue).get(0)).durable().partitions();
+    return services.software(services.instancesOf(queue).get(0)).durableOf(queue).partitions();
   }
 
   private Turn list(ServiceDeployment services, List<String> queues) {

@@ -6,6 +6,7 @@ import dev.skew.rehearse.scenario.ObjectShape;
 import dev.skew.rehearse.scenario.Scalars;
 import dev.skew.rehearse.scenario.Shapes;
 import dev.skew.rehearse.scenario.Values;
+import dev.skew.world.application.Server;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,9 @@ final class ServerTable {
       Optional<Duration> workerTimeout,
       Optional<Boolean> timesQueue,
       Optional<Boolean> cancelsWaits,
-      Optional<Long> memory) {
+      Optional<Server.Abandoned> countsAbandoned,
+      Optional<Boolean> eventLoop,
+      MemoryTable.MemoryParts memory) {
 
     static final ServerParts NONE =
         new ServerParts(
@@ -50,7 +53,9 @@ final class ServerTable {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            MemoryTable.MemoryParts.NONE);
 
     /** Takes the settings that it does not state from others. */
     ServerParts or(ServerParts other) {
@@ -62,7 +67,9 @@ final class ServerTable {
           workerTimeout.or(other::workerTimeout),
           timesQueue.or(other::timesQueue),
           cancelsWaits.or(other::cancelsWaits),
-          memory.or(other::memory));
+          countsAbandoned.or(other::countsAbandoned),
+          eventLoop.or(other::eventLoop),
+          memory.or(other.memory));
     }
   }
 
@@ -136,16 +143,33 @@ final class ServerTable {
           ServerParts::cancelsWaits,
           "Fail a request that waits for a pooled connection when its caller gives up (default: false).");
 
-  private static final Field<ServerParts, Optional<Long>> MEMORY =
+  private static final Field<ServerParts, Optional<Server.Abandoned>> COUNTS_ABANDONED =
       Field.of(
-          "memory",
-          Shapes.optional(Scalars.size(1L << 20, 1L << 40)),
-          ServerParts::memory,
-          "Resident memory of an idle instance on a machine; a pod has that of its image (default: 128MiB).");
+          "countsAbandoned",
+          Shapes.optional(
+              Shapes.choice(List.of(Server.Abandoned.values()), Server.Abandoned::label)),
+          ServerParts::countsAbandoned,
+          "How the request metrics count a request whose caller has given up (default: when-finished).");
+  private static final Field<ServerParts, Optional<Boolean>> EVENT_LOOP =
+      Field.of(
+          "eventLoop",
+          Shapes.optional(Scalars.BOOLEAN),
+          ServerParts::eventLoop,
+          "Run all code on one thread, which a release can block (default: false).");
 
   /** The fields that only an application server has. */
   static final List<Field<ServerParts, ?>> OF_APPLICATIONS =
-      List.of(HEALTH, SCRAPES_NEED_WORKER, WORKER_TIMEOUT, TIMES_QUEUE, CANCELS_WAITS, MEMORY);
+      Stream.<Field<ServerParts, ?>>concat(
+              Stream.of(
+                  HEALTH,
+                  SCRAPES_NEED_WORKER,
+                  WORKER_TIMEOUT,
+                  TIMES_QUEUE,
+                  CANCELS_WAITS,
+                  COUNTS_ABANDONED,
+                  EVENT_LOOP),
+              MemoryTable.ALL.stream().map(field -> field.in(ServerParts::memory)))
+          .toList();
 
   static final List<Field<ServerParts, ?>> ALL =
       Stream.concat(Stream.of(CONCURRENCY, QUEUE), OF_APPLICATIONS.stream()).toList();
@@ -161,7 +185,9 @@ final class ServerTable {
         values.get(WORKER_TIMEOUT),
         values.get(TIMES_QUEUE),
         values.get(CANCELS_WAITS),
-        values.get(MEMORY));
+        values.get(COUNTS_ABANDONED),
+        values.get(EVENT_LOOP),
+        MemoryTable.parts(values));
   }
 
   /** The concurrency, if the entry itself states one. */

@@ -236,7 +236,8 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
   /** Acts on the data of all instances of a cache or a queue. */
   void intervene(String service, ServiceInput.Intervention action) {
     for (NodeId node : instancesOf(service)) {
-      software(node).intervene(action, cluster.isUp(node));
+      ServiceSoftware software = software(node);
+      software.intervene(software.addressedTo(service, action), cluster.isUp(node));
     }
   }
 
@@ -322,6 +323,13 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
     if (handle.process() instanceof ServiceServer server) {
       server.node().collect(atNanos, sink);
     }
+  }
+
+  @Override
+  public Optional<String> serviceOf(NodeHandle handle) {
+    return handle.process() instanceof ServiceServer server
+        ? Optional.of(server.node().service())
+        : Optional.empty();
   }
 
   @Override

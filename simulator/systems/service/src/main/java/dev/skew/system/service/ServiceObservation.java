@@ -65,7 +65,10 @@ final class ServiceObservation {
 
   /** The current instances of all services. */
   List<NodeId> instances() {
-    return graph.instances().keySet().stream().flatMap(each -> instancesOf(each).stream()).toList();
+    return graph.instances().keySet().stream()
+        .flatMap(each -> instancesOf(each).stream())
+        .distinct()
+        .toList();
   }
 
   String serviceOf(NodeId instance) {

@@ -73,6 +73,10 @@ final class ServicePlan {
         instances.computeIfAbsent(service, absent -> new ArrayList<>()).add(member.id());
       }
     }
+    for (String service : graph.serviceNames()) {
+      instances.put(
+          service, instances.getOrDefault(graph.application().hostOf(service), List.of()));
+    }
     return new ServiceGraph(
         graph.services().stream().map(ServicePlan::service).toList(),
         graph.edges().stream().map(ServicePlan::edge).toList(),

@@ -7,6 +7,7 @@ enum ServiceRefusal implements ReasonCode {
   SERVICE_OF_OTHER_KIND("{0} is not {1}{2}"),
   NO_SERVICE_OF_KIND("; the scenario has none"),
   SERVICE_IS_PROBER("{0} is a prober and receives no requests; name another service"),
+  SERVICE_IS_ROLE("{0} is a role of the server {1}; name that instead"),
   SERVICE_IS_EXTERNAL(
       "{0} is external, so it has no releases or settings; use chaos service fail, slow or rate-limit"),
   SERVICE_HAS_NO_HANDLERS("{0} declares no endpoints, jobs or routes; remove --endpoint"),

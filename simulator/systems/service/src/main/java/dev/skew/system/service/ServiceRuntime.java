@@ -9,19 +9,38 @@ import dev.skew.rehearse.scenario.Shapes;
 import dev.skew.system.service.Blueprint.Edge;
 import dev.skew.system.service.PoolTable.PoolParts;
 import dev.skew.system.service.ServerTable.ServerParts;
+import dev.skew.world.application.Heap;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The defaults of an application stack, from {@code runtimes.yaml}.
  *
- * @param edge the defaults of its calls to services and SQL databases
+ * @param edge the defaults of its calls to services
+ * @param databaseEdge those of its calls to SQL databases
+ * @param cacheEdge those of its calls to caches and queues
  * @param pool the defaults of its pools to SQL databases; without a size, it has none by default
+ * @param heap empty if its heap has no limit by default
  */
-record ServiceRuntime(String name, ServerParts server, Edge edge, PoolParts pool) {
+record ServiceRuntime(
+    String name,
+    ServerParts server,
+    Edge edge,
+    Edge databaseEdge,
+    Edge cacheEdge,
+    PoolParts pool,
+    Optional<Heap.Sizing> heap) {
 
   /** That of a service that states none. Unlike {@code runtime: none}, it has no name. */
   static final ServiceRuntime NONE =
-      new ServiceRuntime("", ServerParts.NONE, Edge.of(Call.DEFAULT), PoolParts.NONE);
+      new ServiceRuntime(
+          "",
+          ServerParts.NONE,
+          Edge.of(Call.DEFAULT),
+          Edge.of(Call.DEFAULT),
+          Edge.of(Call.DEFAULT),
+          PoolParts.NONE,
+          Optional.empty());
 
   /** Reads the file on first use. */
   private static final class Bundled {
@@ -35,12 +54,20 @@ record ServiceRuntime(String name, ServerParts server, Edge edge, PoolParts pool
   private static List<ServiceRuntime> read() {
     ObjectShape.Builder<ServerParts> server = ObjectShape.of("server", ServerParts.NONE, "");
     ServerTable.ALL.forEach(server::with);
+    ObjectShape<Heap.Sizing> heap =
+        ObjectShape.of("heap", new Heap.Sizing(1, 1L << 40), "")
+            .field("share", Scalars.SHARE, Heap.Sizing::share, "")
+            .field("max", MemoryTable.SIZE, Heap.Sizing::maxBytes, "")
+            .makeRecord();
     ObjectShape<ServiceRuntime> shape =
         ObjectShape.of("runtime", NONE, "")
             .with(Field.required("name", Scalars.name("a name"), ServiceRuntime::name, ""))
             .field("service", server.make(ServerTable::parts), ServiceRuntime::server, "")
             .field("edge", CallTable.STANDARD, ServiceRuntime::edge, "")
+            .field("databaseEdge", CallTable.STANDARD, ServiceRuntime::databaseEdge, "")
+            .field("cacheEdge", CallTable.STANDARD, ServiceRuntime::cacheEdge, "")
             .field("pool", PoolTable.MAP, ServiceRuntime::pool, "")
+            .field("heap", Shapes.optional(heap), ServiceRuntime::heap, "")
             .makeRecord();
     String file = "runtimes.yaml";
     return Shapes.readBuiltIn(

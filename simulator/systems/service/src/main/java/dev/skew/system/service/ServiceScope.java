@@ -94,6 +94,7 @@ record ServiceScope(ServiceGraph graph) {
       }
     }
     graph.edges().forEach(edge -> hosts.put(edge.name().to(), edge.name().to()));
+    hosts.keySet().removeIf(graph.application()::isRole);
     return hosts;
   }
 
@@ -176,6 +177,10 @@ record ServiceScope(ServiceGraph graph) {
   }
 
   Optional<Reason> checkOwned(String service) {
+    if (graph.application().isRole(service)) {
+      return Optional.of(
+          ServiceRefusal.SERVICE_IS_ROLE.with(service, graph.application().hostOf(service)));
+    }
     return kindOf(service) instanceof Kind.External
         ? Optional.of(ServiceRefusal.SERVICE_IS_EXTERNAL.with(service))
         : checkService(service);

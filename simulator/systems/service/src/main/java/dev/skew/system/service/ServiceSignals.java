@@ -38,21 +38,34 @@ final class ServiceSignals {
     if (kind instanceof Kind.Ingress ingress) {
       ingress.routes().forEach(route -> all.addRoute(ingress, route));
     } else if (kind instanceof Kind.Cache) {
-      all.signals.add(Signal.CACHE_LOOKUPS, List.of(service), List.of("hit", "miss"));
+      all.addLookups(service);
     } else if (kind instanceof Kind.Plain) {
       all.addRequests(service);
       all.addCalls(service);
       all.addMessages(service);
     }
+    for (String role : graph.application().rolesOf(service)) {
+      if (graph.application().kindOf(role) instanceof Kind.Cache) {
+        all.addLookups(role);
+      }
+    }
     return all.signals;
   }
 
+  private void addLookups(String cache) {
+    signals.add(Signal.CACHE_LOOKUPS, List.of(cache), List.of("hit", "miss"));
+  }
+
   private void addRequests(String service) {
+    Set<String> statuses = statusesOf(service);
+    if (application.serverOf(service).countsAbandoned() == Server.Abandoned.AS_499) {
+      statuses.add("499");
+    }
     if (application.endpointsOf(service).isEmpty()) {
-      signals.addRequests(List.of(""), List.of(""), statusesOf(service));
+      signals.addRequests(List.of(""), List.of(""), statuses);
     }
     for (Endpoint each : application.endpointsOf(service)) {
-      signals.addRequests(List.of(each.method()), List.of(each.path()), statusesOf(service));
+      signals.addRequests(List.of(each.method()), List.of(each.path()), statuses);
     }
     Server.Health health = application.serverOf(service).health();
     if (health.counted()) {
@@ -96,6 +109,9 @@ final class ServiceSignals {
     Set<String> statuses = statusesOf(route.to());
     signals.add(Signal.INGRESS_SERVER_RESPONSES, backend, servers, statuses);
     statuses.add("502");
+    if (application.noticesAbandonment(route.to())) {
+      statuses.add("499");
+    }
     signals.add(
         Signal.INGRESS_DURATION,
         List.of(ingress.host()),

@@ -134,9 +134,19 @@ final class ServiceSoftware implements ServerSoftware {
     }
   }
 
-  /** Whether a poison message is in its queue, or on its way there. */
-  boolean holdsPoison() {
-    return durable.holdsPoison() || pending.contains(ServiceInput.Action.PUBLISH_POISON);
+  /** Whether a poison message is in one of its queues, or on its way there. */
+  boolean holdsPoison(String queue) {
+    return durableOf(queue).holdsPoison()
+        || pending.contains(addressedTo(queue, ServiceInput.Action.PUBLISH_POISON));
+  }
+
+  /** The form of an intervention that reaches one of the services of its process. */
+  ServiceInput.Intervention addressedTo(String service, ServiceInput.Intervention action) {
+    return graph.application().isRole(service) ? new ServiceInput.InRole(service, action) : action;
+  }
+
+  DurableState durableOf(String service) {
+    return graph.application().isRole(service) ? durable.ofRole(service) : durable;
   }
 
   ServiceGraph graph() {

@@ -226,7 +226,9 @@ final class ServiceTable {
   }
 
   private static void checkApplication(Values values) {
-    if (!ComponentTable.parts(values).isApplication()) {
+    if (ComponentTable.parts(values).isApplication()) {
+      MemoryTable.checkHeap(values, values.get(RUNTIME));
+    } else {
       Stream.concat(Stream.of(RUNTIME), ServerTable.OF_APPLICATIONS.stream())
           .filter(values::isGiven)
           .forEach(field -> values.reject(field, "applies only to application servers; remove it"));

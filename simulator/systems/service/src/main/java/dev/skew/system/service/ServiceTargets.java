@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The services, endpoints, calls and jobs of a scenario, as the fault catalog refers to them. The
@@ -172,7 +173,10 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
 
   /** Requests can succeed while the work behind them fails. */
   private void addLoss(String component, Map<String, String> values) {
-    if (services.kindOf(component) instanceof Kind.MessageQueue) {
+    Stream<String> roles =
+        Stream.concat(
+            Stream.of(component), services.graph().application().rolesOf(component).stream());
+    if (roles.anyMatch(each -> services.kindOf(each) instanceof Kind.MessageQueue)) {
       values.put(IncidentTarget.LOSS, "messages are not published");
     } else if (background.contains(component)) {
       values.put(IncidentTarget.LOSS, "messages or jobs that need it can fail");

@@ -76,7 +76,7 @@ final class ServiceTraffic implements TrafficCounters {
     for (ServiceSettings service : graph.services()) {
       for (NodeId instance : services.instancesOf(service.name())) {
         ServiceNode node = services.node(instance);
-        if (node != null) {
+        if (node != null && node.service().equals(service.name())) {
           node.dependencies()
               .forEach(each -> report(sink, edge(each.settings().name()), each.counters()));
           if (services.isEntry(instance)) {

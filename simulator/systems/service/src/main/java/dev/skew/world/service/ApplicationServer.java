@@ -6,7 +6,6 @@ import dev.skew.world.application.Kind;
 import dev.skew.world.application.Server;
 import dev.skew.world.application.Step;
 import dev.skew.world.meter.Signal;
-import dev.skew.world.topology.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,7 @@ final class ApplicationServer implements Behavior {
     job.endpoint = endpoint;
     job.handler = endpoint == null ? "" : endpoint.name();
     if (job.isMessage()) {
-      job.tally = messageTally(job.caller);
+      job.tally = messageTally(context.queueOf(job));
     } else {
       job.tally =
           endpoint == null
@@ -118,8 +117,7 @@ final class ApplicationServer implements Behavior {
     };
   }
 
-  private Job.Tally messageTally(NodeId broker) {
-    String queue = context.serviceOf(broker);
+  private Job.Tally messageTally(String queue) {
     return (count, result, nanos) ->
         context
             .signals
@@ -157,6 +155,16 @@ final class ApplicationServer implements Behavior {
     if (rest > 0) {
       steps.run(job, endpoint == null ? component.calls() : endpoint.calls(), rest, done);
     }
+  }
+
+  @Override
+  public boolean onAbandoned(Job job) {
+    if (context.server.countsAbandoned() == Server.Abandoned.AS_499) {
+      job.countAsAbandoned(context.nowNanos());
+    } else if (context.server.countsAbandoned() == Server.Abandoned.NEVER) {
+      job.tally = null;
+    }
+    return false;
   }
 
   /** Only a request for the health endpoint calls its dependencies, and may be counted. */

@@ -117,6 +117,9 @@ final class Attempt {
     if (context.application().tokensOf(dependency.peer()).isPresent()) {
       envelope = envelope.withToken(context.wallNanos());
     }
+    if (!dependency.role.isEmpty()) {
+      envelope = envelope.withRole(dependency.role);
+    }
     isTransmitted = true;
     long deadlineNanos = context.graph().propagation().deadlines() ? timeoutNanos : 0;
     context.send(
@@ -137,7 +140,8 @@ final class Attempt {
 
   private void onTimeout() {
     if (context.graph().propagation().cancellation()
-        || context.application().serverOf(dependency.peer()).cancelsWaits()) {
+        || context.application().serverOf(dependency.peer()).cancelsWaits()
+        || context.application().noticesAbandonment(dependency.peer())) {
       sendCancel();
     }
     fail(Result.TIMEOUT, "");

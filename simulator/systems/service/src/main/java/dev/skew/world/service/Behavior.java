@@ -24,6 +24,11 @@ interface Behavior {
     done.accept(1, Result.OK);
   }
 
+  /** Learns that the caller of a request has given up, and returns whether its work stops. */
+  default boolean onAbandoned(Job job) {
+    return false;
+  }
+
   /** Applies an action if it concerns this kind of component. */
   default void intervene(ServiceInput.Intervention action) {}
 

@@ -11,6 +11,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Dependency {
   final ServiceContext context;
+
+  /** The end of the edge that is a further role of a server; empty if neither is. */
+  final String role;
+
   final RetryBudget budget;
   final ReadCache cache;
   final Balancer balancer;
@@ -50,7 +55,12 @@ public final class Dependency {
     this.outliers = new OutlierDetector(settings.outliers());
     this.health = healthChecks(context, settings.name());
     this.balancer = new Balancer(context, settings.name().to(), outliers, health);
-    this.resolver = new Resolver(context, settings.name().to());
+    this.resolver = new Resolver(context, context.application().hostOf(settings.name().to()));
+    this.role =
+        Stream.of(settings.name().to(), settings.name().from())
+            .filter(context.application()::isRole)
+            .findFirst()
+            .orElse("");
     String edge = "from %s to %s".formatted(settings.name().from(), settings.name().to());
     this.inFlight = Occupancy.of(context, "the concurrent calls " + edge, this::bulkhead);
     this.failureLimit = context.sampling.gauge("the failure threshold of calls " + edge);

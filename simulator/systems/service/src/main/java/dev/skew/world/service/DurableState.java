@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What a component keeps across restarts, besides the effects of writes. */
 public final class DurableState {
@@ -14,6 +16,8 @@ public final class DurableState {
 
   /** By job name, when its last successful run ended on the machine's clock; never iterated. */
   final Map<String, Long> lastSuccessNanos;
+
+  private final Map<String, DurableState> roles = new TreeMap<>();
 
   public DurableState() {
     this(new HashMap<>());
@@ -34,6 +38,11 @@ public final class DurableState {
     return own;
   }
 
+  /** The state of a further role of its server. */
+  public DurableState ofRole(String role) {
+    return roles.computeIfAbsent(role, name -> new DurableState());
+  }
+
   /** The partitions of its queue, once that has started. */
   public List<Partition> partitions() {
     return List.copyOf(partitions);
@@ -44,13 +53,18 @@ public final class DurableState {
     return partitions.stream().anyMatch(Partition::holdsPoison);
   }
 
-  /** The age of the oldest message in its queue; 0 if there is none. */
+  /** The age of the oldest message in the queues of its server; 0 if there is none. */
   public long backlogNanos(long nowNanos) {
-    return partitions.stream().mapToLong(each -> each.ageNanos(nowNanos)).max().orElse(0);
+    return allPartitions().mapToLong(each -> each.ageNanos(nowNanos)).max().orElse(0);
   }
 
   /** Estimated heap of the queued messages. */
   public long estimatedBytes() {
-    return partitions.stream().mapToLong(Partition::estimatedBytes).sum();
+    return allPartitions().mapToLong(Partition::estimatedBytes).sum();
+  }
+
+  private Stream<Partition> allPartitions() {
+    return Stream.concat(
+        partitions.stream(), roles.values().stream().flatMap(DurableState::allPartitions));
   }
 }

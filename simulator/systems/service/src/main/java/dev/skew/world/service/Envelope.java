@@ -8,13 +8,19 @@ import static dev.skew.kernel.Checks.check;
  * @param endpoint the callee's endpoint, such as {@code GET /products}; empty to let it choose
  * @param count the number of real requests that the call stands for
  * @param tokenNanos when its token was issued, by the wall clock of the caller; 0 without a token
+ * @param role the further role of a server that receives the call, or that delivers the message;
+ *     otherwise empty
  */
-public record Envelope(Purpose purpose, String endpoint, int count, long tokenNanos) {
+public record Envelope(Purpose purpose, String endpoint, int count, long tokenNanos, String role) {
   /** One request to any endpoint. */
   public static final Envelope PLAIN = new Envelope(Purpose.REQUEST, "", 1);
 
   public Envelope {
     check(count > 0, "a call stands for %d requests", count);
+  }
+
+  public Envelope(Purpose purpose, String endpoint, int count, long tokenNanos) {
+    this(purpose, endpoint, count, tokenNanos, "");
   }
 
   /** A call without a token. */
@@ -46,10 +52,14 @@ public record Envelope(Purpose purpose, String endpoint, int count, long tokenNa
   }
 
   Envelope withCount(int other) {
-    return other == count ? this : new Envelope(purpose, endpoint, other, tokenNanos);
+    return other == count ? this : new Envelope(purpose, endpoint, other, tokenNanos, role);
   }
 
   Envelope withToken(long issuedNanos) {
-    return new Envelope(purpose, endpoint, count, issuedNanos);
+    return new Envelope(purpose, endpoint, count, issuedNanos, role);
+  }
+
+  Envelope withRole(String name) {
+    return new Envelope(purpose, endpoint, count, tokenNanos, name);
   }
 }

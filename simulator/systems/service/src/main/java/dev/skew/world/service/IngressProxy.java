@@ -130,6 +130,20 @@ final class IngressProxy implements Behavior {
         .call(job, job.forwarded(job.isWrite()), job.envelope(backendEndpoint(job), count), done);
   }
 
+  /** Like nginx, it closes the connection to a backend that would notice. */
+  @Override
+  public boolean onAbandoned(Job job) {
+    boolean closes =
+        settings
+            .routeOf(job.handler)
+            .filter(route -> context.application().noticesAbandonment(route.to()))
+            .isPresent();
+    if (closes) {
+      job.countAsAbandoned(context.nowNanos());
+    }
+    return closes;
+  }
+
   @Override
   public void collect(SignalSink sink) {
     for (String backend : backends) {

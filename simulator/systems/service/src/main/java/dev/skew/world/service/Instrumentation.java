@@ -64,9 +64,7 @@ final class Instrumentation {
             version,
             job.isMessage() ? Span.Type.MESSAGE : Span.Type.REQUEST,
             endpoint,
-            job.isMessage()
-                ? context.serviceOf(Objects.requireNonNull(job.caller))
-                : Objects.requireNonNull(job.caller).name(),
+            job.isMessage() ? context.queueOf(job) : Objects.requireNonNull(job.caller).name(),
             context.nowNanos(),
             arrivedWallNanos + fromNanos - job.arrivedNanos,
             context.nowNanos() - fromNanos,

@@ -125,6 +125,14 @@ final class Job {
     return new Envelope(isProbe ? purpose() : Envelope.Purpose.REQUEST, calleeEndpoint, count);
   }
 
+  /** Counts its unanswered requests with the status 499, and never again. */
+  void countAsAbandoned(long nowNanos) {
+    if (tally != null) {
+      tally.record(unanswered, Instrumentation.CANCELED, nowNanos - arrivedNanos);
+    }
+    tally = null;
+  }
+
   /** Stops its calls. Its own work goes on. */
   void cancel() {
     cancelled = true;

@@ -68,15 +68,24 @@ final class RequestAdmission {
         || (job.caller == null && context.service().name().equals(context.graph().entry()));
   }
 
+  /** The job of a call; null if it is not queued. */
+  @Nullable Job queued(NodeId caller, long call) {
+    QueuedJob queued = find(caller, call);
+    return queued == null ? null : queued.job;
+  }
+
   /** Removes a job from the queue and returns it; null if it is not queued. */
   @Nullable Job cancelQueued(NodeId caller, long call) {
-    QueuedJob queued =
-        workers.find(each -> caller.equals(each.job.caller) && each.job.call.id() == call);
+    QueuedJob queued = find(caller, call);
     if (queued == null) {
       return null;
     }
     workers.leave(queued);
     return queued.job;
+  }
+
+  private @Nullable QueuedJob find(NodeId caller, long call) {
+    return workers.find(each -> caller.equals(each.job.caller) && each.job.call.id() == call);
   }
 
   /** Frees the workers of finished requests and starts queued ones. */

@@ -123,7 +123,8 @@ final class RequestProcessor {
   }
 
   void onCancel(NodeId caller, ServiceMessage.Cancel cancel) {
-    if (!context.graph().propagation().cancellation()) {
+    boolean stops = reportAbandoned(caller, cancel.id());
+    if (!stops && !context.graph().propagation().cancellation()) {
       if (context.server.cancelsWaits()) {
         cancelWaits(caller, cancel.id());
       }
@@ -142,6 +143,16 @@ final class RequestProcessor {
           Result.TIMEOUT, context.nowNanos() - job.arrivedNanos, job.unanswered);
     }
     job.cancel();
+  }
+
+  /** Tells the behavior that a caller has given up, and returns whether the work stops. */
+  private boolean reportAbandoned(NodeId caller, long call) {
+    if (!context.application().noticesAbandonment(context.service().name())) {
+      return false;
+    }
+    Job active = activeJobs.get(new CallKey(caller, call));
+    Job job = active != null ? active : admission.queued(caller, call);
+    return job != null && job.isRequest() && behavior.onAbandoned(job);
   }
 
   /** Ends the waits of a call for a worker and for connections, including those yet to come. */

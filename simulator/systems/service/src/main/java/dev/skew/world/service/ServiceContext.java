@@ -18,6 +18,7 @@ import dev.skew.world.sampling.Sampling;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** The state that all parts of an instance share: identity, clock and pending effects. */
 final class ServiceContext {
@@ -36,12 +37,17 @@ final class ServiceContext {
   final Signals signals = new Signals();
 
   private final NodeClock clock;
-  private List<ServiceEffect> effects = new ArrayList<>();
+  private final Shared shared;
   private ServiceGraph graph;
   private ServiceSettings service;
   private Defects defects;
-  private long nowNanos;
-  private long lastCallId;
+
+  /** What the roles of one process have in common. */
+  private static final class Shared {
+    List<ServiceEffect> effects = new ArrayList<>();
+    long nowNanos;
+    long lastCallId;
+  }
 
   ServiceContext(
       NodeId self,
@@ -50,6 +56,7 @@ final class ServiceContext {
       RandomSource random,
       Surroundings surroundings) {
     this.self = self;
+    this.shared = new Shared();
     this.directory = surroundings.directory();
     this.cpu = surroundings.cpu();
     this.tracing = surroundings.tracing();
@@ -63,32 +70,49 @@ final class ServiceContext {
     this.defects = Defects.of(configuredAs, conditions());
   }
 
+  /** The context of a further role of the same process. */
+  ServiceContext(ServiceContext host, String role) {
+    this.self = host.self;
+    this.shared = host.shared;
+    this.directory = host.directory;
+    this.cpu = host.cpu;
+    this.tracing = host.tracing;
+    this.sampling = host.sampling;
+    this.configuredAs = host.configuredAs;
+    this.clock = host.clock;
+    this.random = host.random;
+    this.graph = host.graph;
+    this.service = graph.settingsOf(role);
+    this.server = host.server;
+    this.defects = host.defects;
+  }
+
   void begin(long now) {
-    nowNanos = now;
+    shared.nowNanos = now;
   }
 
   List<ServiceEffect> takeEffects() {
-    if (effects.isEmpty()) { // for example, after a cancelled timer
+    if (shared.effects.isEmpty()) { // for example, after a cancelled timer
       return List.of();
     }
-    List<ServiceEffect> taken = effects;
-    effects = new ArrayList<>();
+    List<ServiceEffect> taken = shared.effects;
+    shared.effects = new ArrayList<>();
     return taken;
   }
 
   void configure(ServiceGraph newGraph) {
     graph = newGraph;
-    service = newGraph.serviceOf(configuredAs);
+    service = newGraph.settingsOf(service.name());
     defects = Defects.of(configuredAs, conditions());
   }
 
   long nowNanos() {
-    return nowNanos;
+    return shared.nowNanos;
   }
 
   /** The time since the epoch on the machine's clock. */
   long wallNanos() {
-    return clock.wallNanos(nowNanos);
+    return clock.wallNanos(shared.nowNanos);
   }
 
   /** Reads the service's latency clock; 0 if it has none. */
@@ -96,7 +120,7 @@ final class ServiceContext {
     return switch (service.latencyClock()) {
       case NONE -> 0;
       case WALL -> wallNanos();
-      case MONOTONIC -> clock.monotonicNanos(nowNanos);
+      case MONOTONIC -> clock.monotonicNanos(shared.nowNanos);
     };
   }
 
@@ -117,6 +141,12 @@ final class ServiceContext {
 
   String serviceOf(NodeId instance) {
     return graph.serviceOf(directory.configuredAs(instance)).name();
+  }
+
+  /** The queue that has delivered a message. */
+  String queueOf(Job message) {
+    String role = message.call.envelope().role();
+    return role.isEmpty() ? serviceOf(Objects.requireNonNull(message.caller)) : role;
   }
 
   /** The number of instances of its own service. */
@@ -148,7 +178,7 @@ final class ServiceContext {
 
   /** An id that is unique across all dependencies of the instance. */
   long nextCallId() {
-    return ++lastCallId;
+    return ++shared.lastCallId;
   }
 
   /** How many of some requests are affected by a chance. A certain outcome draws no number. */
@@ -160,12 +190,12 @@ final class ServiceContext {
   }
 
   void send(NodeId to, ServiceMessage message) {
-    effects.add(new ServiceEffect.Ask(to, message));
+    shared.effects.add(new ServiceEffect.Ask(to, message));
   }
 
   void query(
       long id, String store, ServiceRequest request, long timeoutNanos, int count, Login login) {
-    effects.add(new ServiceEffect.Query(id, store, request, timeoutNanos, count, login));
+    shared.effects.add(new ServiceEffect.Query(id, store, request, timeoutNanos, count, login));
   }
 
   /** Counts the response to some requests of a job, and sends it if the job has a caller. */
@@ -175,14 +205,15 @@ final class ServiceContext {
 
   /** The same for requests that got a worker at some time. */
   void respond(Job job, int count, Result result, long startedNanos) {
-    long elapsedNanos = nowNanos - job.arrivedNanos;
+    long elapsedNanos = shared.nowNanos - job.arrivedNanos;
     if (job.caller == null) {
       counters.onExternalResponse(result, elapsedNanos, count);
     } else if (job.isRequest()) {
       counters.onResponse(result, elapsedNanos, count);
     }
     if (job.tally != null) {
-      job.tally.record(count, result, server.timesQueue() ? elapsedNanos : nowNanos - startedNanos);
+      job.tally.record(
+          count, result, server.timesQueue() ? elapsedNanos : shared.nowNanos - startedNanos);
     }
     if (job.spans != null) {
       job.spans.onResponse(count, result, server.timesQueue() ? job.arrivedNanos : startedNanos);
@@ -195,13 +226,13 @@ final class ServiceContext {
     check(count <= job.unanswered, "%d responses to %d requests", count, job.unanswered);
     job.unanswered -= count;
     if (job.isFromUser()) {
-      counters.onUserResponse(result, nowNanos - job.arrivedNanos, count);
+      counters.onUserResponse(result, shared.nowNanos - job.arrivedNanos, count);
     }
     boolean isRepresented =
         job.unanswered <= job.representative && job.representative < job.unanswered + count;
     if (job.caller != null && (isRepresented || !job.isFromUser())) {
       int answered = isRepresented ? 1 : count;
-      effects.add(
+      shared.effects.add(
           new ServiceEffect.Answer(
               job.caller,
               new ServiceMessage.Reply(job.call.id(), result.status(), result.code(), answered)));
@@ -216,24 +247,26 @@ final class ServiceContext {
   }
 
   void record(ServiceEvent event) {
-    effects.add(new ServiceEffect.Note(event));
+    shared.effects.add(new ServiceEffect.Note(event));
   }
 
   /** The same for an event of a job, whose log line then has its trace ID. */
   void record(Job job, ServiceEvent event) {
-    effects.add(new ServiceEffect.Note(event, job.spans == null ? null : job.spans.received));
+    shared.effects.add(
+        new ServiceEffect.Note(event, job.spans == null ? null : job.spans.received));
   }
 
   /** Writes to disk, then runs {@code done}, or {@code failed} if the disk is full. */
   void save(int count, Runnable done, Runnable failed) {
-    effects.add(new ServiceEffect.Save(new ServiceTimer(done), new ServiceTimer(failed), count));
+    shared.effects.add(
+        new ServiceEffect.Save(new ServiceTimer(done), new ServiceTimer(failed), count));
   }
 
   /** Schedules an action, unless its time stands for no limit. */
   ServiceTimer after(long nanos, Runnable action) {
     ServiceTimer timer = new ServiceTimer(action);
     if (nanos < EdgeSettings.NO_TIMEOUT_NANOS) { // a canceled timer would stay in the queue
-      effects.add(new ServiceEffect.SetTimer(timer, nanos));
+      shared.effects.add(new ServiceEffect.SetTimer(timer, nanos));
     }
     return timer;
   }

@@ -73,13 +73,18 @@ public record ServiceGraph(
   /** The service that a node is an instance of. */
   public ServiceSettings serviceOf(NodeId node) {
     for (ServiceSettings service : services) {
-      if (instancesOf(service.name()).contains(node)) {
+      if (instancesOf(service.name()).contains(node) && !application.isRole(service.name())) {
         return service;
       }
     }
     throw new IllegalArgumentException(node + " is not an instance of any service");
   }
 
+  ServiceSettings settingsOf(String service) {
+    return services.stream().filter(each -> each.name().equals(service)).findFirst().orElseThrow();
+  }
+
+  /** The instances of a service; for a further role of a server, those of that server. */
   public List<NodeId> instancesOf(String service) {
     return instances.getOrDefault(service, List.of());
   }

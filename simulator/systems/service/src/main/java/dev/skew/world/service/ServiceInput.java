@@ -37,6 +37,9 @@ public sealed interface ServiceInput {
   /** A one-time action on a component. Those of other kinds ignore it. */
   sealed interface Intervention extends ServiceInput {}
 
+  /** An intervention in a further role of a server. */
+  record InRole(String role, Intervention action) implements Intervention {}
+
   /** An intervention without parameters. */
   enum Action implements Intervention {
     FLUSH_CACHE,

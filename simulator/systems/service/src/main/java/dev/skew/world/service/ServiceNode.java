@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * One instance of a service, as a state machine from inputs to effects.
@@ -30,7 +31,13 @@ import java.util.Map;
 public final class ServiceNode {
   private final ServiceContext context;
   private final DurableState durable;
+
+  /** Its own, followed by those of its further roles. */
   private final List<Dependency> dependencies = new ArrayList<>();
+
+  /** The caches and queues that are part of its server, by name. */
+  private final Map<String, ServiceNode> roles = new LinkedHashMap<>();
+
   private final List<JobSchedule> schedules = new ArrayList<>();
   private final Workbench workbench;
   private final Behavior behavior;
@@ -59,7 +66,18 @@ public final class ServiceNode {
       NodeClock clock,
       RandomSource random,
       Surroundings surroundings) {
-    this.context = new ServiceContext(self, graph, clock, random, surroundings);
+    this(new ServiceContext(self, graph, clock, random, surroundings), ledger, durable);
+    for (String name : graph.application().rolesOf(service())) {
+      ServiceNode role =
+          new ServiceNode(new ServiceContext(context, name), ledger, durable.ofRole(name));
+      roles.put(name, role);
+      dependencies.addAll(role.dependencies);
+    }
+  }
+
+  private ServiceNode(ServiceContext context, EffectLedger ledger, DurableState durable) {
+    ServiceGraph graph = context.graph();
+    this.context = context;
     this.durable = durable;
     String service = context.service().name();
     List<Step> calls = new ArrayList<>();
@@ -166,6 +184,10 @@ public final class ServiceNode {
       sink.value(Signal.WORKER_MAX, List.of(), context.service().concurrency());
     }
     behavior.collect(sink);
+    for (ServiceNode role : roles.values()) {
+      role.context.signals.collect(sink);
+      role.behavior.collect(sink);
+    }
     schedules.forEach(each -> each.collect(sink));
     for (Dependency each : dependencies) {
       if (each.pool != null) {
@@ -201,6 +223,11 @@ public final class ServiceNode {
    */
   public List<ServiceEffect> on(long nowNanos, ServiceInput input) {
     context.begin(nowNanos);
+    handle(input);
+    return context.takeEffects();
+  }
+
+  private void handle(ServiceInput input) {
     if (input instanceof ServiceInput.Received received) {
       onMessage(received.from(), received.message());
     } else if (input instanceof ServiceInput.TimerFired fired) {
@@ -211,6 +238,8 @@ public final class ServiceNode {
       dependencies.forEach(each -> each.onPeerLost(lost.peer(), lost.detail()));
     } else if (input instanceof ServiceInput.Configured configured) {
       configure(configured.graph());
+    } else if (input instanceof ServiceInput.InRole addressed) {
+      Objects.requireNonNull(roles.get(addressed.role())).handle(addressed.action());
     } else if (input instanceof ServiceInput.Intervention action) {
       behavior.intervene(action);
       workbench.intervene(action);
@@ -219,13 +248,17 @@ public final class ServiceNode {
     } else {
       throw new AssertionError("unknown input " + input);
     }
-    return context.takeEffects();
   }
 
   private void start() {
     check(!started, "%s was started twice in one incarnation", context.self);
     started = true;
     dependencies.forEach(Dependency::start);
+    startRole();
+    roles.values().forEach(ServiceNode::startRole);
+  }
+
+  private void startRole() {
     behavior.start();
     schedules.forEach(JobSchedule::start);
     externalLoad.update();
@@ -234,11 +267,12 @@ public final class ServiceNode {
 
   private void onMessage(NodeId from, ServiceMessage message) {
     if (message instanceof ServiceMessage.Call call) {
-      processor.onCall(from, call);
+      roles.getOrDefault(call.envelope().role(), this).processor.onCall(from, call);
     } else if (message instanceof ServiceMessage.Reply reply) {
       onReply(from, reply);
     } else if (message instanceof ServiceMessage.Cancel cancel) {
       processor.onCancel(from, cancel);
+      roles.values().forEach(role -> role.processor.onCancel(from, cancel));
     }
   }
 
@@ -260,10 +294,12 @@ public final class ServiceNode {
   private void configure(ServiceGraph graph) {
     context.configure(graph);
     List<EdgeSettings> edges = graph.edgesFrom(service());
-    check(edges.size() == dependencies.size(), "the edges of %s have changed", service());
+    long own = dependencies.stream().filter(each -> each.context.equals(context)).count();
+    check(edges.size() == own, "the edges of %s have changed", service());
     for (int i = 0; i < edges.size(); i++) {
       dependencies.get(i).configure(edges.get(i));
     }
+    roles.values().forEach(role -> role.configure(graph));
     workbench.onConfigured();
     externalLoad.update();
   }

@@ -1,4 +1,5 @@
-# The defaults of application stacks. `service`, `edge` and `pool` have the keys of a scenario.
+# The defaults of application stacks. `service`, `pool` and the edges have the keys of a scenario.
+# `heap` is the default limit, as a share of the memory of a machine.
 - name: none
 
 # Spring Boot 3.3 with Tomcat, HikariCP 5.1, RestTemplate and Actuator on the application's port.
@@ -8,10 +9,16 @@
     queue: 8192              # server.tomcat.max-connections
     scrapesNeedWorker: true  # management.server.port is not set
     timesQueue: false        # a servlet filter runs on the worker
+    onHeapFull: stall        # ExitOnOutOfMemoryError is off
+    idleHeap: 32MiB
     # DataSourceHealthIndicator borrows a connection. ServerHttpObservationFilter sees every request.
     health: { path: /actuator/health, calls: [databases], counted: true }
   # Neither HttpURLConnection nor JdbcTemplate has a timeout.
+  # Tomcat closes a connection after 100 requests, so calls to services keep resolving names.
   edge: { timeout: none, retry: { attempts: 0 } }
+  databaseEdge: &unlimited { timeout: none, retry: { attempts: 0 }, idleTimeout: none }
+  cacheEdge: &persistent { idleTimeout: none }
+  heap: { share: 25% }       # MaxRAMPercentage
   # HikariConfig: maximumPoolSize and connectionTimeout. HikariPool connects on a thread of its own.
   pool: { size: 10, wait: 30s, awaitsServer: true }
 
@@ -24,6 +31,8 @@
     scrapesNeedWorker: true  # the metrics are a route of the application
     timesQueue: false        # a request waits in the listening socket
   edge: { timeout: none, retry: { attempts: 0 } }
+  databaseEdge: *unlimited
+  cacheEdge: *persistent
   # QueuePool: pool_size 5 plus max_overflow 10, and timeout. A sync worker opens only one connection.
   pool: { size: 15, wait: 30s, idle: 1, perWorker: true }
 
@@ -32,6 +41,26 @@
   service:
     concurrency: 100000      # a goroutine for each connection
     cancelsWaits: true       # net/http cancels the context of a request whose connection closes
-  edge: { timeout: none, retry: { attempts: 0 } }
+  edge: { timeout: none, retry: { attempts: 0 }, idleTimeout: 90s }  # DefaultTransport
+  databaseEdge: *unlimited
+  cacheEdge: *persistent
   # sql.DB has no limit unless SetMaxOpenConns is called, and then waits until the context ends.
   pool: { wait: none, idle: 2 }  # defaultMaxIdleConns
+
+# Node.js 20 with Express 5, express-prom-bundle 8, fetch, node-postgres 8 and ioredis.
+- name: nodejs
+  service:
+    concurrency: 100000      # server.maxConnections is not set
+    eventLoop: true
+    countsAbandoned: as-499  # express-prom-bundle, if no headers were sent
+    requestMemory: 16KiB
+    onHeapFull: exit
+  # undici: headersTimeout and keepAliveTimeout.
+  edge: { timeout: 300s, retry: { attempts: 0 }, idleTimeout: 4s }
+  # pg has no query_timeout. pg-pool: idleTimeoutMillis.
+  databaseEdge: { timeout: none, retry: { attempts: 0 }, idleTimeout: 10s }
+  # ioredis has no commandTimeout, and enableOfflineQueue is on.
+  cacheEdge: { timeout: none, retry: { attempts: 0 }, idleTimeout: none, offlineQueue: true }
+  # pg-pool: max, and no connectionTimeoutMillis. It reuses the newest connection, so the others expire.
+  pool: { size: 10, wait: none, idle: 1 }
+  heap: { share: 50%, max: 4GiB }  # V8's Heap::HeapSizeFromPhysicalMemory
