@@ -251,7 +251,7 @@ public final class YamlEdit {
     return value.parent().isMap() && !keys(value.parent()).contains(value.key);
   }
 
-  private static boolean isFlow(YamlValue value) {
+  static boolean isFlow(YamlValue value) {
     return value.node instanceof CollectionNode<?> node && node.getFlowStyle() == FlowStyle.FLOW;
   }
 
@@ -263,7 +263,7 @@ public final class YamlEdit {
     return SAFE.matcher(value).matches() ? value : YamlText.quoted(value);
   }
 
-  private static String lineBreak(YamlValue value) {
+  static String lineBreak(YamlValue value) {
     String text = value.origin.text;
     return text.contains("\r\n") ? "\r\n" : text.contains("\r") ? "\r" : "\n";
   }
@@ -272,7 +272,7 @@ public final class YamlEdit {
     return line.length() - line.stripLeading().length();
   }
 
-  private static int lineStart(String text, int offset) {
+  static int lineStart(String text, int offset) {
     int start = offset;
     while (start > 0 && text.charAt(start - 1) != '\n' && !isLoneReturn(text, start - 1)) {
       start--;
@@ -284,7 +284,7 @@ public final class YamlEdit {
     return text.charAt(offset) == '\r' && !text.startsWith("\n", offset + 1);
   }
 
-  private static int lineEnd(String text, int offset) {
+  static int lineEnd(String text, int offset) {
     int end = offset;
     while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
       end++;
