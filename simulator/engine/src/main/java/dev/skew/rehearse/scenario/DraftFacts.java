@@ -10,10 +10,16 @@ import java.util.List;
  * @param added the components that no input has, whose failures say nothing about the real system
  * @param guessed the components of which no input says how users or jobs depend on them
  * @param incomplete the metrics of which the real system has further series about these components
+ * @param assumed the values that the draft wrote without evidence
  */
 public record DraftFacts(
-    boolean partial, List<String> added, List<String> guessed, List<String> incomplete) {
-  private static final DraftFacts NONE = new DraftFacts(false, List.of(), List.of(), List.of());
+    boolean partial,
+    List<String> added,
+    List<String> guessed,
+    List<String> incomplete,
+    List<String> assumed) {
+  private static final DraftFacts NONE =
+      new DraftFacts(false, List.of(), List.of(), List.of(), List.of());
   private static final String DOC = "What `skew init` could not take from your files.";
 
   static final Section<DraftFacts> SECTION =
@@ -40,6 +46,11 @@ public record DraftFacts(
                   Shapes.list(Scalars.text(200), 0, 100),
                   DraftFacts::incomplete,
                   "Metrics of probes or jobs that are left out. An alert that reads one may page for a gap.")
+              .field(
+                  "assumed",
+                  Shapes.list(Scalars.text(200), 0, 5_000),
+                  DraftFacts::assumed,
+                  "Values that the draft wrote without evidence, whose [alternatives](../docs/assumptions.md) a map tries. Editing a value confirms it.")
               .makeRecord(),
           NONE,
           DOC);
@@ -48,6 +59,7 @@ public record DraftFacts(
     added = List.copyOf(added);
     guessed = List.copyOf(guessed);
     incomplete = List.copyOf(incomplete);
+    assumed = List.copyOf(assumed);
   }
 
   public static DraftFacts of(Scenario scenario) {
