@@ -5545,6 +5545,11 @@ components:
           type: [string, object, array]
           items: { type: [string, object], additionalProperties: true }
           additionalProperties: true
+        set:
+          type: array
+          maxItems: 1000
+          description: "Answers to the `questions` of a coverage map, such as `api:postgres.timeout=none`. They edit a copy of the `system`."
+          items: { type: string }
         againstSystem:
           description: An earlier version of the `system`, whose coverage map is compared with the current one.
           type: [string, object]
@@ -5787,6 +5792,10 @@ components:
           type: array
           description: Every planned fault, exactly once. Omitted in results stored by version 1.0.0.
           items: { $ref: "#/components/schemas/MapFault" }
+        questions:
+          type: array
+          description: The assumed settings on which results depend, the most harm first. Omitted in results that earlier versions stored.
+          items: { $ref: "#/components/schemas/MapQuestion" }
         unplanned: { type: integer, description: The number of other faults of the catalogs that apply to the system. }
         failures: { type: array, description: The most harmful first., items: { $ref: "#/components/schemas/MapFailure" } }
         skipped:
@@ -5812,6 +5821,39 @@ components:
               change: { type: string }
               before: { type: [string, "null"] }
               after: { type: string }
+    MapHarm:
+      type: object
+      required: [level, share, text]
+      properties:
+        level: { enum: [none, brief, lasting] }
+        share: { type: number, description: Fraction of the requests that failed or took more than a second. }
+        text: { type: string }
+    MapCatcher:
+      type: object
+      description: A rule that fires for a failure and on no routine event; harmless conditions are not tried.
+      required: [alert, expr, for, missingMetric]
+      properties:
+        alert: { type: string }
+        expr: { type: string }
+        for: { type: string }
+        missingMetric: { type: [string, "null"], description: A metric that the system would have to export. }
+    MapQuestion:
+      type: object
+      required: [setting, question, whereToLook, expected, assumed, answers, faults]
+      properties:
+        setting: { type: string, description: "Such as `api:postgres.timeout`." }
+        question: { type: string }
+        whereToLook: { type: string }
+        expected: { type: string, description: "The values that it can have, in words." }
+        assumed: { type: string, description: The value that the map assumed. }
+        answers:
+          type: array
+          description: The assumed value, and then those that change a result, as items of `set`.
+          items:
+            type: object
+            required: [set, text]
+            properties: { set: { type: string }, text: { type: string } }
+        faults: { type: array, description: The failures whose results it decides., items: { type: string } }
     MapFault:
       type: object
       required: [name, component, standard, outcome, reason, reasonText, instead]
@@ -5819,7 +5861,7 @@ components:
         name: { type: string }
         component: { type: string }
         standard: { type: boolean, description: Whether it is planned whatever the rules. }
-        outcome: { type: string, enum: [gap, pages, harmless, not-tested, skipped] }
+        outcome: { type: string, enum: [gap, conditional, pages, harmless, not-tested, skipped] }
         reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, aborted, sampled, no-requests, not-run] }
         reasonText: { type: string }
         instead: { type: [string, "null"], description: The fault that ran in its place. }
@@ -5837,7 +5879,7 @@ components:
             type: object
             required: [finding, count, text]
             properties:
-              finding: { enum: [gap, unnoticed-risk, page-without-harm, paged, no-gap, not-run] }
+              finding: { enum: [gap, conditional, unnoticed-risk, page-without-harm, paged, no-gap, not-run] }
               count: { type: integer }
               text: { type: string }
     MapFailure:
@@ -5852,13 +5894,7 @@ components:
         description: { type: string }
         seconds: { type: integer, description: How long the fault lasted. }
         simulatedSeconds: { type: integer, description: How much of `seconds` was simulated. The rest is a computed steady state. }
-        harm:
-          type: object
-          required: [level, share, text]
-          properties:
-            level: { enum: [none, brief, lasting] }
-            share: { type: number, description: Fraction of the requests that failed or took more than a second. }
-            text: { type: string }
+        harm: { $ref: "#/components/schemas/MapHarm" }
         response: { enum: [pages, sometimes, warns, silent] }
         responseText: { type: string }
         runs: { type: integer }
@@ -5866,7 +5902,7 @@ components:
         pagesAtOnce: { type: integer, description: The most separate pages within five minutes. }
         namesComponent: { type: boolean, description: Whether a page names the failing component. }
         risk: { type: [string, "null"], description: Damage that requests do not show. }
-        findings: { type: array, items: { enum: [gap, unnoticed-risk, page-without-harm, many-pages, goes-quiet] } }
+        findings: { type: array, items: { enum: [gap, conditional, unnoticed-risk, page-without-harm, many-pages, goes-quiet] } }
         alike: { type: array, description: "The faults of equivalent components, which did not run.", items: { type: string } }
         alerts:
           type: array
@@ -5881,15 +5917,24 @@ components:
               assumed: { type: boolean, description: Whether it rests on an assumed binding. }
               quietAfterSeconds: { type: number, description: When it resolved although the harm continued. }
         advice: { type: string, description: What to change if one of your alerts already fires for it. It then has no `catcher`. }
-        catcher:
-          type: object
-          description: A rule that fires for it and on no routine event; harmless conditions are not tried.
-          required: [alert, expr, for, missingMetric]
-          properties:
-            alert: { type: string }
-            expr: { type: string }
-            for: { type: string }
-            missingMetric: { type: [string, "null"], description: A metric that the system would have to export. }
+        catcher: { $ref: "#/components/schemas/MapCatcher" }
+        condition: { type: string, description: How its result depends on assumed settings; omitted if it does not. }
+        alternatives:
+          type: array
+          description: Its reruns with other values of the assumed settings on its path.
+          items:
+            type: object
+            required: [set, text, response, responseText, runs, simulatedSeconds, harm]
+            properties:
+              set: { type: array, items: { type: string } }
+              text: { type: string }
+              response: { enum: [pages, sometimes, warns, silent] }
+              responseText: { type: string }
+              runs: { type: integer }
+              simulatedSeconds: { type: integer }
+              harm: { $ref: "#/components/schemas/MapHarm" }
+              advice: { type: string }
+              catcher: { $ref: "#/components/schemas/MapCatcher" }
         watch: { type: [string, "null"], description: "A command on the command line; a job has `reproductions` instead." }
         drill: { type: [string, "null"], description: A command on the command line; null in a job. }
     TuningReport:

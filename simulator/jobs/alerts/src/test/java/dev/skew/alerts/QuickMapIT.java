@@ -113,6 +113,20 @@ class QuickMapIT {
   }
 
   @Test
+  void messagesThatFailAtRandomAreNotCutShort() throws IOException {
+    site.services(
+        "graph: [{ name: web, endpoints: [{ name: POST /, calls: [mail] }] },"
+            + " { name: mail, messageQueue: { consumer: sender, onFailure: block } }, { name: sender }]",
+        "web",
+        "mail",
+        "sender");
+
+    JsonNode failure = site.failure("app-messages-failing-sender");
+
+    assertThat(failure.get("simulatedSeconds")).isEqualTo(failure.get("seconds"));
+  }
+
+  @Test
   void aQueueThatFillsLateHurtsUsers() throws IOException {
     site.services(
         "graph: [{ name: web, endpoints: [{ name: POST /, calls: [mail] }] },"

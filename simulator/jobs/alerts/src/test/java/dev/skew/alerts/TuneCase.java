@@ -52,6 +52,7 @@ final class TuneCase {
   private Optional<Routing> routing = Optional.empty();
   private @Nullable Model model;
   private List<String> faults = List.of();
+  private List<String> answers = List.of();
   private int seeds = 2;
   private TuneRequest.Effort effort = TuneRequest.Effort.DEFAULT;
   private Map<String, Double> routine = RoutineRates.parse("off");
@@ -109,6 +110,11 @@ final class TuneCase {
 
   TuneCase faults(String... names) {
     faults = List.of(names);
+    return this;
+  }
+
+  TuneCase set(String... texts) {
+    answers = List.of(texts);
     return this;
   }
 
@@ -229,7 +235,8 @@ final class TuneCase {
   private TuneTarget target() {
     if (system.isPresent()) {
       return new TuneTarget.OwnSystem(
-          read(system.get(), ScenarioFile::asSystem),
+          Answers.parse(answers, OptionStyle.FIELDS)
+              .applyTo(read(system.get(), ScenarioFile::asSystem)),
           faults,
           adopts,
           earlier.map(path -> read(path, ScenarioFile::asSystem)));

@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -145,8 +144,8 @@ record MapAnalysis(
     for (SymptomRule each : map.catchers()) {
       Score score = runs.get(symptoms.indexOf(each)).score();
       Set<String> caught =
-          map.gaps().stream()
-              .filter(gap -> gap.catcher().equals(Optional.of(each)))
+          map.where(Failure::mayBeGap).stream()
+              .filter(gap -> gap.catchers().contains(each))
               .map(Failure::name)
               .collect(Collectors.toSet());
       if (each.missingMetric().isEmpty() && !caught.isEmpty()) {

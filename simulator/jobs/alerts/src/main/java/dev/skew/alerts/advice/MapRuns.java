@@ -11,6 +11,8 @@ import dev.skew.alerts.trial.RuleRuns;
 import dev.skew.alerts.trial.TrialOutcome;
 import dev.skew.alerts.trial.TrialRunner;
 import dev.skew.alerts.trial.TuningTrial;
+import dev.skew.alerts.trial.Variant;
+import dev.skew.rehearse.assume.SettingValue;
 import dev.skew.rehearse.tune.ApplicableFault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,6 +39,8 @@ final class MapRuns {
   private final boolean runsAll;
 
   private final MapMethod method;
+  private final SystemVariants variants;
+  private final long firstSeed;
 
   /** The trials that have not been handed out. */
   private final List<TuningTrial> remaining;
@@ -67,6 +72,8 @@ final class MapRuns {
   MapRuns(TuningPlan plan, Tuning.Seeds seeds, List<TuningTrial> trials, TrialRunner runner) {
     this.planner = plan.systemPlanner().orElseThrow();
     this.order = new RunOrder(planner, plan.faults().toList());
+    this.variants = new SystemVariants(planner.builder());
+    this.firstSeed = seeds.first();
     this.runsAll = !plan.named().isEmpty();
     this.remaining = new ArrayList<>(trials);
 
@@ -148,8 +155,16 @@ final class MapRuns {
     method.prepare();
   }
 
+  /** The first run of a fault comes with its reruns under other settings. */
   TrialOutcome run(TuningTrial trial) {
-    return method.run(trial, idle);
+    TrialOutcome outcome = method.run(trial, idle);
+    return trial.fault().isPresent() && trial.seed() == firstSeed
+        ? outcome.with(new FaultReruns(planner, variants, method, idle, trial, outcome).run())
+        : outcome;
+  }
+
+  Optional<Variant> variantWith(List<SettingValue> values) {
+    return variants.with(values);
   }
 
   /**
@@ -180,24 +195,16 @@ final class MapRuns {
     }
   }
 
-  /**
-   * Records the result of a fault. A further seed can make it a gap, but never closes one. It is
-   * read without assumed bindings and suggested rules, which are known only at the end and do not
-   * decide whether the fault is a gap.
-   */
+  /** Records the result of a fault. A further seed can make it a gap, but never closes one. */
   private void settle(List<FaultRun> own, List<TrialOutcome> outcomes) {
     String name = own.get(0).name();
     settled.put(name, own);
-    List<String> rules = planner.rules().current().names();
     FailureReader reader =
-        new FailureReader(
+        FailureReader.provisional(
             planner.components(),
             outcomes,
             RuleRuns.TUNED,
             planner.rules().current(),
-            rules,
-            Set.of(),
-            List.of(),
             planner.rules().presumed());
     FaultResult result = reader.read(planner.faults().named(name), own, List.of());
     if (result.outcome() == FaultResult.Outcome.GAP) {

@@ -54,6 +54,16 @@ record SystemScenarios(Scenario system, String sections, SystemTiming timing) {
     return Experiment.byEntry(runnable(planned, timeline));
   }
 
+  /** The scenario that some sections describe, without faults. */
+  Scenario read(String otherSections) {
+    PlanTiming phases =
+        new PlanTiming(
+            0, timing.warmUpMillis(), PlanTiming.MIN_FAULT_MILLIS, PlanTiming.RECOVERY_MILLIS);
+    return new PlannedScenario(
+            system.name(), system.model(), otherSections, phases, List.of(), Map.of(), "")
+        .read();
+  }
+
   private PlannedScenario plan(List<ApplicableFault> faults, Map<String, Long> millisByFault) {
     check(!faults.isEmpty(), "a planned scenario of %s needs a fault", system.name());
     long historyMillis = Math.max(system.history().toMillis(), timing.historyMillis());

@@ -340,7 +340,12 @@ public final class Tuner {
 
   /** Does a run for the same tuning in another process; see {@link RemoteRuns}. Thread-safe. */
   public Optional<byte[]> runFor(byte[] order) {
-    return TrialOrder.read(order, filled.experiments(), events).flatMap(runner::runFor);
+    return TrialOrder.read(
+            order,
+            filled.experiments(),
+            events,
+            values -> map.flatMap(each -> each.variantWith(values)))
+        .flatMap(runner::runFor);
   }
 
   /** Outcomes must be added in the order of their batch. */

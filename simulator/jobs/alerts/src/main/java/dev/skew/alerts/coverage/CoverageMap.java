@@ -4,6 +4,7 @@ import dev.skew.alerts.coverage.FaultResult.Outcome;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.meter.RequestCounts;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,10 +42,13 @@ public record CoverageMap(
     EXHAUSTIVE
   }
 
+  private static final Set<Outcome> HARMFUL =
+      EnumSet.of(Outcome.GAP, Outcome.CONDITIONAL, Outcome.PAGES);
+
   private static final Comparator<Failure> WORST_FIRST =
-      Comparator.comparing((Failure each) -> each.harm().level())
-          .thenComparing(each -> Math.round(100 * each.harm().share()))
-          .thenComparing(each -> !each.harm().isMostlySlow())
+      Comparator.comparing((Failure each) -> each.harmAtStake().level())
+          .thenComparing(each -> Math.round(100 * each.harmAtStake().share()))
+          .thenComparing(each -> !each.harmAtStake().isMostlySlow())
           .thenComparing(each -> each.fault().fault().size())
           .reversed();
 
@@ -85,12 +89,11 @@ public record CoverageMap(
   }
 
   /**
-   * The failures that page or are gaps, including those of equivalent components, the worst first.
+   * The failures that page, are gaps or are conditional, including those of equivalent components,
+   * the worst first.
    */
   public List<Failure> harmful() {
-    return failuresOf(
-        results.stream()
-            .filter(each -> each.outcome() == Outcome.GAP || each.outcome() == Outcome.PAGES));
+    return failuresOf(results.stream().filter(each -> HARMFUL.contains(each.outcome())));
   }
 
   /** The failures of some results, from the most harmful to the least. */
@@ -109,7 +112,7 @@ public record CoverageMap(
 
   /** The rules that would catch the gaps and the unnoticed risks. */
   public List<SymptomRule> catchers() {
-    return failures().stream().flatMap(each -> each.catcher().stream()).distinct().toList();
+    return failures().stream().flatMap(each -> each.catchers().stream()).distinct().toList();
   }
 
   /**

@@ -3,9 +3,11 @@ package dev.skew.alerts.coverage;
 import dev.skew.kernel.Checks;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.tune.ApplicableFault;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * One fault of one component: how it hurts users, and what it alerts.
@@ -19,6 +21,7 @@ import java.util.OptionalLong;
  * @param catcher a rule that fires for it and on no routine event; empty if it always pages
  * @param ownAlert an alert of the team that already fires for it, and that a further rule would
  *     only duplicate
+ * @param variations the same under the alternatives to the assumed settings on its path
  */
 public record Failure(
     ApplicableFault fault,
@@ -31,12 +34,20 @@ public record Failure(
     int burst,
     List<ApplicableFault> alike,
     Optional<SymptomRule> catcher,
-    Optional<String> ownAlert) {
+    Optional<String> ownAlert,
+    List<Variation> variations) {
   /** From this many pages at once, on-call must sort them before working on the failure. */
   private static final int MANY_PAGES = 4;
 
   /** A drill tolerates this share of failed requests. */
   private static final double MIN_DRILL_SHARE = 0.06;
+
+  /** What a failure leaves to be done under one set of settings, from the worst to the best. */
+  public enum Standing {
+    UNPAGED,
+    UNNOTICED,
+    FINE
+  }
 
   /** The strongest response, from the best to the worst. */
   public enum Response implements Keyword {
@@ -95,7 +106,24 @@ public record Failure(
         burst,
         List.of(),
         catcher,
-        ownAlert);
+        ownAlert,
+        variations);
+  }
+
+  Failure with(List<ApplicableFault> equivalents, List<Variation> others) {
+    return new Failure(
+        fault,
+        harm,
+        millis,
+        simulatedMillis,
+        runs,
+        pagedRuns,
+        alerts,
+        burst,
+        equivalents,
+        catcher,
+        ownAlert,
+        others);
   }
 
   Failure withCatcher(Optional<SymptomRule> rule) {
@@ -110,7 +138,8 @@ public record Failure(
         burst,
         alike,
         rule,
-        Optional.empty());
+        Optional.empty(),
+        variations);
   }
 
   Failure withOwnAlert(String name) {
@@ -125,7 +154,8 @@ public record Failure(
         burst,
         alike,
         Optional.empty(),
-        Optional.of(name));
+        Optional.of(name),
+        variations);
   }
 
   public Response response() {
@@ -144,9 +174,74 @@ public record Failure(
     return hurts() ? Optional.empty() : fault.risk();
   }
 
-  /** Whether it hurts users, and cannot be relied on to page. */
-  public boolean isGap() {
+  /** Whether it hurts users under the assumed settings, and cannot be relied on to page. */
+  public boolean isUnpaged() {
     return hurts() && response() != Response.PAGES;
+  }
+
+  /** Whether it is unpaged under all alternatives too. */
+  public boolean isGap() {
+    return isUnpaged() && !isConditional();
+  }
+
+  /** Whether an assumed setting decides if it is a gap. */
+  public boolean isConditional() {
+    return flips().stream().anyMatch(each -> each.failure().isUnpaged() != isUnpaged());
+  }
+
+  /** Whether it is a gap or conditional. */
+  public boolean mayBeGap() {
+    return cases().anyMatch(Failure::isUnpaged);
+  }
+
+  public Standing standing() {
+    if (isUnpaged()) {
+      return Standing.UNPAGED;
+    }
+    return isUnnoticedRisk() ? Standing.UNNOTICED : Standing.FINE;
+  }
+
+  /**
+   * The variations with another standing, without those that only add to one with the same effect.
+   */
+  public List<Variation> flips() {
+    List<Variation> all = variations.stream().filter(each -> differsFrom(each.failure())).toList();
+    return all.stream()
+        .filter(
+            each ->
+                all.stream()
+                    .noneMatch(
+                        other ->
+                            each.buildsOn(other)
+                                && each.failure().standing() == other.failure().standing()))
+        .toList();
+  }
+
+  /** A fault that pages in some runs can page in the next ones by chance. */
+  private boolean differsFrom(Failure other) {
+    boolean mayBeChance = isUnpaged() && pagedRuns > 0 && other.hurts();
+    return other.standing() != standing() && !mayBeChance;
+  }
+
+  /** Itself, and the failures of its variations. */
+  public Stream<Failure> cases() {
+    return Stream.concat(Stream.of(this), variations.stream().map(Variation::failure));
+  }
+
+  /** For a conditional failure, its greatest harm without a page; otherwise its own harm. */
+  public Harm harmAtStake() {
+    return isConditional()
+        ? cases()
+            .filter(Failure::isUnpaged)
+            .map(Failure::harm)
+            .max(Comparator.comparingDouble(Harm::share))
+            .orElseThrow()
+        : harm;
+  }
+
+  /** The suggested rules that together catch it under every alternative, as far as any does. */
+  public List<SymptomRule> catchers() {
+    return cases().flatMap(each -> each.catcher.stream()).distinct().toList();
   }
 
   /** Whether it does other damage, and notifies nobody. */
@@ -156,11 +251,13 @@ public record Failure(
 
   /** Whether the team should add a rule for it. */
   public boolean needsRule() {
-    return isGap() || isUnnoticedRisk();
+    return cases().anyMatch(each -> each.standing() != Standing.FINE);
   }
 
   public boolean pagesWithoutHarm() {
-    return pagedRuns > 0 && harm.level() == Harm.Level.NONE && risk().isEmpty();
+    return pagedRuns > 0
+        && cases().allMatch(each -> each.harm.level() == Harm.Level.NONE)
+        && risk().isEmpty();
   }
 
   public boolean sendsManyPages() {

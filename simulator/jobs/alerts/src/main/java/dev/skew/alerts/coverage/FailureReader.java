@@ -47,6 +47,20 @@ public record FailureReader(
     }
   }
 
+  /**
+   * A reader without assumed bindings and suggested rules, which are known only at the end of a
+   * tuning and do not decide whether a fault is a gap.
+   */
+  public static FailureReader provisional(
+      Components components,
+      List<TrialOutcome> outcomes,
+      int ruleSet,
+      RuleSet team,
+      PresumedPages presumed) {
+    return new FailureReader(
+        components, outcomes, ruleSet, team, team.names(), Set.of(), List.of(), presumed);
+  }
+
   /** The requests of a run without a fault; none if the tuning stopped before that. */
   public RequestCounts.Count healthy() {
     return outcomes.stream()
@@ -83,34 +97,70 @@ public record FailureReader(
             fault, FaultResult.Reason.NO_REQUESTS, Optional.of(failure), Optional.empty());
   }
 
+  /**
+   * The failure under the assumed settings and their alternatives, each with the remedy that it
+   * needs.
+   */
   private Failure failure(ApplicableFault fault, List<FaultRun> runs, List<ApplicableFault> alike) {
-    Map<TrialOutcome.Key, TrialOutcome> idle = TrialOutcome.idleRuns(outcomes);
-    List<CausedAlerts> caused =
-        runs.stream()
-            .map(run -> new CausedAlerts(run, run.caused(ruleSet, run.idleAmong(idle))))
+    List<TrialOutcome.Rerun> reruns =
+        runs.stream().flatMap(run -> run.outcome().reruns().stream()).toList();
+    List<List<FaultRun>> cases =
+        Stream.concat(Stream.of(runs), reruns.stream().map(this::runsOf)).toList();
+    Catchers catchers =
+        new Catchers(
+            symptoms,
+            quietSymptoms(),
+            cases.stream()
+                .filter(each -> observed(fault, each).standing() != Failure.Standing.FINE)
+                .toList());
+    Failure own = withRemedy(fault, runs, catchers);
+    List<Variation> variations =
+        reruns.stream()
+            .map(each -> new Variation(each.changes(), withRemedy(fault, runsOf(each), catchers)))
             .toList();
+    return own.with(alike, variations);
+  }
+
+  private List<FaultRun> runsOf(TrialOutcome.Rerun rerun) {
+    return rerun.outcomes().stream().map(each -> new FaultRun(each, presumed)).toList();
+  }
+
+  private List<CausedAlerts> causedIn(List<FaultRun> runs) {
+    Map<TrialOutcome.Key, TrialOutcome> idle = TrialOutcome.idleRuns(outcomes);
+    return runs.stream()
+        .map(run -> new CausedAlerts(run, run.caused(ruleSet, run.idleAmong(idle))))
+        .toList();
+  }
+
+  /** What some valid runs of a fault show, without a remedy. */
+  public Failure observed(ApplicableFault fault, List<FaultRun> runs) {
+    List<CausedAlerts> caused = causedIn(runs);
     Harm harm = Harm.ofRuns(runs.stream().map(FaultRun::harm).toList());
     long millis = runs.stream().mapToLong(FaultRun::millis).max().orElseThrow();
     int pagedRuns = (int) caused.stream().filter(CausedAlerts::pages).count();
     int burst = caused.stream().mapToInt(each -> FaultRun.burst(each.alerts())).max().orElse(0);
-    Failure failure =
-        new Failure(
-            fault,
-            harm,
-            millis,
-            runs.stream().mapToLong(FaultRun::simulatedMillis).max().orElseThrow(),
-            runs.size(),
-            pagedRuns,
-            responses(fault, caused),
-            burst,
-            alike,
-            Optional.empty(),
-            Optional.empty());
+    return new Failure(
+        fault,
+        harm,
+        millis,
+        runs.stream().mapToLong(FaultRun::simulatedMillis).max().orElseThrow(),
+        runs.size(),
+        pagedRuns,
+        responses(fault, caused),
+        burst,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of());
+  }
+
+  private Failure withRemedy(ApplicableFault fault, List<FaultRun> runs, Catchers catchers) {
+    Failure failure = observed(fault, runs);
     if (!failure.needsRule()) {
       return failure;
     }
-    Optional<SymptomRule> catcher = catcher(runs);
-    return ownAlert(caused, catcher)
+    Optional<SymptomRule> catcher = catchers.choose(runs);
+    return ownAlert(causedIn(runs), catcher)
         .map(failure::withOwnAlert)
         .orElseGet(() -> failure.withCatcher(catcher));
   }
@@ -200,13 +250,5 @@ public record FailureReader(
   private List<Integer> quietSymptoms() {
     Set<Integer> noisy = firingWithoutFault(RuleRuns.BUILT_IN);
     return IntStream.range(0, symptoms.size()).filter(i -> !noisy.contains(i)).boxed().toList();
-  }
-
-  /** The first quiet rule that fires in every run, and until the fault ends. */
-  private Optional<SymptomRule> catcher(List<FaultRun> runs) {
-    return quietSymptoms().stream()
-        .filter(rule -> runs.stream().allMatch(run -> run.holds(RuleRuns.BUILT_IN, rule)))
-        .findFirst()
-        .map(symptoms::get);
   }
 }

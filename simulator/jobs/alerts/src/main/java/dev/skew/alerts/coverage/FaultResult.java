@@ -20,6 +20,8 @@ public record FaultResult(
   public enum Outcome implements Keyword {
     /** It hurts users, and does not page in every run. */
     GAP,
+    /** An assumed setting decides whether it is a gap. */
+    CONDITIONAL,
     /** It hurts users, and pages in every run. */
     PAGES,
     /** It does no lasting harm to the requests of users. */
@@ -96,6 +98,9 @@ public record FaultResult(
   }
 
   private static Outcome outcomeOf(Failure failure) {
+    if (failure.isConditional()) {
+      return Outcome.CONDITIONAL;
+    }
     if (!failure.hurts()) {
       return Outcome.HARMLESS;
     }

@@ -46,7 +46,7 @@ public record MapChange(Kind kind, Optional<Failure> before, Failure after) {
           earlier.filter(each -> each.outcome() == FaultResult.Outcome.NOT_TESTED).isPresent();
       if (before.isPresent()) {
         kindOf(before.get(), after).ifPresent(kind -> all.add(new MapChange(kind, before, after)));
-      } else if (after.isGap() && !wasUntested) {
+      } else if (after.mayBeGap() && !wasUntested) {
         all.add(new MapChange(Kind.NEW_GAP, before, after));
       }
     }
@@ -57,7 +57,7 @@ public record MapChange(Kind kind, Optional<Failure> before, Failure after) {
   private static Optional<Kind> kindOf(Failure before, Failure after) {
     boolean paged = before.response() == Failure.Response.PAGES;
     boolean pages = after.response() == Failure.Response.PAGES;
-    if (after.isGap() && !before.isGap()) {
+    if ((after.isUnpaged() && !before.isUnpaged()) || (after.mayBeGap() && !before.mayBeGap())) {
       return Optional.of(paged ? Kind.LOSES_PAGE : Kind.NEW_GAP);
     }
     if (before.hurts() && !after.hurts()) {

@@ -26,6 +26,8 @@ public record MapComponent(
   /** From the worst to the best. */
   public enum Finding implements Keyword {
     GAP,
+    /** An assumed setting decides whether it needs a rule. */
+    CONDITIONAL,
     UNNOTICED_RISK,
     PAGE_WITHOUT_HARM,
     /** A fault was not tested, or none ran. */
@@ -47,6 +49,9 @@ public record MapComponent(
     }
 
     public static Finding of(Failure failure, CoverageMap map) {
+      if (!failure.flips().isEmpty()) {
+        return CONDITIONAL;
+      }
       if (failure.hurts()) {
         return failure.isGap() ? GAP : PAGED;
       }
@@ -111,6 +116,7 @@ public record MapComponent(
     long count = count(finding);
     return switch (finding) {
       case GAP -> Sentences.count(count, "gap");
+      case CONDITIONAL -> count + " conditional";
       case UNNOTICED_RISK -> count + " unnoticed";
       case PAGE_WITHOUT_HARM -> Sentences.count(count, "needless page");
       case PAGED -> count + " of " + count + " paged";

@@ -11,11 +11,12 @@ import dev.skew.alerts.report.Requirement.Status;
 import dev.skew.rehearse.meter.Units;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Checks the requirements on a coverage map.
  *
- * @param allowsAssumed whether the page of a rule with an assumed binding counts
+ * @param allowsAssumed whether assumed bindings and settings count as stated
  */
 record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
   RequirementResult evaluate(Requirement requirement) {
@@ -34,7 +35,8 @@ record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
     if (result.isMet()) {
       return qualified(result, withoutResult(requirement, map));
     }
-    Status status = mayBeCovered(gaps, map) ? Status.NOT_TESTED : result.status();
+    Status status =
+        mayBeMet(requirement, gaps, judged.size()) ? Status.NOT_TESTED : result.status();
     return new RequirementResult(
         result.subject(), status, result.measured(), violations(requirement, gaps));
   }
@@ -55,15 +57,15 @@ record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
     return tuning.mapChanges().orElseThrow().stream()
         .filter(change -> change.kind().opensGap())
         .map(MapChange::after)
+        .filter(each -> !each.isConditional() || !isCovered(each))
         .toList();
   }
 
-  private static RequirementResult measure(
-      Requirement requirement, List<Failure> gaps, int judgedCount) {
+  private RequirementResult measure(Requirement requirement, List<Failure> gaps, int judgedCount) {
     double value =
         switch (requirement.measure()) {
           case COVERAGE -> 1 - (double) gaps.size() / judgedCount;
-          case SILENT_HARM -> gaps.stream().mapToDouble(gap -> gap.harm().share()).max().orElse(0);
+          case SILENT_HARM -> gaps.stream().mapToDouble(this::silentShare).max().orElse(0);
           default -> gaps.size();
         };
     String text =
@@ -71,36 +73,47 @@ record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
     return requirement.result("", value, text);
   }
 
-  /** Whether gaps could page in production, through an untested rule or an assumed binding. */
-  private boolean mayBeCovered(List<Failure> gaps, CoverageMap map) {
-    boolean hasUntestedRules = !allowsUntested && !map.untested().isEmpty();
-    return hasUntestedRules || gaps.stream().allMatch(MapGate::pagesOnAssumption);
+  private double silentShare(Failure gap) {
+    return (allowsAssumed ? gap.harm() : gap.harmAtStake()).share();
   }
 
-  /** A failure that always pages counts as a gap only because its rules have assumed bindings. */
-  private static boolean pagesOnAssumption(Failure gap) {
-    return gap.response() == Failure.Response.PAGES;
+  /**
+   * Whether it could hold in production, through an untested rule or if assumptions turn out well.
+   */
+  private boolean mayBeMet(Requirement requirement, List<Failure> gaps, int judgedCount) {
+    boolean hasUntestedRules = !allowsUntested && !tuning.map().orElseThrow().untested().isEmpty();
+    List<Failure> certain = gaps.stream().filter(gap -> doubtAbout(gap).isEmpty()).toList();
+    return hasUntestedRules || measure(requirement, certain, judgedCount).isMet();
+  }
+
+  /** Why a failure that counts as a gap may be none. */
+  private Optional<String> doubtAbout(Failure gap) {
+    if (gap.isConditional() && !allowsAssumed) {
+      return ConditionText.of(gap);
+    }
+    return gap.response() == Failure.Response.PAGES
+        ? Optional.of("pages only on assumed bindings or traffic")
+        : Optional.empty();
   }
 
   /** One line for each gap that counts against a requirement. */
-  private static List<String> violations(Requirement requirement, List<Failure> gaps) {
+  private List<String> violations(Requirement requirement, List<Failure> gaps) {
     List<String> lines = new ArrayList<>();
     for (Failure gap : gaps) {
       boolean isTolerated =
           requirement.measure() == Requirement.Measure.SILENT_HARM
-              && gap.harm().share() <= requirement.bound();
+              && silentShare(gap) <= requirement.bound();
       if (!isTolerated) {
-        String problem =
-            pagesOnAssumption(gap) ? "pages only on assumed bindings or traffic" : "does not page";
-        lines.add(gap.name() + " " + problem);
+        lines.add(gap.name() + " " + doubtAbout(gap).orElse("does not page"));
       }
     }
     return lines;
   }
 
   private boolean isCovered(Failure failure) {
-    return !failure.isGap()
-        && (allowsAssumed || !failure.pages().stream().allMatch(Failure.Alert::isAssumed));
+    return allowsAssumed
+        ? !failure.isUnpaged()
+        : !failure.mayBeGap() && !failure.pages().stream().allMatch(Failure.Alert::isAssumed);
   }
 
   /** The faults that could break a requirement unnoticed, each with the reason. */

@@ -5,10 +5,14 @@ import dev.skew.alerts.coverage.CoverageMap;
 import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.FaultResult;
 import dev.skew.alerts.coverage.MapChange;
+import dev.skew.alerts.coverage.OpenSetting;
 import dev.skew.alerts.coverage.SymptomRule;
+import dev.skew.alerts.coverage.Variation;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.rehearse.assume.Alternative;
+import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.tune.ApplicableFault;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +36,24 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
             map.results().stream().filter(each -> each.ownFailure().isEmpty()).toList(),
             MapJson::skipped)
         .putObjects("faults", map.results(), MapJson::result)
+        .putObjects("questions", OpenSetting.of(map), MapJson::question)
         .put("unplanned", map.unplanned())
         .put("untested", map.untested());
     tuning.mapChanges().ifPresent(all -> json.putObjects("changes", all, MapJson::change));
+  }
+
+  private static void question(JsonObject json, OpenSetting open) {
+    SettingName name = open.assumed().name();
+    json.put("setting", name.text())
+        .put("question", name.question())
+        .put("whereToLook", name.aspect().whereToLook())
+        .put("expected", name.aspect().expected())
+        .put("assumed", open.assumed().value())
+        .putObjects(
+            "answers",
+            open.answers(),
+            (out, each) -> out.put("set", each.text()).put("text", each.clause()))
+        .put("faults", open.failures().stream().map(Failure::name).toList());
   }
 
   private static void change(JsonObject json, MapChange change) {
@@ -95,6 +114,23 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
         .putObjects("alerts", failure.alerts(), MapJson::alert)
         .put("watch", commands.map(each -> each.watch(failure.name())).orElse(null))
         .put("drill", commands.flatMap(each -> each.drill(failure)).orElse(null));
+    ConditionText.of(failure).ifPresent(text -> json.put("condition", text));
+    json.putObjects("alternatives", failure.variations(), MapJson::variation);
+    harmAndRemedy(json, failure);
+  }
+
+  private static void variation(JsonObject json, Variation variation) {
+    Failure failure = variation.failure();
+    json.put("set", variation.changes().stream().map(each -> each.other().text()).toList())
+        .put("text", ConditionText.clauses(variation, Alternative::other, " and "))
+        .put("response", failure.response().label())
+        .put("responseText", MapText.response(failure))
+        .put("runs", failure.runs())
+        .put("simulatedSeconds", failure.simulatedMillis() / 1000);
+    harmAndRemedy(json, failure);
+  }
+
+  private static void harmAndRemedy(JsonObject json, Failure failure) {
     json.putObject("harm")
         .put("level", failure.harm().level().label())
         .put("share", Math.round(failure.harm().share() * 1e4) / 1e4)
@@ -115,7 +151,9 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
     if (failure.isGap()) {
       findings.add("gap");
     }
-    if (failure.isUnnoticedRisk()) {
+    if (!failure.flips().isEmpty()) {
+      findings.add("conditional");
+    } else if (failure.isUnnoticedRisk()) {
       findings.add("unnoticed-risk");
     }
     if (map.pagesNeedlessly(failure)) {

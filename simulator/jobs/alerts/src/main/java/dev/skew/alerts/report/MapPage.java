@@ -163,6 +163,7 @@ final class MapPage {
   private static String shape(Finding finding) {
     return switch (finding) {
       case GAP -> "■";
+      case CONDITIONAL -> "?";
       case UNNOTICED_RISK -> "◆";
       case PAGE_WITHOUT_HARM -> "▲";
       case PAGED -> "●";
@@ -195,8 +196,9 @@ final class MapPage {
   private static String response(Failure failure) {
     List<String> laterPages =
         failure.pages().stream().skip(1).map(Failure.Alert::rule).distinct().toList();
-    return MapText.response(failure)
-        + (laterPages.isEmpty() ? "" : "; also " + MapText.listing(laterPages));
+    return MapText.responseAsAssumed(failure)
+        + (laterPages.isEmpty() ? "" : "; also " + MapText.listing(laterPages))
+        + ConditionText.remark(failure);
   }
 
   private static String namesComponent(Failure failure) {
@@ -211,11 +213,11 @@ final class MapPage {
     List<Step> steps = new ArrayList<>();
     String noRule =
         map.isPartial() ? "A partial map suggests no rules." : "No suggested rule fires for it.";
-    steps.add(
-        failure
-            .catcher()
-            .map(MapPage::catchWith)
-            .orElse(new Step(MapText.advice(failure).orElse(noRule), "")));
+    failure.catchers().forEach(each -> steps.add(catchWith(each)));
+    MapText.advice(failure).ifPresent(advice -> steps.add(new Step(advice, "")));
+    if (steps.isEmpty()) {
+      steps.add(new Step(noRule, ""));
+    }
     if (commands.isPresent()) {
       steps.add(new Step("Watch:", commands.get().watch(failure.name())));
       commands.get().drill(failure).ifPresent(command -> steps.add(new Step("Drill:", command)));

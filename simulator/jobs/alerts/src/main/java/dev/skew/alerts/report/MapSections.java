@@ -5,12 +5,15 @@ import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.FaultResult;
 import dev.skew.alerts.coverage.FaultResult.Outcome;
 import dev.skew.alerts.coverage.MapChange;
+import dev.skew.alerts.coverage.OpenSetting;
 import dev.skew.alerts.coverage.SymptomRule;
+import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.meter.Sentences;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The tables of a coverage map. */
 record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
@@ -19,9 +22,13 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
 
   private static final int MAX_OTHER_ROWS = 5;
 
+  private static final String NO_CATCHER =
+      "-: no suggested rule fires for it. Consider a probe from outside, or a metric of the caller.";
+
   /** The sections that come before the verdicts. */
   List<TuneSection> findings() {
-    return List.of(changes(), gaps(), risks(), noise(), bursts(), quiet());
+    return List.of(
+        changes(), gaps(), conditional(), questions(), risks(), noise(), bursts(), quiet());
   }
 
   private TuneSection changes() {
@@ -54,7 +61,10 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
           MapText.harm(each.harm()),
           each.name(),
           MapText.catcher(each),
-          description(each) + (each.alerts().isEmpty() ? "" : "; " + MapText.response(each)));
+          description(each)
+              + (each.alerts().isEmpty()
+                  ? ConditionText.remark(each)
+                  : "; " + MapText.response(each)));
     }
     cut(section, MAX_ROWS);
     addCatchers(section, gaps, List.of());
@@ -69,13 +79,70 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
     if (!unscraped.isEmpty()) {
       section.addParagraph("Prometheus does not scrape %s.".formatted(MapText.listing(unscraped)));
     }
-    if (!map.isPartial()
-        && gaps.stream().anyMatch(each -> each.catcher().isEmpty() && each.ownAlert().isEmpty())) {
-      section.addParagraph(
-          "-: no suggested rule fires for it. Consider a probe from outside, or a metric of the caller.");
+    if (!map.isPartial() && gaps.stream().anyMatch(MapSections::lacksRemedy)) {
+      section.addParagraph(NO_CATCHER);
     }
     if (!gaps.isEmpty()) {
       report.commands().ifPresent(commands -> addCommands(section, gaps, commands));
+    }
+    return section;
+  }
+
+  private static boolean lacksRemedy(Failure failure) {
+    return failure
+        .cases()
+        .anyMatch(
+            each -> each.isUnpaged() && each.catcher().isEmpty() && each.ownAlert().isEmpty());
+  }
+
+  private TuneSection conditional() {
+    TuneSection section =
+        TuneSection.of(
+            "Failures that depend on an assumption", "requests", "fault", "caught by", "result");
+    List<Failure> failures = map.where(each -> !each.flips().isEmpty());
+    for (Failure each : failures) {
+      section.row(
+          MapText.harm(each.harmAtStake()),
+          each.name(),
+          MapText.catcher(each),
+          ConditionText.of(each).orElseThrow());
+    }
+    addCatchers(cut(section, MAX_ROWS), failures, map.gaps());
+    if (!map.isPartial()
+        && failures.stream().anyMatch(MapSections::lacksRemedy)
+        && map.gaps().stream().noneMatch(MapSections::lacksRemedy)) {
+      section.addParagraph(NO_CATCHER);
+    }
+    return section;
+  }
+
+  private TuneSection questions() {
+    TuneSection section = TuneSection.of("Questions that decide them");
+    List<OpenSetting> all = OpenSetting.of(map);
+    int shown = isDetailed ? all.size() : Math.min(all.size(), MAX_OTHER_ROWS);
+    for (int i = 0; i < shown; i++) {
+      OpenSetting open = all.get(i);
+      SettingName name = open.assumed().name();
+      section.row(
+          (i + 1) + ".",
+          "%s It decides %s."
+              .formatted(name.question(), Sentences.count(open.failures().size(), "result")));
+      section.row("", "Look at " + name.aspect().whereToLook() + ".");
+      section.row(
+          "",
+          "--set %s (assumed), or %s"
+              .formatted(
+                  open.assumed().text(),
+                  open.others().stream()
+                      .map(each -> "--set " + each.text())
+                      .collect(Collectors.joining(", or "))));
+    }
+    if (shown < all.size()) {
+      section.addParagraph("And %,d more; see --details.".formatted(all.size() - shown));
+    }
+    if (shown > 0) {
+      section.addParagraph(
+          "Repeat the command with your answers. In a project, skew init --set writes them into the scenario.");
     }
     return section;
   }
@@ -92,8 +159,10 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
   /** Prints the rules that would catch some failures, except those that an earlier table has. */
   private static void addCatchers(
       TuneSection section, List<Failure> failures, List<Failure> earlier) {
+    List<String> advised = earlier.stream().flatMap(each -> MapText.advice(each).stream()).toList();
     failures.stream()
         .flatMap(each -> MapText.advice(each).stream())
+        .filter(advice -> !advised.contains(advice))
         .distinct()
         .forEach(section::addParagraph);
     List<SymptomRule> printed = catchersOf(earlier);
@@ -110,20 +179,23 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
   }
 
   private static List<SymptomRule> catchersOf(List<Failure> failures) {
-    return failures.stream().flatMap(failure -> failure.catcher().stream()).distinct().toList();
+    return failures.stream().flatMap(failure -> failure.catchers().stream()).distinct().toList();
   }
 
   private TuneSection risks() {
     TuneSection section =
         TuneSection.of("Other damage that notifies nobody", "fault", "caught by", "what happens");
-    List<Failure> risks = map.where(Failure::isUnnoticedRisk);
+    List<Failure> risks = map.where(each -> each.isUnnoticedRisk() && each.flips().isEmpty());
     risks.forEach(
         each ->
             section.row(
                 each.name(),
                 MapText.catcher(each),
                 description(each) + ", so " + each.risk().orElseThrow()));
-    addCatchers(cut(section, MAX_OTHER_ROWS), risks, map.gaps());
+    addCatchers(
+        cut(section, MAX_OTHER_ROWS),
+        risks,
+        map.where(each -> each.isGap() || !each.flips().isEmpty()));
     if (!risks.isEmpty() && !report.untested().isEmpty()) {
       section.addParagraph("Rules that were not tested might notice some of it.");
     }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The wording of a coverage map, which all formats share. */
 public final class MapText {
@@ -33,6 +34,16 @@ public final class MapText {
     if (!map.gaps().isEmpty() && !map.untested().isEmpty()) {
       lines.add(
           "Alerts that were not tested may page for them: %s.".formatted(listing(map.untested())));
+    }
+    int conditional = map.results(Outcome.CONDITIONAL).size();
+    if (conditional > 0) {
+      lines.add(
+          "%s on settings that Skew only assumes; answer its questions to decide %s."
+              .formatted(
+                  conditional == 1
+                      ? "1 failure may be a gap, depending"
+                      : "%,d failures may be gaps, depending".formatted(conditional),
+                  conditional == 1 ? "it" : "them"));
     }
     lines.add(tally(map));
     List<String> guessed =
@@ -80,6 +91,10 @@ public final class MapText {
     String all =
         Sentences.count(hurting, failure)
             + (hurting == 1 ? " that hurts users" : " that hurt users");
+    int paged = map.results(Outcome.PAGES).size();
+    if (gaps == 0 && paged < hurting) {
+      return "%,d of %s %s known to page.".formatted(paged, all, paged == 1 ? "is" : "are");
+    }
     if (gaps == 0) {
       return hurting == 1
           ? "The only " + failure + " that hurts users pages."
@@ -108,7 +123,8 @@ public final class MapText {
             switch (outcome) {
               case GAP -> Sentences.count(count, "gap");
               case PAGES -> "%,d paged".formatted(count);
-              case HARMLESS, NOT_TESTED, SKIPPED -> "%,d %s".formatted(count, outcome(outcome));
+              case CONDITIONAL, HARMLESS, NOT_TESTED, SKIPPED ->
+                  "%,d %s".formatted(count, outcome(outcome));
             });
       }
     }
@@ -179,8 +195,12 @@ public final class MapText {
         + (failure.alike().isEmpty() ? "" : " (and " + failure.alike().size() + " alike)");
   }
 
-  /** What on-call learns first. */
+  /** What on-call learns first, and any assumption that decides it. */
   static String response(Failure failure) {
+    return responseAsAssumed(failure) + ConditionText.remark(failure);
+  }
+
+  static String responseAsAssumed(Failure failure) {
     Optional<Failure.Alert> first =
         failure.alerts().stream()
             .min(
@@ -210,6 +230,15 @@ public final class MapText {
 
   static String catcher(Failure failure) {
     return failure
+        .cases()
+        .filter(each -> each.standing() != Failure.Standing.FINE)
+        .map(MapText::catcherAsAssumed)
+        .distinct()
+        .collect(Collectors.joining(" + "));
+  }
+
+  private static String catcherAsAssumed(Failure failure) {
+    return failure
         .catcher()
         .map(each -> each.rule().name())
         .or(() -> failure.ownAlert().map(name -> "your " + name))
@@ -219,12 +248,14 @@ public final class MapText {
   /** What to do instead of adding a rule, if one of the team's alerts already fires. */
   static Optional<String> advice(Failure failure) {
     return failure
-        .ownAlert()
+        .cases()
+        .flatMap(each -> each.ownAlert().stream())
+        .findFirst()
         .map(
             name ->
                 name
                     + " already fires. Add no rule, but make it reach "
-                    + (failure.isGap() ? "a pager." : "someone."));
+                    + (failure.mayBeGap() ? "a pager." : "someone."));
   }
 
   /** The name of a suggested rule, with a caveat if the team may lack its metric. */

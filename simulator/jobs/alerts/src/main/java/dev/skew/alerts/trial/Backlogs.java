@@ -64,8 +64,12 @@ final class Backlogs implements Onlooker {
     }
   }
 
-  /** The servers on machines and in pods. */
   List<NodeHandle> servers() {
+    return serversOf(cluster);
+  }
+
+  /** The servers on machines and in pods. */
+  static List<NodeHandle> serversOf(Cluster cluster) {
     List<NodeHandle> servers = new ArrayList<>(cluster.guests().servers());
     cluster.hosts().forEach(host -> servers.add(host.handle()));
     return servers;

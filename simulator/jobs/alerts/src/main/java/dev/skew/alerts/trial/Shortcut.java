@@ -72,6 +72,7 @@ public record Shortcut(long skippedMillis, long delayMillis, Optional<EarlyEnd> 
             whole.assumptions());
     Optional<TuningTrial.Event> event =
         trial.event().map(each -> each.startingAt(each.fromMillis() - skippedMillis));
-    return new TuningTrial(part, trial.seed(), trial.isHeldOut(), trial.fault(), event);
+    return new TuningTrial(part, trial.seed(), trial.isHeldOut(), trial.fault(), event)
+        .withVariant(trial.variant());
   }
 }

@@ -22,7 +22,8 @@ record SimulatedRun(
     List<FaultWindow> faultWindows,
     Optional<String> defect,
     RequestCounts requests,
-    List<UnresolvedLimit> unresolved) {
+    List<UnresolvedLimit> unresolved,
+    Strains strains) {
 
   /** The resolution at which requests are counted. */
   static final long PERIOD_MILLIS = 10_000;
@@ -42,7 +43,8 @@ record SimulatedRun(
             in.list(() -> new FaultWindow(in.number(), in.number(), in.number())),
             in.optional(in::text),
             new RequestCounts(PERIOD_MILLIS),
-            in.list(() -> new UnresolvedLimit(in.text(), in.number(), in.number())));
+            in.list(() -> new UnresolvedLimit(in.text(), in.number(), in.number())),
+            Strains.read(in));
     for (long at = 0; at <= run.millis(); at += PERIOD_MILLIS) {
       run.requests.add(at, new RequestCounts.Count(in.number(), in.number(), in.number()));
     }
@@ -63,6 +65,7 @@ record SimulatedRun(
     out.list(
         unresolved,
         each -> out.text(each.resource()).number(each.firstNanos()).number(each.lastNanos()));
+    strains.write(out);
     for (long at = 0; at <= millis(); at += PERIOD_MILLIS) {
       RequestCounts.Count count = requests.between(at, at + PERIOD_MILLIS);
       out.number(count.total()).number(count.failed()).number(count.slow());

@@ -35,6 +35,7 @@ final class TrialListener implements RunListener {
   private final Map<String, Long> clearedNanos = new HashMap<>();
   private final RequestCounts requests = new RequestCounts(SimulatedRun.PERIOD_MILLIS);
   private @Nullable HealthSampler signs;
+  private @Nullable StrainSampler strains;
   private Sampling sampling = Sampling.NONE;
   private long recoveryFromNanos;
 
@@ -51,6 +52,10 @@ final class TrialListener implements RunListener {
 
   RequestCounts requests() {
     return requests;
+  }
+
+  Strains strains() {
+    return strains == null ? Strains.NONE : strains.result();
   }
 
   List<UnresolvedLimit> unresolvedLimits() {
@@ -80,6 +85,8 @@ final class TrialListener implements RunListener {
     cluster.observeCompletions(requests::onCompleted);
     if (trial.fault().isPresent()) {
       truth.onlookers(cluster).forEach(each -> all.add(new Delayed(each, recoveryFromNanos)));
+      strains = new StrainSampler(cluster);
+      all.add(strains);
     } else if (trial.event().isPresent()) {
       signs = HealthSampler.of(cluster); // counts responses without being polled
     }

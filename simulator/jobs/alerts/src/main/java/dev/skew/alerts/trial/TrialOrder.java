@@ -1,5 +1,6 @@
 package dev.skew.alerts.trial;
 
+import dev.skew.rehearse.assume.SettingValue;
 import dev.skew.rehearse.monitor.Packed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Asks another process for a run. That process has the same experiments, so the order holds only
@@ -31,12 +33,20 @@ public record TrialOrder(TuningTrial trial, String digest) {
     out.optional(trial.fault(), each -> out.text(each.label()));
     out.optional(trial.event(), each -> writeEvent(each, out));
     out.optional(trial.shortcut(), each -> writeShortcut(each, out));
+    out.optional(trial.variant(), each -> out.list(each.values(), value -> out.text(value.text())));
     return out.toBytes();
   }
 
-  /** Empty if none of the experiments can have the trial. */
+  /**
+   * Empty if none of the experiments can have the trial.
+   *
+   * @param variants gives the system with some values, if it has those settings
+   */
   public static Optional<TrialOrder> read(
-      byte[] bytes, List<Experiment> experiments, List<AimedEvent> events) {
+      byte[] bytes,
+      List<Experiment> experiments,
+      List<AimedEvent> events,
+      Function<List<SettingValue>, Optional<Variant>> variants) {
     Packed.In in = new Packed.In(bytes);
     String digest = in.text();
     String name = in.text();
@@ -45,6 +55,7 @@ public record TrialOrder(TuningTrial trial, String digest) {
         .filter(each -> each.scenario().name().equals(name))
         .findFirst()
         .flatMap(each -> readTrial(in, each, own))
+        .map(trial -> trial.withVariant(readValues(in).flatMap(variants)))
         .map(trial -> new TrialOrder(trial, digest));
   }
 
@@ -67,7 +78,12 @@ public record TrialOrder(TuningTrial trial, String digest) {
             in.flag(),
             in.optional(in::text).flatMap(label -> faultOf(experiment, label)),
             in.optional(() -> readEvent(in, events)),
-            in.optional(() -> readShortcut(in))));
+            in.optional(() -> readShortcut(in)),
+            Optional.empty()));
+  }
+
+  private static Optional<List<SettingValue>> readValues(Packed.In in) {
+    return in.optional(() -> in.list(() -> SettingValue.parse(in.text())));
   }
 
   private static Optional<NamedFault> faultOf(Experiment experiment, String label) {

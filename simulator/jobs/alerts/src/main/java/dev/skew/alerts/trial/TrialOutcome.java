@@ -1,6 +1,7 @@
 package dev.skew.alerts.trial;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.assume.Alternative;
 import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.tune.CatalogEvent;
 import dev.skew.world.sampling.UnresolvedLimit;
@@ -21,6 +22,8 @@ import java.util.function.LongUnaryOperator;
  * @param defect why a routine run is not evidence of normal operation
  * @param unresolved the limits near which only a sample of the requests was simulated
  * @param simulatedUntilMillis its duration, or the time from which a steady state was computed
+ * @param strains what its fault did to the services
+ * @param reruns the same fault under the alternatives to assumed settings
  */
 public record TrialOutcome(
     Optional<TuningTrial> trial,
@@ -31,7 +34,18 @@ public record TrialOutcome(
     Optional<String> defect,
     RequestCounts requests,
     List<UnresolvedLimit> unresolved,
-    long simulatedUntilMillis) {
+    long simulatedUntilMillis,
+    Strains strains,
+    List<Rerun> reruns) {
+
+  /**
+   * The runs of a fault with other settings.
+   *
+   * @param changes those that had an effect
+   * @param outcomes one for each seed that ran
+   */
+  public record Rerun(List<Alternative> changes, List<TrialOutcome> outcomes) {}
+
   /** An outcome without the requests of users. */
   public TrialOutcome(
       Optional<TuningTrial> trial,
@@ -49,7 +63,24 @@ public record TrialOutcome(
         defect,
         new RequestCounts(1),
         List.of(),
-        durationMillis);
+        durationMillis,
+        Strains.NONE,
+        List.of());
+  }
+
+  public TrialOutcome with(List<Rerun> others) {
+    return new TrialOutcome(
+        trial,
+        durationMillis,
+        isComplete,
+        faultWindows,
+        results,
+        defect,
+        requests,
+        unresolved,
+        simulatedUntilMillis,
+        strains,
+        List.copyOf(others));
   }
 
   /** Without the firings, if its routine event only shows whether rules evaluate. */
@@ -73,7 +104,9 @@ public record TrialOutcome(
         defect,
         requests,
         unresolved,
-        simulatedUntilMillis);
+        simulatedUntilMillis,
+        strains,
+        reruns);
   }
 
   /** Whether its end is computed from a steady state. */

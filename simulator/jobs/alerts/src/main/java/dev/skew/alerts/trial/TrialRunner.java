@@ -103,7 +103,8 @@ public record TrialRunner(
             trial.request(),
             trial.fault().map(NamedFault::kind),
             trial.event().map(each -> List.of(each.fromMillis(), each.missedScrapes())),
-            trial.shortcut())
+            trial.shortcut(),
+            trial.variant())
         .map(RunKey::digest);
   }
 
@@ -229,6 +230,8 @@ public record TrialRunner(
         run.defect(),
         run.requests(),
         run.unresolved(),
-        run.simulatedUntilMillis());
+        run.simulatedUntilMillis(),
+        run.strains(),
+        List.of());
   }
 }

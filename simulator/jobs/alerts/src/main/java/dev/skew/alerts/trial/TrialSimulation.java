@@ -73,7 +73,8 @@ final class TrialSimulation {
 
   private Finished toEnd(SimulationRunner runner) {
     return new Finished(
-        asSimulated(runner.run(part.request(), listener).virtualNanos()), Optional.empty());
+        asSimulated(runner.run(part.simulatedRequest(), listener).virtualNanos()),
+        Optional.empty());
   }
 
   private Finished untilSteady(
@@ -88,7 +89,8 @@ final class TrialSimulation {
             () -> new SteadyTelemetry(monitoring, calibration, recorder.isRead(), jobCycleMillis));
     listener.expectFaultUntil(end.latestMillis());
 
-    long nanos = runner.run(part.request(), new Listeners(List.of(listener, end))).virtualNanos();
+    long nanos =
+        runner.run(part.simulatedRequest(), new Listeners(List.of(listener, end))).virtualNanos();
     if (!end.hasEndedRun()) {
       return new Finished(asSimulated(nanos), Optional.empty());
     }
@@ -110,7 +112,8 @@ final class TrialSimulation {
         listener.faultWindows().stream().map(each -> each.later(skippedMillis)).toList(),
         defect,
         afterWarmUp(listener.requests(), millis),
-        unresolvedLimits());
+        unresolvedLimits(),
+        listener.strains());
   }
 
   /** A recovery cannot be computed, so the series of a fault end with it. */
@@ -128,7 +131,8 @@ final class TrialSimulation {
             .toList(),
         part.event().flatMap(each -> listener.defect(each, nanos)),
         afterWarmUp(end.requestsUntil(untilMillis), untilMillis),
-        unresolvedLimits());
+        unresolvedLimits(),
+        listener.strains());
   }
 
   /**

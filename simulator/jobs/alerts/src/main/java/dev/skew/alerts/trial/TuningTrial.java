@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param scenario with the exact timeline and duration of this run
  * @param isHeldOut whether it validates settings instead of selecting them
  * @param shortcut empty to simulate all of it
+ * @param variant present if other settings replace some of the scenario
  */
 public record TuningTrial(
     Scenario scenario,
@@ -24,7 +25,8 @@ public record TuningTrial(
     boolean isHeldOut,
     Optional<NamedFault> fault,
     Optional<Event> event,
-    Optional<Shortcut> shortcut) {
+    Optional<Shortcut> shortcut,
+    Optional<Variant> variant) {
 
   /** A trial that is simulated from its start to its end. */
   public TuningTrial(
@@ -33,7 +35,7 @@ public record TuningTrial(
       boolean isHeldOut,
       Optional<NamedFault> fault,
       Optional<Event> event) {
-    this(scenario, seed, isHeldOut, fault, event, Optional.empty());
+    this(scenario, seed, isHeldOut, fault, event, Optional.empty(), Optional.empty());
   }
 
   /**
@@ -86,6 +88,11 @@ public record TuningTrial(
     return RunRequest.of(scenario, seed);
   }
 
+  /** What is simulated: the {@link #request} with the settings of any variant. */
+  RunRequest simulatedRequest() {
+    return RunRequest.of(variant.map(each -> each.applyTo(scenario)).orElse(scenario), seed);
+  }
+
   /** A new monitoring system for this run, without rules. */
   public Monitoring monitoring() {
     Monitoring monitoring = new Monitoring(request(), List.of());
@@ -103,11 +110,19 @@ public record TuningTrial(
   }
 
   public TuningTrial with(Optional<Shortcut> other) {
-    return new TuningTrial(scenario, seed, isHeldOut, fault, event, other);
+    return new TuningTrial(scenario, seed, isHeldOut, fault, event, other, variant);
+  }
+
+  public TuningTrial withVariant(Optional<Variant> other) {
+    return new TuningTrial(scenario, seed, isHeldOut, fault, event, shortcut, other);
+  }
+
+  public TuningTrial withSeed(long other) {
+    return new TuningTrial(scenario, other, isHeldOut, fault, event, shortcut, variant);
   }
 
   public TuningTrial withScenario(Scenario other) {
-    return new TuningTrial(other, seed, isHeldOut, fault, event, shortcut);
+    return new TuningTrial(other, seed, isHeldOut, fault, event, shortcut, variant);
   }
 
   public TuningTrial withProfile(MonitoringProfile profile) {

@@ -5,6 +5,7 @@ import dev.skew.alerts.trial.NamedFault;
 import dev.skew.alerts.trial.Outcomes;
 import dev.skew.alerts.trial.RaisedAlert;
 import dev.skew.alerts.trial.RunCache;
+import dev.skew.alerts.trial.Strains;
 import dev.skew.alerts.trial.TrialOutcome;
 import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.kernel.text.BadFileException;
@@ -103,7 +104,9 @@ record PlannedSite(RuleSet rules, TuningPlan plan) {
         Optional.empty(),
         requests,
         List.of(),
-        scenario.duration().toMillis());
+        scenario.duration().toMillis(),
+        Strains.NONE,
+        List.of());
   }
 
   private static TrialOutcome.RuleSetResult pageAt(long millis) {

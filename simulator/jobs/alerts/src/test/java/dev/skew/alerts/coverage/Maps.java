@@ -1,5 +1,7 @@
 package dev.skew.alerts.coverage;
 
+import dev.skew.rehearse.assume.Alternative;
+import dev.skew.rehearse.assume.SettingValue;
 import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.CatalogEntry;
@@ -47,7 +49,17 @@ public final class Maps {
         0,
         Stream.of(alike).map(Maps::fault).toList(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
+  }
+
+  public static Failure varied(Failure failure, Variation... variations) {
+    return failure.with(List.of(), List.of(variations));
+  }
+
+  public static Alternative alternative(String setting, String assumed, String other) {
+    return new Alternative(
+        SettingValue.parse(setting + "=" + assumed), SettingValue.parse(setting + "=" + other));
   }
 
   public static CoverageMap map(Failure failure, FaultResult... others) {

@@ -86,7 +86,8 @@ class MapComponentTest {
         1,
         Stream.of(alike).map(this::fault).toList(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   private ApplicableFault fault(String name) {

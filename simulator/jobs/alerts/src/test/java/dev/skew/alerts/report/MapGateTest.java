@@ -14,14 +14,18 @@ import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.FaultResult;
 import dev.skew.alerts.coverage.FaultResult.Reason;
 import dev.skew.alerts.coverage.Harm;
+import dev.skew.alerts.coverage.Maps;
+import dev.skew.alerts.coverage.Variation;
 import dev.skew.alerts.report.Requirement.RequirementResult;
 import dev.skew.alerts.report.Requirement.Status;
+import dev.skew.rehearse.assume.Alternative;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MapGateTest {
   private static Status status(String requirement, CoverageMap map, boolean allowsUntested) {
@@ -117,6 +121,25 @@ class MapGateTest {
         .isEqualTo(Status.NOT_TESTED);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"coverage>=100%", "silent-harm<=1%", "new-gaps<=0"})
+  void aConditionalResultCountsAsAssumedOnlyIfAllowed(String requirement) {
+    Failure paged = failure(OUTAGE, 60);
+    Failure silent = failure(OUTAGE, NEVER);
+    List<Alternative> changes = List.of(Maps.alternative("a:b.timeout", "3s", "none"));
+    CoverageMap lucky = map(Maps.varied(paged, new Variation(changes, silent)));
+    CoverageMap unlucky = map(Maps.varied(silent, new Variation(changes, paged)));
+
+    assertThat(result(requirement, lucky, map(paged), true, false).failure())
+        .startsWith("not tested")
+        .contains("down-a pages only if a's calls to b time out");
+    assertThat(result(requirement, unlucky, map(paged), true, false).status())
+        .isEqualTo(Status.NOT_TESTED);
+    assertThat(result(requirement, lucky, map(paged), false, true).status()).isEqualTo(Status.MET);
+    assertThat(result(requirement, unlucky, map(paged), false, true).status())
+        .isEqualTo(Status.NOT_MET);
+  }
+
   @Test
   void aPageOnAnAssumedBindingCountsOnlyIfAllowed() {
     Failure.Alert page =
@@ -134,7 +157,8 @@ class MapGateTest {
                 0,
                 List.of(),
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                List.of()));
 
     RequirementResult strict = result("coverage>=100%", map, map, true, false);
 

@@ -126,7 +126,7 @@ public final class TuneCommand extends CliCommand {
   @Option(
       names = "--allow-assumed",
       description =
-          "Let rules count for --require although the meaning of their metrics is assumed.")
+          "Let rules count for --require although the meaning of their metrics is assumed, and take assumed settings of the system as true.")
   private boolean allowsAssumed;
 
   @Option(

@@ -1,7 +1,9 @@
 package dev.skew.serve.cli.alert;
 
+import dev.skew.alerts.Answers;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.advice.TuningPlan;
+import dev.skew.alerts.context.OptionStyle;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
@@ -50,6 +52,13 @@ final class TuneScenarios {
       description =
           "Run only these faults of the automatic plan or, with --system, those of these components. With --system, all runs every fault of the catalogs that applies.")
   private List<String> faults = new ArrayList<>();
+
+  @Option(
+      names = "--set",
+      paramLabel = "ANSWER",
+      description =
+          "Answer a question of the coverage map, such as api:postgres.timeout=none, without changing the system's file. Repeatable.")
+  private List<String> answers = new ArrayList<>();
 
   @Option(
       names = "--save-plan",
@@ -111,11 +120,19 @@ final class TuneScenarios {
         throw new BadInputException(
             "--system runs the faults of the catalogs, and --scenario those of a timeline; use one of them");
       }
+      Answers given = Answers.parse(answers, OptionStyle.FLAGS);
+      if (!answers.isEmpty()) {
+        console.note(
+            "--set applies only to this tuning; skew run and skew train read the file as it is");
+      }
       return new TuneTarget.OwnSystem(
-          readSystem(system, console),
+          given.applyTo(readSystem(system, console)),
           faults,
           adoption.adopts(),
-          earlierSystem.map(path -> readSystem(path, console)));
+          earlierSystem.map(path -> given.applyToEarlier(readSystem(path, console))));
+    }
+    if (!answers.isEmpty()) {
+      throw new BadInputException("--set answers the questions of a coverage map; add --system");
     }
     if (files.isEmpty()) {
       return new TuneTarget.Automatic(
@@ -166,6 +183,9 @@ final class TuneScenarios {
         + (system == null ? "" : " --system " + DisplayText.quoted(system.toString()))
         + (isPerEntry ? " --per-entry" : "")
         + (faults.isEmpty() ? "" : " --faults " + String.join(",", faults))
+        + answers.stream()
+            .map(each -> " --set " + DisplayText.quoted(each))
+            .collect(Collectors.joining())
         + profile.argument()
         + adoption.argument()
         + model.argument();

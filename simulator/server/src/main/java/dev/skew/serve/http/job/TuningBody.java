@@ -48,6 +48,7 @@ record TuningBody(
     @Nullable JsonNode scenario,
     @Nullable JsonNode system,
     @Nullable List<String> faults,
+    @Nullable List<String> set,
     @Nullable Long firstSeed,
     @Nullable Long lastSeed,
     @Nullable Integer model,
@@ -96,6 +97,9 @@ record TuningBody(
     if (scenario != null && faults != null) {
       throw HttpProblem.badRequest("faults selects automatic faults; remove it or the scenario");
     }
+    if (set != null && system == null) {
+      throw HttpProblem.badRequest("set answers the questions of a coverage map; add system");
+    }
     if (againstSystem != null && system == null) {
       throw HttpProblem.badRequest("againstSystem is an earlier version of a system; add system");
     }
@@ -130,6 +134,7 @@ record TuningBody(
         scenario,
         system,
         faults,
+        set,
         firstSeed,
         lastSeed,
         model,

@@ -2,6 +2,7 @@ package dev.skew.serve.http.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.skew.alerts.Answers;
 import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.context.OptionStyle;
@@ -147,9 +148,13 @@ public record TuningReader(
   private Selection ownSystem(TuningBody body, List<String> faults, boolean adopts) {
     ScenarioSource source = resolve(body.system(), body);
     MonitoringRequest files = scenarios.monitoring(source, body.monitoring());
-    ScenarioFile system = system(source, files);
+    Answers answers =
+        Answers.parse(Objects.requireNonNullElse(body.set(), List.of()), OptionStyle.FIELDS);
+    ScenarioFile system = answers.applyTo(system(source, files));
     Optional<ScenarioFile> earlier =
-        Optional.ofNullable(body.againstSystem()).map(given -> system(resolve(given, body), files));
+        Optional.ofNullable(body.againstSystem())
+            .map(given -> system(resolve(given, body), files))
+            .map(answers::applyToEarlier);
     return new Selection(
         new TuneTarget.OwnSystem(system, faults, adopts, earlier), files, system.scenario());
   }

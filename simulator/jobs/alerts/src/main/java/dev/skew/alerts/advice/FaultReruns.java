@@ -1,0 +1,242 @@
+package dev.skew.alerts.advice;
+
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.coverage.FailureReader;
+import dev.skew.alerts.coverage.FaultRun;
+import dev.skew.alerts.trial.RaisedAlert;
+import dev.skew.alerts.trial.Strains;
+import dev.skew.alerts.trial.TrialOutcome;
+import dev.skew.alerts.trial.TuningTrial;
+import dev.skew.observe.alert.Rule;
+import dev.skew.rehearse.assume.Alternative;
+import dev.skew.rehearse.assume.Aspect;
+import dev.skew.rehearse.assume.SettingName;
+import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.world.fault.spi.FaultClass;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Reruns one fault under the alternatives that lie on its path.
+ *
+ * <ol>
+ *   <li>Each group of alternatives runs as a whole.
+ *   <li>If that changes the result, its members run alone, to find those that matter.
+ *   <li>Other timeouts strain other parts of the system, so the alternatives there run on top of
+ *       them.
+ * </ol>
+ */
+final class FaultReruns {
+  /** The members of a larger group are named together. */
+  private static final int MAX_NARROWED = 4;
+
+  /**
+   * The runs of one variant.
+   *
+   * @param applied all of its alternatives, including those that the fault did not meet
+   * @param strains those of its first run, and of any variant that it builds on
+   */
+  private record Tried(List<Alternative> applied, List<FaultRun> runs, Strains strains) {
+    Tried after(Tried earlier) {
+      return new Tried(applied, runs, strains.plus(earlier.strains));
+    }
+  }
+
+  private final SystemPlanner planner;
+  private final SystemVariants variants;
+  private final MapMethod method;
+  private final Map<TrialOutcome.Key, TrialOutcome> idle;
+  private final TuningTrial trial;
+  private final FaultRun first;
+  private final ApplicableFault fault;
+  private final FaultPath path;
+
+  /** Takes the trial of the first seed, and its outcome under the assumed settings. */
+  FaultReruns(
+      SystemPlanner planner,
+      SystemVariants variants,
+      MapMethod method,
+      Map<TrialOutcome.Key, TrialOutcome> idle,
+      TuningTrial trial,
+      TrialOutcome outcome) {
+    this.planner = planner;
+    this.variants = variants;
+    this.method = method;
+    this.idle = idle;
+    this.trial = trial;
+    this.first = new FaultRun(outcome, planner.rules().presumed());
+    this.fault = planner.faults().named(trial.label());
+    this.path = variants.pathOf(outcome.strains());
+  }
+
+  List<TrialOutcome.Rerun> run() {
+    if (!first.isValid() || planner.components().isAdded(fault.component())) {
+      return List.of();
+    }
+    List<Tried> all = new ArrayList<>();
+    for (List<Alternative> group : variants.groups()) {
+      if (group.stream().anyMatch(each -> path.mayMeet(each) && canMatter(each))) {
+        List<Tried> own = narrowed(run(group));
+        all.addAll(own);
+        if (isTimeLimit(group.get(0))) {
+          all.addAll(runOnTopOf(own.get(0)));
+        }
+      }
+    }
+    return all.stream()
+        .filter(each -> isUsable(each) && !met(each).isEmpty())
+        .map(
+            each ->
+                new TrialOutcome.Rerun(
+                    met(each), each.runs.stream().map(FaultRun::outcome).toList()))
+        .toList();
+  }
+
+  private static boolean isTimeLimit(Alternative alternative) {
+    return alternative.name().aspect() == Aspect.TIMEOUT
+        || alternative.name().aspect() == Aspect.WAIT;
+  }
+
+  /** False if the fault pages, and the alternative can only keep the page or end the harm. */
+  private boolean canMatter(Alternative alternative) {
+    SettingName name = alternative.name();
+    boolean hitsOneComponent = planner.components().kinds().containsKey(fault.component());
+    // The expiry of a cache decides the size of the harm, which the map also reports.
+    if (name.aspect() == Aspect.TTL || !hitsOneComponent || !pagesWith(alert -> true)) {
+      return true;
+    }
+    boolean isMilder =
+        switch (name.aspect()) {
+          case RETRIES -> alternative.assumed().is("0") && path.failsOutright(name);
+          case OPTIONAL ->
+              alternative.other().is("true") && path.failsQuickly(name) && fault.risk().isEmpty();
+          default -> false;
+        };
+    return !isMilder && !pagesForCrash();
+  }
+
+  /**
+   * Whether a crashed server is reported by its own scrapes, which no setting of a caller changes.
+   */
+  private boolean pagesForCrash() {
+    return trial.fault().orElseThrow().kind().equals(FaultClass.CRASH)
+        && pagesWith(this::reportsOwnServer);
+  }
+
+  private boolean reportsOwnServer(Page page) {
+    boolean readsNoRequests =
+        planner.rules().testable().stream()
+            .filter(each -> each.rule().equals(page.rule))
+            .flatMap(each -> each.readings().stream())
+            .allMatch(each -> each.signal().isEmpty());
+    return readsNoRequests
+        && planner
+            .components()
+            .namedIn(page.alert.labels().get("instance"))
+            .contains(fault.component());
+  }
+
+  private record Page(Rule.Alerting rule, RaisedAlert alert) {}
+
+  /** Whether each version of the rules sends such a page. */
+  private boolean pagesWith(Predicate<Page> test) {
+    return planner.rules().versions().entrySet().stream()
+        .allMatch(
+            version ->
+                first.caused(version.getKey(), first.idleAmong(idle)).stream()
+                    .filter(RaisedAlert::isPaging)
+                    .map(alert -> new Page(version.getValue().alerts().get(alert.rule()), alert))
+                    .anyMatch(test));
+  }
+
+  /** The members of a group that change the result alone, or else the group. */
+  private List<Tried> narrowed(Tried group) {
+    List<Alternative> members = met(group);
+    if (members.size() < 2 || members.size() > MAX_NARROWED || !flips(group)) {
+      return List.of(group);
+    }
+    List<Tried> alone =
+        members.stream().map(each -> run(List.of(each))).filter(this::flips).toList();
+    return alone.isEmpty() ? List.of(group) : alone;
+  }
+
+  /**
+   * Once the result has flipped, only the counting of abandoned requests is of further interest,
+   * because it decides which rule would page.
+   */
+  private List<Tried> runOnTopOf(Tried limits) {
+    FaultPath changed = variants.pathOf(limits.strains());
+    Set<Aspect> aspects =
+        flips(limits)
+            ? EnumSet.of(Aspect.ABANDONED)
+            : EnumSet.of(Aspect.ABANDONED, Aspect.WORKERS, Aspect.WAIT);
+    aspects.remove(limits.applied.get(0).name().aspect());
+    return variants.groups().stream()
+        .filter(
+            group ->
+                !met(limits).isEmpty()
+                    && aspects.contains(group.get(0).name().aspect())
+                    && group.stream().anyMatch(changed::mayMeet))
+        .map(
+            group ->
+                run(Stream.concat(limits.applied.stream(), group.stream()).toList()).after(limits))
+        .toList();
+  }
+
+  /** One run without a page makes a gap, but a page or the lack of harm may need a second seed. */
+  private Tried run(List<Alternative> applied) {
+    TuningTrial varied =
+        trial.withVariant(variants.with(applied.stream().map(Alternative::other).toList()));
+    List<FaultRun> runs = new ArrayList<>(List.of(run(varied)));
+    FaultRun one = runs.get(0);
+    if (one.isValid()
+        && !failuresOf(runs).stream().allMatch(Failure::isUnpaged)
+        && method.needsMoreSeeds(one, one.idleAmong(idle))) {
+      runs.add(run(varied.withSeed(trial.seed() + 1)));
+    }
+    return new Tried(applied, runs, one.outcome().strains());
+  }
+
+  private FaultRun run(TuningTrial varied) {
+    return new FaultRun(method.run(varied, idle), planner.rules().presumed());
+  }
+
+  /** The alternatives that came into play, with or without the change. */
+  private List<Alternative> met(Tried tried) {
+    FaultPath both = variants.pathOf(path.strains().plus(tried.strains()));
+    return tried.applied.stream().filter(each -> both.meets(each.name())).toList();
+  }
+
+  private static boolean isUsable(Tried tried) {
+    return tried.runs.stream().allMatch(FaultRun::isValid);
+  }
+
+  private boolean flips(Tried tried) {
+    return isUsable(tried) && !standingsOf(tried.runs).equals(standingsOf(List.of(first)));
+  }
+
+  private List<Failure.Standing> standingsOf(List<FaultRun> runs) {
+    return failuresOf(runs).stream().map(Failure::standing).toList();
+  }
+
+  /** One for each version of the rules. */
+  private List<Failure> failuresOf(List<FaultRun> runs) {
+    List<TrialOutcome> idleRuns = runs.stream().map(each -> each.idleAmong(idle)).toList();
+    return planner.rules().versions().entrySet().stream()
+        .map(
+            version ->
+                FailureReader.provisional(
+                        planner.components(),
+                        idleRuns,
+                        version.getKey(),
+                        version.getValue(),
+                        planner.rules().presumed())
+                    .observed(fault, runs))
+        .toList();
+  }
+}

@@ -1,0 +1,75 @@
+package dev.skew.alerts.advice;
+
+import dev.skew.alerts.trial.Strains;
+import dev.skew.alerts.trial.Variant;
+import dev.skew.rehearse.assume.Alternative;
+import dev.skew.rehearse.assume.AssumedSettings;
+import dev.skew.rehearse.assume.SettingEdits;
+import dev.skew.rehearse.assume.SettingValue;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Scenario;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * The alternatives to the assumed settings of a team's system, and the systems that they give.
+ * Thread-safe.
+ */
+final class SystemVariants {
+  private final SystemScenarios builder;
+  private final Scenario original;
+  private final List<Alternative> alternatives;
+  private final Map<List<SettingValue>, Variant> built =
+      new ConcurrentHashMap<>(); // never iterated
+
+  SystemVariants(SystemScenarios builder) {
+    this.builder = builder;
+    this.original = builder.read(builder.sections());
+    this.alternatives =
+        ModelFeature.QUICK_MAPS.isIn(original.model())
+            ? AssumedSettings.alternatives(builder.sections(), original)
+            : List.of();
+  }
+
+  List<Alternative> alternatives() {
+    return alternatives;
+  }
+
+  /**
+   * The alternatives that are tried together: those that give the same kind of setting the same
+   * value. One timeout in a chain of calls would otherwise hide the lack of all the others.
+   */
+  Collection<List<Alternative>> groups() {
+    return alternatives.stream()
+        .collect(
+            Collectors.groupingBy(
+                each -> Map.entry(each.name().aspect(), each.other().value()),
+                LinkedHashMap::new,
+                Collectors.toList()))
+        .values();
+  }
+
+  FaultPath pathOf(Strains strains) {
+    return new FaultPath(original.machinery().services(), strains);
+  }
+
+  /** Empty unless all values are those of alternatives. */
+  Optional<Variant> with(List<SettingValue> values) {
+    boolean areKnown =
+        alternatives.stream()
+            .map(Alternative::other)
+            .collect(Collectors.toSet())
+            .containsAll(values);
+    return areKnown ? Optional.of(built.computeIfAbsent(values, this::build)) : Optional.empty();
+  }
+
+  private Variant build(List<SettingValue> values) {
+    String sections = new SettingEdits(builder.sections(), original).state(values).text();
+    return new Variant(values, builder.read(sections).machinery());
+  }
+}

@@ -1,0 +1,103 @@
+package dev.skew.alerts.report;
+
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.coverage.Variation;
+import dev.skew.rehearse.assume.Alternative;
+import dev.skew.rehearse.assume.SettingValue;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Says how the result of a fault depends on assumed settings. */
+final class ConditionText {
+  /** A smaller difference in the share of harmed requests is not worth a remark. */
+  private static final double NOTABLE_SHARE = 0.25;
+
+  private static final int MAX_CLAUSES = 3;
+
+  private ConditionText() {}
+
+  /**
+   * For example, {@code pages only if api's calls to postgres time out (3s)}. Empty if nothing
+   * flips it.
+   */
+  static Optional<String> of(Failure failure) {
+    List<Variation> flips =
+        failure.flips().stream()
+            .filter(
+                each ->
+                    !failure.isConditional() || each.failure().isUnpaged() != failure.isUnpaged())
+            .toList();
+    if (flips.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean isBetterAsAssumed = failure.standing().compareTo(flips.get(0).failure().standing()) > 0;
+    return Optional.of(isBetterAsAssumed ? needed(failure, flips) : sufficient(flips));
+  }
+
+  /** Of each variation, at least one change must be untrue. */
+  private static String needed(Failure failure, List<Variation> flips) {
+    return flips.stream()
+        .map(each -> clauses(each, Alternative::assumed, " or "))
+        .distinct()
+        .collect(Collectors.joining(", and ", goodResult(failure) + " only if ", ""));
+  }
+
+  /** Any variation is enough, with all of its changes. */
+  private static String sufficient(List<Variation> flips) {
+    Map<String, String> byResult = new LinkedHashMap<>();
+    for (Variation each : flips) {
+      byResult.merge(
+          goodResult(each.failure()),
+          clauses(each, Alternative::other, " and "),
+          (one, next) -> one + ", or " + next);
+    }
+    return byResult.entrySet().stream()
+        .map(each -> each.getKey() + " only if " + each.getValue())
+        .collect(Collectors.joining("; "));
+  }
+
+  private static String goodResult(Failure failure) {
+    if (failure.response() == Failure.Response.PAGES) {
+      return "pages";
+    }
+    return failure.risk().isPresent() && !failure.isUnnoticedRisk() ? "is noticed" : "spares users";
+  }
+
+  static String clauses(
+      Variation variation, Function<Alternative, SettingValue> side, String conjunction) {
+    List<Alternative> changes = variation.changes();
+    String shown =
+        changes.stream()
+            .limit(MAX_CLAUSES)
+            .map(side)
+            .map(SettingValue::clause)
+            .collect(Collectors.joining(conjunction));
+    return changes.size() <= MAX_CLAUSES
+        ? shown
+        : shown + conjunction + "%d more like these".formatted(changes.size() - MAX_CLAUSES);
+  }
+
+  /** The condition, or else an alternative with much more harm, as an addition to a sentence. */
+  static String remark(Failure failure) {
+    return of(failure).or(() -> greaterHarm(failure)).map(text -> "; " + text).orElse("");
+  }
+
+  private static Optional<String> greaterHarm(Failure failure) {
+    return failure.variations().stream()
+        .filter(
+            each ->
+                each.failure().hurts()
+                    && each.failure().harm().share() >= failure.harm().share() + NOTABLE_SHARE)
+        .max(Comparator.comparingLong(each -> Math.round(10 * each.failure().harm().share())))
+        .map(
+            each ->
+                MapText.harm(each.failure().harm())
+                    + " if "
+                    + clauses(each, Alternative::other, " and "));
+  }
+}

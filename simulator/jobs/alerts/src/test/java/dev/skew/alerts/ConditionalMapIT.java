@@ -1,0 +1,89 @@
+package dev.skew.alerts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.alerts.report.TuneReport;
+import dev.skew.alerts.trial.RemoteRuns;
+import dev.skew.alerts.trial.RunCache;
+import dev.skew.rehearse.simulation.Simulation;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ConditionalMapIT {
+  private static final String STALLED = "app-stalled-db";
+  private static final String CHAIN =
+      "graph: [{ name: web, runtime: %s, endpoints: [{ name: GET /, calls: [api] }] },"
+          + " { name: api, endpoints: [{ name: GET /, calls: [db] }] }, { name: db, runtime: none }]";
+
+  private final SmallSite site;
+
+  ConditionalMapIT(@TempDir Path directory) throws IOException {
+    site = new SmallSite(directory);
+    site.services(CHAIN.formatted("go"), "web", "api", "db");
+  }
+
+  private static String outcome(JsonNode report) {
+    return report.at("/map/faults/0/outcome").asText();
+  }
+
+  @Test
+  void aPageThatRestsOnADefaultTimeoutIsConditionalUntilItIsAnswered() throws IOException {
+    site.services(
+        CHAIN.formatted("go").replace("name: api,", "name: api, countsAbandoned: when-finished,"),
+        "web",
+        "api",
+        "db");
+    JsonNode open = site.map(STALLED).json();
+
+    assertThat(outcome(open)).isEqualTo("conditional");
+    assertThat(open.at("/map/failures/0/condition").asText())
+        .isEqualTo("pages only if api's calls to db time out (1s)");
+    assertThat(open.at("/map/questions").findValuesAsText("set"))
+        .containsExactly("api:db.timeout=1s", "api:db.timeout=none");
+    assertThat(open.get("additions")).hasSize(1);
+    assertThat(outcome(site.map(STALLED).set("api:db.timeout=1s").json())).isEqualTo("pages");
+    assertThat(outcome(site.map(STALLED).set("api:db.timeout=none").json())).isEqualTo("gap");
+  }
+
+  @Test
+  void oneAssumedTimeoutDoesNotVouchForAnother() throws IOException {
+    site.services(
+        "default: { countsAbandoned: when-finished }, " + CHAIN.replace("runtime: %s, ", ""),
+        "web",
+        "api",
+        "db");
+
+    assertThat(site.failure(STALLED).get("condition").asText())
+        .isEqualTo(
+            "pages only if web's calls to api time out (1s) or api's calls to db time out (1s)");
+  }
+
+  @Test
+  void aFaultIsNotRerunForSettingsOffItsPath() throws IOException {
+    assertThat(site.failure("app-outage-web").get("alternatives")).isEmpty();
+  }
+
+  @Test
+  void aCrashThatItsOwnScrapesReportIsNotRerun() throws IOException {
+    assertThat(site.failure("app-backends-down-db").get("alternatives")).isNotEmpty();
+    site.rules("alert: Down, expr: up == 0, labels: {severity: critical}");
+
+    assertThat(site.failure("app-backends-down-db").get("alternatives")).isEmpty();
+  }
+
+  @Test
+  void anotherProcessCanDoTheReruns() throws IOException {
+    TuneCase request = site.map("app-outage-db");
+    RemoteRuns worker = request.job().worker(new Simulation(), RunCache.NONE);
+    TestCaller owner = new TestCaller();
+
+    TuneReport report =
+        request.job().run(owner.context(), RunCache.NONE, TuneListener.NONE, worker);
+
+    assertThat(report.tuning().map().orElseThrow().failures().get(0).variations()).isNotEmpty();
+    assertThat(owner.simulations).hasValue(0);
+  }
+}
