@@ -6,11 +6,14 @@ import styles from "./coverage-map.module.css";
 import { Failures } from "./map-failures";
 import { FindingMark, MapGraph } from "./map-graph";
 import { failuresOf, findingsOf, plannedFaults } from "./map-findings";
+import { Questions } from "./map-questions";
 
 /** The service graph with its findings, then those findings or the failures of one component. */
 export function CoverageMap(props: {
   map: Schema<"CoverageMap">;
   job: ApiResponse<"/api/tunings/{tuning}">;
+ answers: readonly string[];
+ onAnswer: (answers: string[]) => void;
 }) {
   const { map, job } = props;
   const [selected, select] = useState<string>();
@@ -30,6 +33,9 @@ export function CoverageMap(props: {
             <FindingMark finding="gap" text="gap" />: hurts users and does not always page
           </li>
           <li>
+<FindingMark finding="conditional" text="conditional" />: depends on a setting that Skew only assumes
+</li>
+<li>
             <FindingMark finding="unnoticed-risk" text="unnoticed" />: other damage that notifies
             nobody
           </li>
@@ -66,7 +72,8 @@ export function CoverageMap(props: {
       ) : (
         <>
           {map.changes && <Changes changes={map.changes} />}
-          {findingsOf(map).map(({ title, failures }) => (
+          <Questions questions={map.questions ?? []} answers={props.answers} onAnswer={props.onAnswer} />
+{findingsOf(map).map(({ title, failures }) => (
             <Panel key={title} title={title} flush>
               <Failures failures={failures} job={job} limit={5} />
             </Panel>

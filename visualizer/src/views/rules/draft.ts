@@ -26,6 +26,8 @@ export interface Draft extends Monitoring {
   readonly exhaustive: boolean;
   /** When a coverage map stops, as `2m`; empty for no limit. */
   readonly timeBudget: string;
+  /** Answers to the questions of a coverage map, as `api:postgres.timeout=none`. */
+  readonly set: readonly string[];
   readonly history: HistoryDraft;
   /** The last upload. It is apart from `history`, because a job's request has only the names. */
   readonly historyFiles: readonly Schema<"HistoryFile">[];
@@ -62,6 +64,7 @@ const DEFAULTS: Omit<Draft, "rules"> = {
   allowAssumed: false,
   exhaustive: false,
   timeBudget: "",
+  set: [],
   history: NO_HISTORY,
   historyFiles: [],
   firstSeed: 1,
@@ -71,12 +74,18 @@ const DEFAULTS: Omit<Draft, "rules"> = {
 };
 
 /** The fields of a request that only a coverage map takes. */
-export function mapFields(draft: Pick<Draft, "system" | "exhaustive" | "timeBudget">) {
-  const { system, exhaustive } = draft;
+export function mapFields(draft: Pick<Draft, "system" | "exhaustive" | "timeBudget" | "set">) {
+  const { system, exhaustive, set } = draft;
   const timeBudget = draft.timeBudget.trim();
   return system === ""
     ? {}
-    : { system, ...(exhaustive && { exhaustive }), ...(timeBudget !== "" && { timeBudget }) };
+    : { system, ...(exhaustive && { exhaustive }), ...(timeBudget !== "" && { timeBudget }), ...(set.length > 0 && { set: [...set] }) };
+}
+
+/** Replaces the answer for a setting. An empty value withdraws it. */
+export function withAnswer(answers: readonly string[], setting: string, value: string): string[] {
+  const others = answers.filter((each) => !each.startsWith(`${setting}=`));
+  return value === "" ? others : [...others, `${setting}=${value}`];
 }
 
 export function draftOf(request: Schema<"TuningOrder"> | Schema<"SearchOrder">): Partial<Draft> {
@@ -103,6 +112,7 @@ export function draftOf(request: Schema<"TuningOrder"> | Schema<"SearchOrder">):
     allowAssumed: tuning.allowAssumed ?? false,
     exhaustive: tuning.exhaustive ?? false,
     timeBudget: tuning.timeBudget ?? "",
+    set: tuning.set ?? [],
     baseline:
       typeof baseline === "string"
         ? baseline

@@ -36,7 +36,8 @@ export function JobForm(props: {
     const isDefault = lastSeed - firstSeed + 1 === defaultSeeds(draft);
     change({
       ...next,
-      usesProjectRules: isOfProject(next.system),
+      set: [],
+usesProjectRules: isOfProject(next.system),
       ...(isDefault && { lastSeed: firstSeed + defaultSeeds(next) - 1 }),
     });
   };

@@ -5,14 +5,15 @@ export type Finding = Schema<"MapComponent">["findings"][number]["finding"];
 
 const TITLES = [
   ["gap", "Failures that hurt users and page nobody"],
-  ["unnoticed-risk", "Other damage that notifies nobody"],
+  ["conditional", "Failures that depend on an assumption"],
+["unnoticed-risk", "Other damage that notifies nobody"],
   ["page-without-harm", "Pages without harm to users"],
   ["many-pages", "Failures that send many pages at once"],
   ["goes-quiet", "Alerts that go quiet while the outage continues"],
 ] as const;
 
 /** From the worst to the best. */
-const ORDER: readonly Finding[] = ["gap", "unnoticed-risk", "page-without-harm", "paged", "no-gap"];
+const ORDER: readonly Finding[] = ["gap", "conditional", "unnoticed-risk", "page-without-harm", "paged", "no-gap"];
 
 export function findingOf({ findings, harm }: Failure): Finding {
   const own = ORDER.find((each) => findings.some((finding) => finding === each));
@@ -41,7 +42,7 @@ export function failuresOf(
 }
 
 /** Untested faults come first, because no other panel shows them. */
-const OUTCOMES = ["not-tested", "gap", "pages", "harmless", "skipped"] as const;
+const OUTCOMES = ["not-tested", "gap", "conditional", "pages", "harmless", "skipped"] as const;
 
 /** The planned faults of a component, or of all. A map stored by version 1.0.0 lists none. */
 export function plannedFaults(map: Pick<Schema<"CoverageMap">, "faults">, name?: string) {

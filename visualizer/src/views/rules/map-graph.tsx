@@ -5,6 +5,7 @@ import type { Finding } from "./map-findings";
 
 const LEVELS = {
   gap: "page",
+  conditional: "alert",
   "unnoticed-risk": "alert",
   "page-without-harm": "warn",
   paged: "ok",

@@ -11,6 +11,13 @@ it("shows advice in place of a suggested rule", () => {
   expect(renderToStaticMarkup(<Remedy failure={{ ...GAP, advice }} />)).toBe(`<p>${advice}</p>`);
 });
 
+it("suggests each rule that an alternative needs once", () => {
+  const catcher = { alert: "RequestsSlow", expr: "up", for: "2m", missingMetric: null };
+  const failure = { findings: ["conditional"], alternatives: [{ catcher }, { catcher }] } as Schema<"MapFailure">;
+
+  expect(renderToStaticMarkup(<Remedy failure={failure} />).match(/with RequestsSlow/g)).toHaveLength(1);
+});
+
 it("says so if a gap has no remedy", () => {
   expect(renderToStaticMarkup(<Remedy failure={GAP} />)).toContain("No suggested rule fires");
 });

@@ -1,26 +1,29 @@
 import type { Schema } from "../../api/client";
 import { findingOf, ruleText } from "./map-findings";
 
-/** How to get a page for a failure: advice on an existing alert, or a suggested rule. */
+/** How to get a page for a failure under every alternative: advice on an existing alert, or rules. */
 export function Remedy(props: { failure: Schema<"MapFailure">; isMapPartial?: boolean }) {
   const { failure, isMapPartial = false } = props;
-  const { advice, catcher } = failure;
-  if (advice) {
-    return <p>{advice}</p>;
+  const { advice, alternatives = [] } = failure;
+  const catchers = new Map(
+    [failure, ...alternatives].flatMap(({ catcher }) => (catcher ? [[catcher.alert, catcher] as const] : [])),
+  );
+  if (!advice && catchers.size === 0) {
+    const noRule = isMapPartial ? "A partial map suggests no rules." : "No suggested rule fires for it.";
+    return ["gap", "conditional"].includes(findingOf(failure)) && <p className="dim">{noRule}</p>;
   }
-  if (catcher) {
-    return (
-      <details>
-        <summary>
-          Catch it with {catcher.alert}
-          {catcher.missingMetric && `, if you export ${catcher.missingMetric}`}
-        </summary>
-        <pre>{ruleText(catcher)}</pre>
-      </details>
-    );
-  }
-  const noRule = isMapPartial
-    ? "A partial map suggests no rules."
-    : "No suggested rule fires for it.";
-  return findingOf(failure) === "gap" && <p className="dim">{noRule}</p>;
+  return (
+    <>
+      {advice && <p>{advice}</p>}
+      {[...catchers.values()].map((catcher, i) => (
+        <details key={catcher.alert}>
+          <summary>
+            {i === 0 && !advice ? "Catch it" : "Under other settings, catch it"} with {catcher.alert}
+            {catcher.missingMetric && `, if you export ${catcher.missingMetric}`}
+          </summary>
+          <pre>{ruleText(catcher)}</pre>
+        </details>
+      ))}
+    </>
+  );
 }

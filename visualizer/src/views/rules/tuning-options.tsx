@@ -1,8 +1,8 @@
-import { Checkbox, Group, TextInput } from "@mantine/core";
+import { Checkbox, Group, Pill, TextInput } from "@mantine/core";
 import type { Draft } from "./draft";
 import styles from "./rules.module.css";
 
-/** How much of a coverage map is simulated. */
+/** How much of a coverage map is simulated, and the answers to its questions. */
 export function MapOptions(props: { draft: Draft; change: (change: Partial<Draft>) => void }) {
   const { draft, change } = props;
   return (
@@ -26,7 +26,11 @@ export function MapOptions(props: { draft: Draft; change: (change: Partial<Draft
           change({ exhaustive: event.currentTarget.checked });
         }}
       />
-    </Group>
+    {draft.set.map((answer) => (
+<Pill key={answer} mb={4} withRemoveButton removeButtonProps={{ "aria-label": `Withdraw ${answer}`, "aria-hidden": false, tabIndex: 0 }}
+ onRemove={() => { change({ set: draft.set.filter((each) => each !== answer) }); }}>{answer}</Pill>
+))}
+</Group>
   );
 }
 
