@@ -56,7 +56,7 @@ public final class AlertAudit {
       }
     }
     Routing routing = ownRouting().orElse(null);
-    this.deliveries =
+    List<AlertDelivery> routed =
         routing == null
             ? monitoring.episodes().stream()
                 .filter(each -> each.firedAtMillis().isPresent())
@@ -64,6 +64,11 @@ public final class AlertAudit {
                 .toList()
             : AlertDelivery.of(
                 monitoring.alerts(routing, nowNanos), routing, monitoring.millisAt(nowNanos));
+    this.deliveries = routed.stream().map(this::afterDowntime).toList();
+  }
+
+  private AlertDelivery afterDowntime(AlertDelivery delivery) {
+    return delivery.after(monitoring.downtime(), monitoring.millisAt(nowNanos));
   }
 
   /**
@@ -165,10 +170,17 @@ public final class AlertAudit {
             .orElseGet(
                 () ->
                     deliveries.stream().filter(each -> Alarm.isRaisedBy(each.episode())).toList());
-    return candidates.stream()
-        .filter(
-            each -> !isSpurious(each.episode()) && rulesOf(each.episode()).anyMatch(this::isSignal))
-        .toList();
+    Stream<AlertDelivery> signals =
+        candidates.stream()
+            .filter(
+                each ->
+                    !isSpurious(each.episode()) && rulesOf(each.episode()).anyMatch(this::isSignal))
+            .map(this::afterDowntime);
+    Stream<AlertDelivery> missedHeartbeats =
+        ownRouting().stream()
+            .flatMap(routing -> Heartbeat.missedIn(monitoring, routing, nowNanos).stream())
+            .map(AlertDelivery::immediate);
+    return Stream.concat(signals, missedHeartbeats).toList();
   }
 
   /** The rules that may page. A heartbeat such as {@code vector(1)} is not one. */

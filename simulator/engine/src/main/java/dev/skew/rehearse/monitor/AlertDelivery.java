@@ -1,6 +1,7 @@
 package dev.skew.rehearse.monitor;
 
 import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.Downtime;
 import dev.skew.observe.pager.Page;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
@@ -146,6 +147,20 @@ public record AlertDelivery(
 
   private static long endOf(AlertEpisode episode) {
     return episode.endedAtMillis().orElse(Long.MAX_VALUE);
+  }
+
+  /** This outcome, unless Alertmanager was down when the alert fired. */
+  AlertDelivery after(Downtime downtime, long endMillis) {
+    long firedMillis = episode.firedAtMillis().orElseThrow();
+    long arrival = downtime.arrivalMillis(firedMillis);
+    if (arrival == firedMillis) {
+      return this;
+    }
+    if (arrival >= Math.min(endOf(episode), endMillis)) {
+      return new AlertDelivery(episode, OptionalLong.empty(), "Alertmanager was down", true);
+    }
+    OptionalLong delayed = notifiedMillis.stream().map(at -> Math.max(at, arrival)).findFirst();
+    return new AlertDelivery(episode, delayed, problem, isBlocked);
   }
 
   /** The problem as a sentence about the alert. */

@@ -4,6 +4,7 @@ import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Downtime;
 import dev.skew.observe.alert.MetricDemand;
 import dev.skew.observe.alert.Phases;
 import dev.skew.observe.alert.Rule;
@@ -119,7 +120,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     Seed seed = phaseSeed(request);
     this.scrapes = profile().scrapeSettings().withOffsetSeed(seed.value());
     this.scraper = new Scraper(store, scrapes, dates.startMillis());
-    this.manager = new ScrapeManager(scraper);
+    this.manager = new ScrapeManager(scraper, dates);
     PromqlEngine engine = new PromqlEngine(profile().promqlOptions());
     this.history = new RunHistory(request, store.withoutHistory());
     this.setup =
@@ -362,7 +363,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     RuleOutputOverlay series = new RuleOutputOverlay(view.apply(history.scraped()));
     return history.recording(
         others,
-        new RuleSetup(setup.engine(), series, series, setup.phases(), setup.server()),
+        new RuleSetup(setup.engine(), series, series, setup.phases(), setup.server(), downtime()),
         unused -> {});
   }
 
@@ -421,8 +422,13 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
 
   /** The same with silences applied. */
   public AlertHistory alerts(Routing routing, List<Silence> silences, long atNanos) {
+    List<AlertTransition> received = downtime().asReceived(transitions, millisAt(atNanos));
     return new AlertHistory(
-        dates, episodes(), Pager.pages(routing, silences, transitions, millisAt(atNanos)));
+        dates, episodes(), Pager.pages(routing, silences, received, millisAt(atNanos), downtime()));
+  }
+
+  Downtime downtime() {
+    return manager.downtime();
   }
 
   /** All alerts so far, in start order. */
@@ -456,6 +462,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
 
     @Override
     public void look(long atNanos) {
+      rules.setDowntime(downtime());
       List<AlertTransition> changed = rules.evaluate(millisAt(atNanos));
       transitions.addAll(changed);
       changed.forEach(each -> transitionBytes += bytesOf(each));

@@ -2,6 +2,7 @@ package dev.skew.rehearse.monitor;
 
 import static dev.skew.kernel.Checks.check;
 
+import dev.skew.observe.alert.Downtime;
 import dev.skew.observe.alert.Phases;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleOutputOverlay;
@@ -46,6 +47,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
   private final Map<String, Map<Labels, KeptSeries>> byName = new TreeMap<>();
   private final Map<Labels, ScrapedTarget> targets = new TreeMap<>();
   private final KeptSeries.PastValues pastValues = new KeptSeries.PastValues();
+  private Downtime downtime = Downtime.NONE;
 
   private RunTelemetry(
       RunRequest request, Map<String, Boolean> demand, long startMillis, long historyMillis) {
@@ -107,6 +109,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
       Set<String> listed = new HashSet<>(); // never iterated
       run.series.removeIf(each -> !isRead.test(each.metric()) && !listed.add(each.metric()));
       monitoring.allTargets().forEach(run::add);
+      run.downtime = monitoring.downtime();
       return run;
     }
   }
@@ -134,6 +137,12 @@ public final class RunTelemetry implements ScrapedTarget.Index {
       }
     }
     in.list(() -> ScrapedTarget.read(in)).forEach(run::add);
+    run.downtime =
+        new Downtime(
+            in.list(
+                () ->
+                    new Downtime.Period(
+                        Downtime.Server.valueOf(in.text()), in.number(), in.number())));
     return Optional.of(run);
   }
 
@@ -153,6 +162,10 @@ public final class RunTelemetry implements ScrapedTarget.Index {
           }
         });
     out.list(targets.values(), each -> each.write(out));
+    out.list(
+        downtime.periods(),
+        each ->
+            out.text(each.server().name()).number(each.fromMillis()).number(each.untilMillis()));
   }
 
   private void add(KeptSeries kept) {
@@ -197,7 +210,8 @@ public final class RunTelemetry implements ScrapedTarget.Index {
     PromqlOptions options = request.scenario().monitoring().promqlOptions();
     Phases phases = Phases.spread(Monitoring.phaseSeed(request));
     RuleSetup setup =
-        new RuleSetup(new PromqlEngine(options), overlay, overlay, phases, Server.NAMELESS);
+        new RuleSetup(
+            new PromqlEngine(options), overlay, overlay, phases, Server.NAMELESS, downtime);
 
     var settings =
         new RecordedHistory.Settings(options, phases, startMillis - historyMillis, startMillis);

@@ -1,12 +1,14 @@
 package dev.skew.rehearse.monitor;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.observe.alert.Downtime;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.observe.telemetry.Scraper;
 import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.RunDates;
 import dev.skew.world.fault.nemesis.Injection;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +28,7 @@ final class ScrapeManager implements Onlooker {
   private static final long REFRESH_NANOS = 5 * SimTime.SECOND;
 
   private final Scraper scraper;
+  private final DowntimeTracker downtime;
   private final List<Monitoring.ScrapeFailure> failures = new ArrayList<>();
   private Supplier<List<Candidate>> discovery = List::of;
   private Function<Candidate, ScrapeTarget> asScraped = Candidate::target;
@@ -35,6 +38,7 @@ final class ScrapeManager implements Onlooker {
 
   private Supplier<List<Injection>> injections = List::of;
   private List<LostTelemetry> lost = List.of();
+  private List<Injection> active = List.of();
 
   /** Also those that are gone, whose series remain. */
   private final Map<Labels, ScrapedTarget> targets = new HashMap<>();
@@ -50,7 +54,8 @@ final class ScrapeManager implements Onlooker {
     }
   }
 
-  ScrapeManager(Scraper scraper) {
+  ScrapeManager(Scraper scraper, RunDates dates) {
+    this.downtime = new DowntimeTracker(dates);
     this.scraper = scraper;
   }
 
@@ -77,6 +82,10 @@ final class ScrapeManager implements Onlooker {
   /** The time of the current or last scrape. */
   long nowNanos() {
     return nowNanos;
+  }
+
+  Downtime downtime() {
+    return downtime.soFar();
   }
 
   boolean hasFailures() {
@@ -111,7 +120,13 @@ final class ScrapeManager implements Onlooker {
       nextRefreshNanos += REFRESH_NANOS;
       refresh();
     }
-    scraper.scrape(atNanos);
+    active = injections.get();
+    downtime.update(active, atNanos);
+    if (downtime.isPrometheusDown(atNanos)) {
+      scraper.skip(atNanos);
+    } else {
+      scraper.scrape(atNanos);
+    }
   }
 
   @Override
@@ -160,8 +175,18 @@ final class ScrapeManager implements Onlooker {
             target.exporter().collect(sink);
           }
         },
-        target.request(),
+        () -> isFailed(candidate) ? ScrapeAnswer.SILENCE : target.request().get(),
         target.config());
+  }
+
+  private boolean isFailed(Candidate candidate) {
+    for (Injection each : active) {
+      if (each.command().fault() instanceof FailedScrapes fault
+          && fault.covers(candidate.endpoint().target())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static void forEachListed(

@@ -3,6 +3,7 @@ package dev.skew.rehearse.scenario;
 import dev.skew.world.topology.Region;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
@@ -17,6 +18,23 @@ final class NodeNames {
   private static final Shape<String> WORD = Scalars.name("a name");
 
   private NodeNames() {}
+
+  /** The name of a region, or one other word. */
+  static Shape<String> regionOr(String word) {
+    Lookup check =
+        (node, place, name) ->
+            place.later(
+                names -> {
+                  if (!name.equals(word) && !names.mayHaveRegion(name)) {
+                    place.unknown(
+                        node,
+                        "region",
+                        name,
+                        Stream.concat(names.regions().stream(), Stream.of(word)).toList());
+                  }
+                });
+    return new Reference<>("a region name or " + word, check, name -> name, name -> name);
+  }
 
   static void checkLater(Node node, Place place, String name) {
     place.later(

@@ -14,7 +14,9 @@ public record Section<T>(String key, Shape<T> shape, T defaults, String doc) {
   static List<Section<?>> all() {
     Stream<Section<?>> ofSystems =
         SystemSchema.all().stream().flatMap(each -> each.section().stream());
-    return Stream.concat(ofSystems, Stream.of(HostTable.SECTION, DraftFacts.SECTION)).toList();
+    return Stream.concat(
+            ofSystems, Stream.of(HostTable.SECTION, MonitoringServers.SECTION, DraftFacts.SECTION))
+        .toList();
   }
 
   @SuppressWarnings("unchecked") // the defaults have the type of the section

@@ -88,6 +88,11 @@ final class AlertingRuleEvaluator implements SingleRuleEvaluator {
     output.endEvaluation(atMillis);
   }
 
+  @Override
+  public void forget(long atMillis, TransitionSink sink) {
+    clearAlerts(atMillis, queries.forTemplates(atMillis), sink);
+  }
+
   /** The value of {@code ALERTS_FOR_STATE}: whole seconds since the epoch. */
   private static double activeAtSeconds(ActiveAlert alert) {
     return (double) Math.floorDiv(alert.activeAtMillis, 1000);
@@ -158,7 +163,7 @@ final class AlertingRuleEvaluator implements SingleRuleEvaluator {
         : AlertState.PENDING;
   }
 
-  /** Ends all alerts when the limit is exceeded, without writing samples. */
+  /** Ends all alerts without writing samples. */
   private void clearAlerts(long atMillis, TemplateQuery query, TransitionSink sink) {
     for (ActiveAlert alert : alerts.values()) {
       if (alert.state != AlertState.INACTIVE) {

@@ -58,12 +58,19 @@ final class GroupEvaluator {
     return nextMillis;
   }
 
-  /** Evaluates the latest due slot, skipping any missed ones. */
-  void evaluate(long atMillis, TransitionSink sink) {
+  /**
+   * Evaluates the latest due slot, skipping any missed ones. A server that is down forgets its
+   * alerts instead.
+   */
+  void evaluate(long atMillis, boolean isDown, TransitionSink sink) {
     long interval = group.intervalMillis();
     long slot = nextMillis + Math.floorDiv(atMillis - nextMillis, interval) * interval;
-    lastMillis = OptionalLong.of(slot);
     nextMillis = slot + interval;
+    if (isDown) {
+      rules.forEach(each -> each.forget(slot, sink));
+      return;
+    }
+    lastMillis = OptionalLong.of(slot);
     for (int i = 0; i < rules.size(); i++) {
       errors.set(i, evaluate(rules.get(i), slot, sink));
     }

@@ -37,5 +37,11 @@ public sealed interface Rule {
       Map<String, AlertTemplate> labels,
       Map<String, AlertTemplate> annotations,
       Map<String, YamlValue> source)
-      implements Rule {}
+      implements Rule {
+
+    /** Whether it fires by design, as {@code Watchdog} does with {@code vector(1)}. */
+    public boolean isHeartbeat() {
+      return !expression.readsSeries() || name.matches("(?i)watchdog|.*deadmans?s[wn]itch");
+    }
+  }
 }

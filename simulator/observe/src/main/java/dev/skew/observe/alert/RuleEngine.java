@@ -11,6 +11,7 @@ public final class RuleEngine {
 
   private final List<GroupEvaluator> groups = new ArrayList<>();
   private long nextMillis;
+  private Downtime downtime;
 
   /**
    * Creates an engine. Like promtool, and unlike a starting server, it writes {@code ALERTS} from
@@ -21,6 +22,12 @@ public final class RuleEngine {
   public RuleEngine(List<RuleGroup> groups, RuleSetup setup, long startMillis) {
     groups.forEach(each -> this.groups.add(new GroupEvaluator(each, setup, startMillis)));
     this.nextMillis = firstDueMillis();
+    this.downtime = setup.downtime();
+  }
+
+  /** Replaces the downtime of the setup, in a run that is still in progress. */
+  public void setDowntime(Downtime soFar) {
+    downtime = soFar;
   }
 
   /** Returns when the next group is due, or {@link Long#MAX_VALUE} if there are no groups. */
@@ -47,7 +54,7 @@ public final class RuleEngine {
   void evaluate(long atMillis, TransitionSink sink) {
     for (GroupEvaluator each : groups) {
       if (each.nextMillis() <= atMillis) {
-        each.evaluate(atMillis, sink);
+        each.evaluate(atMillis, downtime.isDown(Downtime.Server.PROMETHEUS, atMillis), sink);
       }
     }
     nextMillis = firstDueMillis();

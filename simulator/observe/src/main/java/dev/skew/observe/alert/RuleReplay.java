@@ -200,7 +200,9 @@ public final class RuleReplay {
       SingleRuleEvaluator evaluator, Steps steps, long atMillis, long offsetMillis) {
     try {
       List<Sample> result = steps.at(atMillis - offsetMillis);
-      if (!result.isEmpty() || !evaluator.isIdle()) {
+      if (setup.downtime().isDown(Downtime.Server.PROMETHEUS, atMillis)) {
+        evaluator.forget(atMillis, transitions);
+      } else if (!result.isEmpty() || !evaluator.isIdle()) {
         evaluator.evaluate(atMillis, result, transitions);
       }
     } catch (PromqlException | RuleException e) {

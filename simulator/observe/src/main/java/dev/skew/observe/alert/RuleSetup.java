@@ -10,9 +10,21 @@ import dev.skew.observe.template.TemplateFacts.Server;
  * @param source all series, including those written by rules
  * @param sink receives the output of rules
  * @param server the server details that templates can read
+ * @param downtime that of a finished run, whose rules are not evaluated while Prometheus was down
  */
 public record RuleSetup(
-    PromqlEngine engine, SeriesSource source, SampleAppender sink, Phases phases, Server server) {
+    PromqlEngine engine,
+    SeriesSource source,
+    SampleAppender sink,
+    Phases phases,
+    Server server,
+    Downtime downtime) {
+
+  /** Creates a setup for a server that is never down. */
+  public RuleSetup(
+      PromqlEngine engine, SeriesSource source, SampleAppender sink, Phases phases, Server server) {
+    this(engine, source, sink, phases, server, Downtime.NONE);
+  }
 
   /** Creates a setup without group offsets or server details. */
   public static RuleSetup of(PromqlEngine engine, SeriesSource source, SampleAppender sink) {

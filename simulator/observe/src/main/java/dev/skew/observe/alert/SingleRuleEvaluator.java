@@ -19,6 +19,9 @@ interface SingleRuleEvaluator {
   /** Whether an empty result would change nothing. */
   boolean isIdle();
 
+  /** Loses the state that a server keeps in memory, and writes nothing. */
+  default void forget(long atMillis, TransitionSink sink) {}
+
   static SingleRuleEvaluator of(Rule rule, RuleGroup group, RuleSetup setup) {
     return rule instanceof Rule.Alerting alerting
         ? new AlertingRuleEvaluator(alerting, group, setup)

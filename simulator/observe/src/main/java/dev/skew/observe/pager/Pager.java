@@ -2,6 +2,7 @@ package dev.skew.observe.pager;
 
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Downtime;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ public final class Pager {
   private static final long MAINTENANCE_MILLIS = 30_000;
 
   private final Routing routing;
+  private final Downtime downtime;
   private final List<Silence> silences = new ArrayList<>();
   private final Map<Labels, Page.Alert> firing = new TreeMap<>();
   private final Map<Key, AlertGroup> groups = new LinkedHashMap<>();
@@ -36,7 +38,12 @@ public final class Pager {
   private record LogEntry(long atMillis, Set<Labels> firing, Set<Labels> resolved) {}
 
   public Pager(Routing routing) {
+    this(routing, Downtime.NONE);
+  }
+
+  private Pager(Routing routing, Downtime downtime) {
     this.routing = routing;
+    this.downtime = downtime;
   }
 
   public void silence(Silence silence) {
@@ -51,7 +58,21 @@ public final class Pager {
    */
   public static List<Page> pages(
       Routing routing, List<Silence> silences, List<AlertTransition> transitions, long endMillis) {
-    Pager pager = new Pager(routing);
+    return pages(routing, silences, transitions, endMillis, Downtime.NONE);
+  }
+
+  /**
+   * The same for an Alertmanager that sends nothing while it is down.
+   *
+   * @param transitions from {@link Downtime#asReceived}
+   */
+  public static List<Page> pages(
+      Routing routing,
+      List<Silence> silences,
+      List<AlertTransition> transitions,
+      long endMillis,
+      Downtime downtime) {
+    Pager pager = new Pager(routing, downtime);
     silences.forEach(pager::silence);
     List<Page> pages = new ArrayList<>();
     for (AlertTransition each : transitions) {
@@ -126,6 +147,7 @@ public final class Pager {
     Set<Labels> stillFiring = labels(alerts, true);
     Set<Labels> resolved = labels(alerts, false);
     if (alerts.isEmpty()
+        || downtime.isDown(Downtime.Server.ALERTMANAGER, atMillis)
         || routing.whyBlocked(key.route(), atMillis).isPresent()
         || !needsUpdate(key, stillFiring, resolved, atMillis)) {
       return Optional.empty();

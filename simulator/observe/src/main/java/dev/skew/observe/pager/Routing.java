@@ -75,7 +75,8 @@ public record Routing(
     return new Routing(root, inhibitions, receivers, notes, labels);
   }
 
-  List<Route> routesOf(Labels alert) {
+  /** The routes that an alert takes. */
+  public List<Route> routesOf(Labels alert) {
     return root.routesOf(asSent(alert));
   }
 

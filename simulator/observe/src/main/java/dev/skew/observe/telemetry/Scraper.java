@@ -133,6 +133,15 @@ public final class Scraper {
     }
   }
 
+  /** Omits the due scrapes, as a server that is down does. It writes no staleness markers. */
+  public void skip(long nowNanos) {
+    while (nextScrapeNanos() <= nowNanos) {
+      TargetLoop loop = due.remove();
+      loop.setDueNanos(loop.dueNanos() + loop.config().intervalNanos());
+      due.add(loop);
+    }
+  }
+
   /** Returns the status of every target, sorted by labels. */
   public List<TargetStatus> targets() {
     return loops.values().stream()

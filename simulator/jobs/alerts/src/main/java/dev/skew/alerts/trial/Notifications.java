@@ -1,14 +1,17 @@
 package dev.skew.alerts.trial;
 
 import dev.skew.alerts.trial.TrialOutcome.SentNotification;
+import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Downtime;
 import dev.skew.observe.pager.Page;
 import dev.skew.observe.pager.Pager;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.monitor.Heartbeat;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.ArrayList;
@@ -44,11 +47,18 @@ final class Notifications {
   private final Map<Key, Long> resolvedMillis = new HashMap<>();
   private final Map<Key, Page> firstNotifications = new HashMap<>();
   private final Map<Key, Page> firstPages = new HashMap<>();
+  private final List<RaisedAlert> missedHeartbeats = new ArrayList<>();
   private final long startMillis;
 
   /** Takes the transitions of each alerting rule of the rule set. */
   Notifications(
-      RuleSet ruleSet, List<List<AlertTransition>> transitions, long startMillis, long endMillis) {
+      RuleSet ruleSet,
+      List<List<AlertTransition>> evaluated,
+      long startMillis,
+      long endMillis,
+      Downtime downtime) {
+    List<List<AlertTransition>> transitions =
+        evaluated.stream().map(each -> downtime.asReceived(each, endMillis)).toList();
     this.routing = ruleSet.routing();
     this.startMillis = startMillis;
     List<Firing> changes = new ArrayList<>();
@@ -76,8 +86,32 @@ final class Notifications {
         sent(ruleSet, transitions).stream()
             .sorted(Comparator.comparingLong(AlertTransition::atMillis))
             .toList();
-    Set<Key> notified = deliver(Pager.pages(routing, List.of(), all, endMillis));
-    explain(all, notified, endMillis);
+    List<Page> pages = Pager.pages(routing, List.of(), all, endMillis, downtime);
+    explain(all, deliver(pages), endMillis);
+    if (!downtime.equals(Downtime.NONE)) {
+      for (Heartbeat heartbeat : Heartbeat.among(ruleSet.alerts(), routing)) {
+        heartbeat.missed(pages, downtime, endMillis).forEach(each -> addMissed(heartbeat, each));
+      }
+    }
+  }
+
+  private void addMissed(Heartbeat heartbeat, AlertEpisode missed) {
+    long pagedMillis = missed.firedAtMillis().orElseThrow() - startMillis;
+    long endedMillis =
+        missed.endedAtMillis().isPresent()
+            ? missed.endedAtMillis().getAsLong() - startMillis
+            : RaisedAlert.NEVER;
+    missedHeartbeats.add(
+        new RaisedAlert(
+            heartbeat.rule(),
+            missed.labels(),
+            missed.annotations(),
+            missed.activeAtMillis() - startMillis,
+            pagedMillis,
+            endedMillis,
+            pagedMillis,
+            pagedMillis,
+            heartbeat.receiver()));
   }
 
   /** The transitions that Alertmanager learns of. The others can neither notify nor inhibit. */
@@ -99,10 +133,11 @@ final class Notifications {
     return delivered.stream().distinct().toList();
   }
 
-  /** Every alert that fired, in time order. */
+  /** Every alert that fired, in time order, and then each heartbeat whose absence paged. */
   List<RaisedAlert> raised() {
     List<RaisedAlert> all = new ArrayList<>();
     firings.forEach((key, sources) -> sources.forEach(each -> all.add(raised(key, each))));
+    all.addAll(missedHeartbeats);
     return all;
   }
 

@@ -186,7 +186,12 @@ public final class RuleEvaluator {
     List<List<AlertTransition>> transitions =
         results.stream().map(AlertResult::transitions).toList();
     Notifications notifications =
-        new Notifications(ruleSet, transitions, run.startMillis(), run.routedUntilMillis());
+        new Notifications(
+            ruleSet,
+            transitions,
+            run.startMillis(),
+            run.routedUntilMillis(),
+            run.setup().downtime());
     List<Observation> observations = new ArrayList<>();
     for (int i = 0; i < results.size(); i++) {
       observations.add(observation(results.get(i), notifications, i));

@@ -29,7 +29,8 @@ record RunSeries(
             setup.source(),
             (labels, at, value) -> {},
             setup.phases(),
-            setup.server());
+            setup.server(),
+            setup.downtime());
     return new RunSeries(
         discarding,
         series,

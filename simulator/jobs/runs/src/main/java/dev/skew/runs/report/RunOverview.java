@@ -8,6 +8,7 @@ import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.rehearse.monitor.AlertAudit;
+import dev.skew.rehearse.monitor.Heartbeat;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RuleErrors;
 import dev.skew.rehearse.scenario.Expectation.Probe;
@@ -138,7 +139,10 @@ public final class RunOverview implements RunListener {
         audit::isSpurious);
   }
 
-  /** When each of the {@link #detections} first paged someone, in order of time. */
+  /**
+   * When each of the {@link #detections} first paged someone, in order of time, and then each
+   * missed heartbeat.
+   */
   public Map<Detection, Long> pagedNanos(Routing routing, long endNanos) {
     Map<Detection, Long> paged = new LinkedHashMap<>();
     if (monitoring == null) {
@@ -155,6 +159,11 @@ public final class RunOverview implements RunListener {
         }
       }
     }
+    AlertHistory missed =
+        new AlertHistory(
+            history.dates(), Heartbeat.missedIn(monitoring, routing, endNanos), List.of());
+    Detection.of(missed, faults(), episode -> false)
+        .forEach(each -> paged.put(each, each.firedNanos()));
     return paged;
   }
 

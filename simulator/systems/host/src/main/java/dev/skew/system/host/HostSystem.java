@@ -82,7 +82,8 @@ public final class HostSystem
             HostSettingActions.ALL,
             List.of(FileWrites.TYPE, Escalations.TYPE, DamageReports.TYPE),
             TimeFaults.ALL,
-            List.of(ScrapeFaults.DROP, ScrapeFaults.DUPLICATE, ScrapeFaults.LINGER))
+            List.of(ScrapeFaults.DROP, ScrapeFaults.DUPLICATE, ScrapeFaults.LINGER),
+            MonitoringFaults.ALL)
         .flatMap(List::stream)
         .toList();
   }

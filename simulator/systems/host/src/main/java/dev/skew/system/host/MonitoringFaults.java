@@ -1,0 +1,86 @@
+package dev.skew.system.host;
+
+import dev.skew.kernel.Reason;
+import dev.skew.observe.alert.Downtime;
+import dev.skew.rehearse.monitor.FailedScrapes;
+import dev.skew.rehearse.monitor.MonitoringStop;
+import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import java.util.List;
+import java.util.Optional;
+
+/** The faults that stop a part of the monitoring system. */
+final class MonitoringFaults {
+
+  private static final Flag<Downtime.Server> SERVER =
+      Flag.choice("server", Downtime.Server.values(), null, "the server to stop");
+  private static final Flag<String> JOB =
+      Flag.name("job", "default name of the scrape job, such as node or mysql (default: all)");
+  private static final Flag<String> SERVICE =
+      Flag.name("service", "service whose targets are affected (default: all)");
+  private static final Flag<String> ZONE =
+      Flag.name("zone", "region whose targets are affected (default: all)");
+  private static final Flag<Boolean> OTHER_ZONES =
+      Flag.toggle("other-zones", "affect every region except that of --zone");
+
+  static final List<FaultType<?>> ALL =
+      List.of(
+          FaultType.of("scrape", "fail", FailedScrapes.class)
+              .withoutNodes()
+              .with(JOB, FailedScrapes::job)
+              .with(SERVICE, FailedScrapes::service)
+              .with(ZONE, FailedScrapes::zone)
+              .with(OTHER_ZONES, FailedScrapes::isInverted)
+              .make(
+                  "make scrapes fail, as when an exporter is down",
+                  args ->
+                      new FailedScrapes(
+                          args.get(JOB), args.get(SERVICE), args.get(ZONE), args.get(OTHER_ZONES)))
+              .validate(MonitoringFaults::validate)
+              .refuse(MonitoringFaults::refuse)
+              .naming((fault, scope) -> fault.service())
+              .drill(HostClasses.named("lost-telemetry")),
+          FaultType.of("monitoring", "stop", MonitoringStop.class)
+              .withoutNodes()
+              .with(SERVER, MonitoringStop::server)
+              .make(
+                  "stop all replicas of Prometheus or Alertmanager",
+                  args -> new MonitoringStop(args.get(SERVER)))
+              .drill(HostClasses.named("lost-telemetry")));
+
+  private MonitoringFaults() {}
+
+  private static Optional<Reason> validate(FailedScrapes fault, FaultScope scope) {
+    List<String> jobs = ScrapeJob.all().stream().map(ScrapeJob::label).toList();
+    List<String> zones =
+        scope.members().stream().map(each -> each.region().name()).distinct().toList();
+    return Refusal.ifUnknown("job", fault.job(), jobs)
+        .or(() -> Refusal.ifUnknown("region", fault.zone(), zones))
+        .or(
+            () ->
+                scope
+                    .find(CallGraph.class)
+                    .flatMap(
+                        graph ->
+                            Refusal.ifUnknown("service", fault.service(), graph.serviceNames())));
+  }
+
+  /** Pods move, so a job can have targets in any zone later. */
+  private static Optional<Reason> refuse(ActiveFault<FailedScrapes> active) {
+    FailedScrapes anywhere =
+        new FailedScrapes(active.fault().job(), active.fault().service(), "", false);
+    return active
+        .targets()
+        .find(Cluster.class)
+        .filter(
+            cluster -> DiscoveredTarget.of(cluster.scenario()).stream().noneMatch(anywhere::covers))
+        .map(cluster -> HostReason.NO_SCRAPE_TARGETS.with());
+  }
+}
