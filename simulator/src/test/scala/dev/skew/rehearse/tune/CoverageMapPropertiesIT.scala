@@ -105,7 +105,7 @@ class CoverageMapPropertiesIT extends SeededProperties {
 
     val planned: List[String] =
       plan.scenarios.asScala.flatMap(_.faults.asScala).map(_.name).toList ++
-        ApplicableFaults.of(system).faults.asScala.filter(_.isMapped).map(_.name)
+        ApplicableFaults.forMap(system).faults.asScala.filter(_.isMapped).map(_.name)
     val map: CoverageMap = tuner.tuning.map.get
     val results: List[FaultResult] = map.results.asScala.toList
   }

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -46,6 +47,29 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
    */
   public ApplicableFault orIncidentOf(ApplicableFault other) {
     return fault.incident().isEmpty() && other.fault.incident().isPresent() ? other : this;
+  }
+
+  /** Whether it stops Prometheus or Alertmanager, so that only a heartbeat can page. */
+  public boolean stopsMonitoring() {
+    return target.values().containsKey(DistributedTargets.STOPS_MONITORING);
+  }
+
+  /** How far its pages depend on facts about the monitoring that a run does not have. */
+  public MonitoringDoubt monitoringDoubt() {
+    return MonitoringDoubt.valueOf(
+        target.values().getOrDefault(DistributedTargets.DOUBT, MonitoringDoubt.NONE.name()));
+  }
+
+  /** How long it must last, whatever the alerts that it is aimed at; usually 0. */
+  public long minMillis() {
+    return Long.parseLong(target.values().getOrDefault(IncidentTarget.MIN_MILLIS, "0"));
+  }
+
+  public ApplicableFault lastingAtLeast(long millis) {
+    return new ApplicableFault(
+        fault,
+        entry,
+        target.withDefaults(Map.of(IncidentTarget.MIN_MILLIS, Long.toString(millis))));
   }
 
   /** Whether a coverage map runs it even if no rule calls for it. */

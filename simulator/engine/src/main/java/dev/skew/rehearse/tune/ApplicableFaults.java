@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The faults of the catalogs and the routine events that apply to a system. */
@@ -34,10 +35,13 @@ public final class ApplicableFaults {
 
   private final Map<String, String> commandByName = new HashMap<>(); // never iterated
 
-  private ApplicableFaults(Scenario system, List<CatalogEntry> catalog) {
+  private ApplicableFaults(
+      Scenario system,
+      List<CatalogEntry> catalog,
+      Function<Scenario, List<IncidentTarget>> targetsOf) {
     this.system = system;
     this.scope = Names.of(system);
-    List<IncidentTarget> targets = Targets.of(system);
+    List<IncidentTarget> targets = targetsOf.apply(system);
     for (CatalogEntry entry : catalog) {
       targets.stream().filter(entry::canHit).forEach(target -> add(entry, target));
     }
@@ -45,12 +49,29 @@ public final class ApplicableFaults {
 
   /** Aims every catalog at a system. Its timeline does not matter. */
   public static ApplicableFaults of(Scenario system) {
-    return of(system, Plans.ALL.stream().flatMap(each -> each.catalog().stream()).toList());
+    return of(system, entriesOfPlans().toList());
+  }
+
+  /** Adds the faults of {@link DistributedTargets}, which no search, drill or incident draws. */
+  public static ApplicableFaults forMap(Scenario system) {
+    if (!ModelFeature.DISTRIBUTED_FAULTS.isIn(system.model())) {
+      return of(system);
+    }
+    List<CatalogEntry> catalog =
+        Stream.concat(entriesOfPlans(), DistributedTargets.CATALOG.stream()).toList();
+    return new ApplicableFaults(
+        system.withTimeline(List.of()),
+        catalog,
+        each -> Targets.including(DistributedTargets.of(each), each));
+  }
+
+  private static Stream<CatalogEntry> entriesOfPlans() {
+    return Plans.ALL.stream().flatMap(each -> each.catalog().stream());
   }
 
   /** Aims other entries at a system. */
   public static ApplicableFaults of(Scenario system, List<CatalogEntry> catalog) {
-    return new ApplicableFaults(system.withTimeline(List.of()), catalog);
+    return new ApplicableFaults(system.withTimeline(List.of()), catalog, Targets::of);
   }
 
   /** The faults of a built-in system: each on one target, under its name in the catalog. */
@@ -136,6 +157,7 @@ public final class ApplicableFaults {
   private static String suffix(String family, IncidentTarget target) {
     boolean isImplied =
         target.kind().equals(Targets.SYSTEM)
+            || target.kind().startsWith(Targets.SYSTEM + "-")
             || (target.isWholeRole() && family.startsWith(target.place() + "-"));
     String text = ((isImplied ? "" : "-" + target.place()) + "-" + target.part());
     return text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceFirst("-$", "");

@@ -33,9 +33,9 @@ import java.util.Set;
  *       are in ascending order.
  * </ul>
  *
- * <p>In a command, {@code ${duration}} is the fault period, and other {@linkplain CatalogVariables
- * variables} are those of the {@linkplain Targets target}. In a built-in system, {@code ${2*rate}}
- * is twice the request rate.
+ * <p>In a command, {@code ${duration}} is the fault period, {@code ${afterFirstMinute}} is a minute
+ * less, and other {@linkplain CatalogVariables variables} are those of the {@linkplain Targets
+ * target}. In a built-in system, {@code ${2*rate}} is twice the request rate.
  */
 public final class FaultCatalog {
 

@@ -30,6 +30,9 @@ public record IncidentTarget(
   /** The variable for what the failure of a component costs besides requests. */
   public static final String LOSS = "loss";
 
+  /** The variable for the fewest milliseconds that a fault of it must last. */
+  static final String MIN_MILLIS = "minMillis";
+
   private static final Pattern FLAG = Pattern.compile("(?<=--)(\\w+) (?!--)\\S+");
 
   public IncidentTarget {

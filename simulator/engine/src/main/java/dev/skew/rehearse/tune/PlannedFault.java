@@ -63,7 +63,9 @@ public record PlannedFault(
 
   /** A command of a catalog, for a fault of this length. */
   public static String lasting(String command, long millis) {
-    return command.replace("${duration}", Durations.format(millis));
+    return command
+        .replace("${duration}", Durations.format(millis))
+        .replace("${afterFirstMinute}", Durations.format(Math.max(0, millis - 60_000)));
   }
 
   PlannedFault withUse(FaultUse other) {

@@ -62,12 +62,18 @@ public final class Targets {
   private Targets() {}
 
   public static List<IncidentTarget> of(Scenario scenario) {
+    return including(List.of(), scenario);
+  }
+
+  /** Appends further targets, and gives them the variables of their places. */
+  static List<IncidentTarget> including(List<IncidentTarget> further, Scenario scenario) {
     Names scope = Names.of(scenario);
     List<IncidentTarget> all = new ArrayList<>();
     Plugins.of(TuningSupport.class).forEach(each -> all.addAll(each.incidentTargets(scope)));
     List<MachineGroup> groups = MachineGroup.allIn(scenario);
     groups.forEach(group -> all.addAll(group.targets()));
     all.add(new IncidentTarget(SYSTEM, SYSTEM, Map.of()));
+    all.addAll(further);
 
     Map<String, Map<String, String>> byPlace = variablesByPlace(groups, all);
     Map<String, String> shared = sharedVariables(scenario, groups);

@@ -60,6 +60,11 @@ public interface TuningSupport extends RoutineSource {
     return List.of();
   }
 
+  /** The scrape jobs of its exporters that are separate processes, and so can fail alone. */
+  default List<String> exporterJobs() {
+    return List.of();
+  }
+
   /** The smallest group that stays available while one node restarts. */
   default int redundantSize() {
     return 2;

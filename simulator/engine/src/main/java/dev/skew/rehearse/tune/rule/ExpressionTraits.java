@@ -53,8 +53,7 @@ public final class ExpressionTraits {
 
   /** Whether a rule fires by design, as {@code Watchdog} does with {@code vector(1)}. */
   public static boolean isHeartbeat(Rule.Alerting rule) {
-    return metrics(rule.expression()).isEmpty()
-        || rule.name().matches("(?i)watchdog|.*deadmans?s[wn]itch");
+    return rule.isHeartbeat();
   }
 
   static boolean compares(Expr expression) {

@@ -2,6 +2,7 @@ package dev.skew.alerts.advice;
 
 import dev.skew.alerts.coverage.Components;
 import dev.skew.alerts.coverage.Equivalents;
+import dev.skew.alerts.coverage.MonitoringLoss;
 import dev.skew.alerts.trial.AimedEvent;
 import dev.skew.alerts.trial.Experiment;
 import dev.skew.observe.alert.Rule;
@@ -11,6 +12,7 @@ import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.ApplicableFaults;
+import dev.skew.rehearse.tune.PlanTiming;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.ArrayList;
@@ -44,7 +46,7 @@ record SystemPlanner(
   static SystemPlanner of(Adoption adoption, String sections, TeamRules rules) {
     Scenario system = adoption.system().orElseThrow().withMonitoring(adoption.profile());
     List<Binding> bindings = adoption.profile().metrics().allBindings(system.model());
-    SystemFaults faults = new SystemFaults(system.name(), ApplicableFaults.of(system).faults());
+    SystemFaults faults = new SystemFaults(system.name(), faultsOf(system, rules));
     Components components = new Components(system, faults.all());
 
     List<ApplicableFault> timely = faults.timely();
@@ -63,6 +65,19 @@ record SystemPlanner(
         new SystemEvents(system, bindings, components),
         new SystemScenarios(system, withQueueSettings, timing),
         chooseRepresentatives(faults, components, rules, adoption));
+  }
+
+  /** A fault that stops the monitoring lasts until a heartbeat can be missed. */
+  private static List<ApplicableFault> faultsOf(Scenario system, TeamRules rules) {
+    long millis =
+        PlanTiming.wholeMinutes(
+            rules.versions().values().stream()
+                .flatMapToLong(each -> MonitoringLoss.pagesWithinMillis(each).stream())
+                .max()
+                .orElse(0));
+    return ApplicableFaults.forMap(system).faults().stream()
+        .map(each -> each.stopsMonitoring() ? each.lastingAtLeast(millis) : each)
+        .toList();
   }
 
   private static Map<String, ApplicableFault> chooseRepresentatives(
@@ -141,7 +156,20 @@ record SystemPlanner(
   public List<String> defaultsFor(List<Rule.Alerting> alerts) {
     Stream<String> standard = representatives.values().stream().map(ApplicableFault::name);
     Stream<String> aimed = alerts.stream().flatMap(alert -> aimedAt(alert).stream());
-    return Stream.concat(standard, aimed).distinct().toList();
+    return Stream.of(standard, aimed, testsOfHeartbeats())
+        .flatMap(names -> names)
+        .distinct()
+        .toList();
+  }
+
+  private Stream<String> testsOfHeartbeats() {
+    boolean hasHeartbeat =
+        rules.versions().values().stream()
+            .flatMap(each -> each.alerts().stream())
+            .anyMatch(Rule.Alerting::isHeartbeat);
+    return faults.all().stream()
+        .filter(each -> hasHeartbeat && each.stopsMonitoring())
+        .map(ApplicableFault::name);
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The services, workloads and data stores of a system, and how much its users depend on each. */
 public final class Components {
@@ -91,12 +92,18 @@ public final class Components {
 
   /** How often a component is called for the average request of a user. */
   double callsPerRequest(String component) {
-    return usage.of(component).total();
+    return withRoles(component).mapToDouble(each -> usage.of(each).total()).sum();
   }
 
   /** Roughly the fraction of the requests of users that need a component. */
   public double share(String component) {
-    return Math.min(1, usage.of(component).required());
+    return Math.min(1, withRoles(component).mapToDouble(each -> usage.of(each).required()).sum());
+  }
+
+  /** A component, and the caches and queues that run in its server. */
+  private Stream<String> withRoles(String component) {
+    return Stream.concat(Stream.of(component), application().rolesOf(component).stream())
+        .distinct();
   }
 
   /** The components that a text names, as in {@code web-0:8080} or {@code PaymentsDown}. */
@@ -109,7 +116,7 @@ public final class Components {
    */
   public Set<String> withConsumers(Set<String> names) {
     Set<String> all = new TreeSet<>(names);
-    for (String name : names) {
+    for (String name : names.stream().flatMap(this::withRoles).toList()) {
       if (application().kindOf(name) instanceof Kind.MessageQueue queue) {
         all.add(queue.consumer());
       }

@@ -38,6 +38,11 @@ interface MysqlTuning extends TuningSupport, ReactionTimes {
   }
 
   @Override
+  default List<String> exporterJobs() {
+    return List.of(name());
+  }
+
+  @Override
   default List<PlannedSystem> plans() {
     return List.of(PlannedSystem.ofCatalog(this, "mysql"));
   }

@@ -93,3 +93,16 @@
   command: chaos scrape drop --job mysql
   settles: true
   aims: [{ job: mysql, when: absent }]
+# The servers are scaled down to the traffic, which is cheaper to simulate than traffic that fills real servers.
+# A simulated server has one thread, so other work stands for its load on the remaining cores.
+- name: mysql-saturated
+  on: mysql-queried
+  mapped: standard
+  description: traffic doubles, and the database has room for only 40% more
+  command: >-
+    chaos workload --factor 2 && chaos node slow --factor ${0.7*headroom} --nodes ${nodes}
+    && chaos host cpu-hog --threads ${otherCores} --nodes ${nodes}
+  settles: true
+  hurtsUsers: true
+  buildUp: 1m
+  aims: []

@@ -37,6 +37,11 @@ interface PostgresTuning extends TuningSupport, TargetSchema, ReactionTimes {
   }
 
   @Override
+  default List<String> exporterJobs() {
+    return List.of(name(), "pgbouncer");
+  }
+
+  @Override
   default List<PlannedSystem> plans() {
     return List.of(
         PlannedSystem.ofCatalog(this, name(), jobs().stream().map(ScrapeJob::label).toList()));

@@ -317,3 +317,29 @@
   settles: true
   variants: [{ job: postgres }, { job: patroni }, { job: pgbouncer }]
   aims: [{ job: "${job}", when: absent }]
+# The servers are scaled down to the traffic, which is cheaper to simulate than traffic that fills real servers.
+# A simulated server has one thread, so other work stands for its load on the remaining cores.
+- name: postgres-saturated
+  on: postgres-queried
+  mapped: standard
+  description: traffic doubles, and the database has room for only 40% more
+  command: >-
+    chaos workload --factor 2 && chaos node slow --factor ${0.7*headroom} --nodes ${nodes}
+    && chaos host cpu-hog --threads ${otherCores} --nodes ${nodes}
+  settles: true
+  hurtsUsers: true
+  buildUp: 1m
+  aims: []
+- name: postgres-second-failure
+  on: postgres-replicated
+  mapped: true
+  needs: etcd_majority
+  description: the primary's host is down, and a minute later that of its successor
+  command: >-
+    chaos node crash --nodes ${first} --duration ${duration} && sleep 1m
+    && chaos node crash --nodes leader/role:postgres --duration ${afterFirstMinute}
+  once: true
+  settles: true
+  hurtsUsers: true
+  buildUp: 2m
+  aims: []
