@@ -23,7 +23,7 @@ const SECTIONS = {
     "guides/describe-your-system guides/validate-alerts guides/train-on-call own-tools guides/replay-incident guides/score-automation guides/http-control guides/host-for-a-team",
   "Your system": "services machines init adoption signals profiles criteria",
   Alerts:
-    "audit thresholds recorded-traffic rule-tests tuning coverage distributed-failures alerts routing backtest search promql ci checks/ verdicts/",
+    "audit thresholds recorded-traffic rule-tests tuning coverage assumptions distributed-failures alerts routing backtest search promql ci checks/ verdicts/",
   Training:
     "drills courses generated-incidents agents shell kubectl psql patronictl runbooks page assessments",
   Incidents: "import timelines incident-metrics incidents",
