@@ -36,6 +36,10 @@ final class TuningRunner {
             : Optional.empty();
   }
 
+  TuneJob plan(TuningSpec spec) {
+    return new TuneJob(spec.request(), cache(spec));
+  }
+
   TuneReport run(
       String name, TuningSpec spec, TuneJob job, JobContext context, TuneListener listener) {
     if (host.isEmpty()) {
@@ -67,7 +71,7 @@ final class TuningRunner {
   private RemoteRuns workerForPeer(String name, BooleanSupplier isOver) {
     TuningSpec spec =
         StoredTuning.parse(jobs.orders().order(name).orElseThrow()).readForRuns(reader);
-    return worker(new TuneJob(spec.request(), cache(spec)), spec, resources.newRunner(), isOver);
+    return worker(plan(spec), spec, resources.newRunner(), isOver);
   }
 
   private RemoteRuns worker(

@@ -33,6 +33,11 @@ public final class Tunings {
     this.runner = new TuningRunner(system, jobs, resources, reader);
   }
 
+  /** Plans a tuning with what the cache has kept of earlier plans. It blocks. */
+  public TuneJob plan(TuningSpec spec) {
+    return runner.plan(spec);
+  }
+
   /** Stores the order and queues the job. Completes once its status can be read. */
   public CompletionStage<Jobs.Started> start(String id, TuningSpec spec, TuneJob job) {
     TuningTask task = new TuningTask(id, spec, job, resources, runner);
@@ -93,8 +98,7 @@ public final class Tunings {
     try {
       TuningSpec spec = StoredTuning.parse(order).readForReport(reader);
       return Optional.of(
-          new TuningTask(
-              TuningTask.id(job.job()), spec, new TuneJob(spec.request()), resources, runner));
+          new TuningTask(TuningTask.id(job.job()), spec, plan(spec), resources, runner));
     } catch (RuntimeException e) {
       abandon(job, String.valueOf(e.getMessage()));
       return Optional.empty();

@@ -82,7 +82,7 @@ public record TuningEndpoints(Jobs jobs, Tunings tunings, TuningReader reader, E
     Runnable release = call.acquire(Quotas.Kind.JOBS);
     try {
       TuningSpec parsed = reader.read(body);
-      return new Planned(parsed, new TuneJob(parsed.request()));
+      return new Planned(parsed, tunings.plan(parsed));
     } catch (IllegalArgumentException e) {
       throw HttpProblem.badRequest(e);
     } finally {
