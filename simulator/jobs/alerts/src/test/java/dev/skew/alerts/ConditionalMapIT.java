@@ -36,7 +36,7 @@ class ConditionalMapIT {
         "web",
         "api",
         "db");
-    JsonNode open = site.map(STALLED).json();
+    JsonNode open = site.map(STALLED).require("page-recall>=1").json();
 
     assertThat(outcome(open)).isEqualTo("conditional");
     assertThat(open.at("/map/failures/0/condition").asText())
@@ -44,6 +44,9 @@ class ConditionalMapIT {
     assertThat(open.at("/map/questions").findValuesAsText("set"))
         .containsExactly("api:db.timeout=1s", "api:db.timeout=none");
     assertThat(open.get("additions")).hasSize(1);
+    assertThat(open.get("changes").asText()).contains("detects app-stalled-db: 1 of 1");
+    assertThat(open.at("/rules/0/basis").asText()).isEqualTo("assumed");
+    assertThat(open.get("required").toString()).contains("it pages only if");
     assertThat(outcome(site.map(STALLED).set("api:db.timeout=1s").json())).isEqualTo("pages");
     assertThat(outcome(site.map(STALLED).set("api:db.timeout=none").json())).isEqualTo("gap");
   }

@@ -1,6 +1,7 @@
 package dev.skew.alerts.advice;
 
 import dev.skew.alerts.trial.RuleRuns;
+import dev.skew.alerts.trial.TrialOutcome;
 import dev.skew.alerts.verdict.AlertFacts;
 import dev.skew.alerts.verdict.Judge;
 import dev.skew.alerts.verdict.RuleShape;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -50,6 +52,7 @@ final class AlertJudging {
     if (adoption.system().isPresent()) {
       judgment = withDetectionsElsewhere(judgment, runs, shape);
       judgment = withMissingName(judgment, alert);
+      judgment = withAlternatives(judgment, runs);
     }
     return withAssumptions(judgment, alert);
   }
@@ -114,6 +117,63 @@ final class AlertJudging {
         .filter(each -> aimed.contains(each.name()) || noticedFamilies.contains(each.family()))
         .filter(each -> anyKindCounts || aimedKinds.contains(faults.named(each.name()).kind()))
         .toList();
+  }
+
+  /**
+   * Marks a verdict as assumed if it rests on settings under whose alternatives the alert does
+   * otherwise.
+   */
+  private static Judgment withAlternatives(Judgment judgment, RuleRuns runs) {
+    Verdict verdict = judgment.verdict;
+    Predicate<TrialOutcome> fires = outcome -> !runs.alarms(outcome).isEmpty();
+    List<TrialOutcome> faults =
+        runs.outcomes().stream().filter(each -> each.fault().isPresent()).toList();
+    Optional<String> remark =
+        switch (verdict.kind()) {
+          case DETECTS ->
+              silencing(faults, fires).map(each -> "; it stays silent if " + each.clauses());
+          case NOT_REACHED, MISSED ->
+              faults.stream()
+                  .filter(fires.negate())
+                  .flatMap(each -> each.reruns().stream())
+                  .filter(each -> each.outcomes().stream().allMatch(fires))
+                  .findFirst()
+                  .map(
+                      each ->
+                          "; it fires for %s if %s"
+                              .formatted(
+                                  each.outcomes().get(0).fault().orElseThrow().label(),
+                                  each.clauses()));
+          default -> Optional.empty();
+        };
+    return remark
+        .map(
+            text ->
+                new Judgment(
+                    judgment.facts.withBasis(Basis.ASSUMED),
+                    verdict.as(verdict.kind(), verdict.reason() + text)))
+        .orElse(judgment);
+  }
+
+  /** A rerun in which an alert is silent, provided that each fault that it fires for has one. */
+  private static Optional<TrialOutcome.Rerun> silencing(
+      List<TrialOutcome> faults, Predicate<TrialOutcome> fires) {
+    List<Optional<TrialOutcome.Rerun>> byFault =
+        faults.stream()
+            .filter(fires)
+            .map(TrialOutcome::fault)
+            .distinct()
+            .map(
+                fault ->
+                    faults.stream()
+                        .filter(each -> each.fault().equals(fault))
+                        .flatMap(each -> each.reruns().stream())
+                        .filter(each -> each.outcomes().stream().noneMatch(fires))
+                        .findFirst())
+            .toList();
+    return byFault.isEmpty() || byFault.contains(Optional.empty())
+        ? Optional.empty()
+        : byFault.get(0);
   }
 
   /** An alert cannot fire if it selects a name that the team's system does not have. */

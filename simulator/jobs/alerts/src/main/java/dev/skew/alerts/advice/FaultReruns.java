@@ -14,10 +14,8 @@ import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.world.fault.spi.FaultClass;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -166,26 +164,39 @@ final class FaultReruns {
   }
 
   /**
-   * Once the result has flipped, only the counting of abandoned requests is of further interest,
-   * because it decides which rule would page.
+   * First lifts the other limits that waiting requests now reach, and then varies how abandoned
+   * requests are counted. That matters even if the result has already flipped, because it decides
+   * which rule would page.
    */
   private List<Tried> runOnTopOf(Tried limits) {
-    FaultPath changed = variants.pathOf(limits.strains());
-    Set<Aspect> aspects =
-        flips(limits)
-            ? EnumSet.of(Aspect.ABANDONED)
-            : EnumSet.of(Aspect.ABANDONED, Aspect.WORKERS, Aspect.WAIT);
-    aspects.remove(limits.applied.get(0).name().aspect());
+    if (met(limits).isEmpty()) {
+      return List.of();
+    }
+    List<Tried> all = new ArrayList<>();
+    List<Alternative> lifted =
+        Stream.of(Aspect.WAIT, Aspect.WORKERS)
+            .flatMap(aspect -> groupsOnPathOf(limits, aspect))
+            .flatMap(List::stream)
+            .toList();
+    if (!lifted.isEmpty() && !flips(limits)) {
+      all.add(run(plus(limits.applied, lifted)).after(limits));
+    }
+    groupsOnPathOf(limits, Aspect.ABANDONED)
+        .forEach(group -> all.add(run(plus(plus(limits.applied, lifted), group)).after(limits)));
+    return all;
+  }
+
+  private Stream<List<Alternative>> groupsOnPathOf(Tried tried, Aspect aspect) {
+    FaultPath changed = variants.pathOf(tried.strains);
     return variants.groups().stream()
         .filter(
             group ->
-                !met(limits).isEmpty()
-                    && aspects.contains(group.get(0).name().aspect())
-                    && group.stream().anyMatch(changed::mayMeet))
-        .map(
-            group ->
-                run(Stream.concat(limits.applied.stream(), group.stream()).toList()).after(limits))
-        .toList();
+                group.get(0).name().aspect() == aspect
+                    && group.stream().anyMatch(changed::mayMeet));
+  }
+
+  private static List<Alternative> plus(List<Alternative> some, List<Alternative> more) {
+    return Stream.concat(some.stream(), more.stream()).distinct().toList();
   }
 
   /** One run without a page makes a gap, but a page or the lack of harm may need a second seed. */

@@ -4,6 +4,7 @@ import dev.skew.alerts.coverage.CoverageMap;
 import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.FailureReader;
 import dev.skew.alerts.coverage.FaultAccounting;
+import dev.skew.alerts.coverage.FaultRun;
 import dev.skew.alerts.coverage.SymptomRule;
 import dev.skew.alerts.trial.NamedFault;
 import dev.skew.alerts.trial.RuleRuns;
@@ -26,9 +27,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -134,6 +137,25 @@ record MapAnalysis(
         isPartial);
   }
 
+  /** Where a rule fires only under an alternative, that rerun stands for the fault. */
+  private RuleRuns withTellingRuns(RuleRuns rule) {
+    Predicate<TrialOutcome> holds =
+        outcome ->
+            new FaultRun(outcome, planner.rules().presumed()).holds(rule.setIndex(), rule.index());
+    List<TrialOutcome> telling = new ArrayList<>(outcomes);
+    for (TrialOutcome outcome : outcomes) {
+      Optional<TrialOutcome.Rerun> rerun =
+          outcome.reruns().stream()
+              .filter(each -> each.outcomes().stream().allMatch(holds))
+              .findFirst();
+      if (rerun.isPresent() && !holds.test(outcome)) {
+        telling.removeIf(each -> each.fault().equals(outcome.fault()));
+        telling.addAll(rerun.get().outcomes());
+      }
+    }
+    return rule.on(telling);
+  }
+
   /**
    * The rules on the team's own metrics that would page for the gaps.
    *
@@ -142,7 +164,7 @@ record MapAnalysis(
   List<Tuning.Addition> additions(CoverageMap map, List<RuleRuns> runs, RuleSet team) {
     List<Tuning.Addition> all = new ArrayList<>();
     for (SymptomRule each : map.catchers()) {
-      Score score = runs.get(symptoms.indexOf(each)).score();
+      Score score = withTellingRuns(runs.get(symptoms.indexOf(each))).score();
       Set<String> caught =
           map.where(Failure::mayBeGap).stream()
               .filter(gap -> gap.catchers().contains(each))

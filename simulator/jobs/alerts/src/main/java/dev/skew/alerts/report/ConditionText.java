@@ -3,21 +3,17 @@ package dev.skew.alerts.report;
 import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.Variation;
 import dev.skew.rehearse.assume.Alternative;
-import dev.skew.rehearse.assume.SettingValue;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Says how the result of a fault depends on assumed settings. */
 final class ConditionText {
   /** A smaller difference in the share of harmed requests is not worth a remark. */
   private static final double NOTABLE_SHARE = 0.25;
-
-  private static final int MAX_CLAUSES = 3;
 
   private ConditionText() {}
 
@@ -42,7 +38,7 @@ final class ConditionText {
   /** Of each variation, at least one change must be untrue. */
   private static String needed(Failure failure, List<Variation> flips) {
     return flips.stream()
-        .map(each -> clauses(each, Alternative::assumed, " or "))
+        .map(each -> Alternative.notAllHold(each.changes()))
         .distinct()
         .collect(Collectors.joining(", and ", goodResult(failure) + " only if ", ""));
   }
@@ -53,7 +49,7 @@ final class ConditionText {
     for (Variation each : flips) {
       byResult.merge(
           goodResult(each.failure()),
-          clauses(each, Alternative::other, " and "),
+          Alternative.allHold(each.changes()),
           (one, next) -> one + ", or " + next);
     }
     return byResult.entrySet().stream()
@@ -66,20 +62,6 @@ final class ConditionText {
       return "pages";
     }
     return failure.risk().isPresent() && !failure.isUnnoticedRisk() ? "is noticed" : "spares users";
-  }
-
-  static String clauses(
-      Variation variation, Function<Alternative, SettingValue> side, String conjunction) {
-    List<Alternative> changes = variation.changes();
-    String shown =
-        changes.stream()
-            .limit(MAX_CLAUSES)
-            .map(side)
-            .map(SettingValue::clause)
-            .collect(Collectors.joining(conjunction));
-    return changes.size() <= MAX_CLAUSES
-        ? shown
-        : shown + conjunction + "%d more like these".formatted(changes.size() - MAX_CLAUSES);
   }
 
   /** The condition, or else an alternative with much more harm, as an addition to a sentence. */
@@ -96,8 +78,6 @@ final class ConditionText {
         .max(Comparator.comparingLong(each -> Math.round(10 * each.failure().harm().share())))
         .map(
             each ->
-                MapText.harm(each.failure().harm())
-                    + " if "
-                    + clauses(each, Alternative::other, " and "));
+                MapText.harm(each.failure().harm()) + " if " + Alternative.allHold(each.changes()));
   }
 }

@@ -55,9 +55,9 @@ public record Gate(
     if (requirements.isEmpty()) {
       return List.of();
     }
+    MapGate onMap = new MapGate(tuning, allowsUntested, allowsAssumed);
     if (tuning.isPartial()) {
-      MapGate gate = new MapGate(tuning, allowsUntested, allowsAssumed);
-      return requirements.stream().map(gate::evaluatePartial).toList();
+      return requirements.stream().map(onMap::evaluatePartial).toList();
     }
     List<RuleTuning> evaluated = FaultResponse.evaluated(tuning.rules(), untested);
     List<RuleTuning> assumed =
@@ -70,7 +70,7 @@ public record Gate(
         tuning.groups().stream().filter(each -> isTested(each, untested)).toList();
     for (Requirement each : requirements) {
       if (each.needsMap()) {
-        results.add(new MapGate(tuning, allowsUntested, allowsAssumed).evaluate(each));
+        results.add(onMap.evaluate(each));
         continue;
       }
       List<RequirementResult> recorded =
@@ -88,7 +88,7 @@ public record Gate(
           continue; // its rules were tested on the history, or fail the check of coverage
         }
         boolean isNamed = tuning.groups().size() > 1 && !group.name().isEmpty();
-        evaluate(each, group, untested).stream()
+        evaluate(each, group, untested, onMap).stream()
             .map(result -> isNamed ? result.in(group.name()) : result)
             .forEach(results::add);
       }
@@ -158,7 +158,7 @@ public record Gate(
   }
 
   private List<RequirementResult> evaluate(
-      Requirement requirement, GroupResult group, List<UntestedRule> untested) {
+      Requirement requirement, GroupResult group, List<UntestedRule> untested, MapGate onMap) {
     if (!isTested(group, untested)) {
       return List.of(
           new RequirementResult(
@@ -185,12 +185,16 @@ public record Gate(
     return counted.detections().entrySet().stream()
         .filter(each -> each.getValue().detectedCount() > 0 || !hasLargerSize(each.getKey(), group))
         .map(
-            each ->
-                explained(
-                    requirement.evaluate(each.getKey().label(), each.getValue()),
-                    each.getKey(),
-                    group,
-                    isIncomplete))
+            each -> {
+              NamedFault fault = each.getKey();
+              RequirementResult result =
+                  explained(
+                      requirement.evaluate(fault.label(), each.getValue()),
+                      fault,
+                      group,
+                      isIncomplete);
+              return onMap.unlessConditional(requirement, fault.label(), result);
+            })
         .toList();
   }
 

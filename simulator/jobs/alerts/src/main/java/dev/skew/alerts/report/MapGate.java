@@ -53,6 +53,33 @@ record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
         requirement.text(), Status.NOT_TESTED, "the tuning stopped before its last run", List.of());
   }
 
+  /**
+   * The result of a requirement for one fault, unless an assumed setting decides whether that fault
+   * is detected.
+   */
+  RequirementResult unlessConditional(
+      Requirement requirement, String fault, RequirementResult result) {
+    boolean needsPage = requirement.measure() == Requirement.Measure.PAGE_RECALL;
+    return tuning
+        .map()
+        .filter(any -> !allowsAssumed)
+        .flatMap(map -> map.result(fault))
+        .flatMap(FaultResult::failure)
+        .filter(
+            failure ->
+                needsPage
+                    || failure.cases().anyMatch(each -> each.response() == Failure.Response.SILENT))
+        .flatMap(ConditionText::of)
+        .map(
+            condition ->
+                new RequirementResult(
+                    result.subject(),
+                    Status.NOT_TESTED,
+                    result.measured(),
+                    List.of("it " + condition)))
+        .orElse(result);
+  }
+
   private List<Failure> newGaps() {
     return tuning.mapChanges().orElseThrow().stream()
         .filter(change -> change.kind().opensGap())

@@ -122,7 +122,7 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
   private static void variation(JsonObject json, Variation variation) {
     Failure failure = variation.failure();
     json.put("set", variation.changes().stream().map(each -> each.other().text()).toList())
-        .put("text", ConditionText.clauses(variation, Alternative::other, " and "))
+        .put("text", Alternative.allHold(variation.changes()))
         .put("response", failure.response().label())
         .put("responseText", MapText.response(failure))
         .put("runs", failure.runs())

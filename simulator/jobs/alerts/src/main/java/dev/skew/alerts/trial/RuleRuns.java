@@ -140,17 +140,15 @@ public record RuleRuns(
   public RuleRuns half(boolean isHeldOut) {
     List<TrialOutcome> half = new ArrayList<>(outcomes);
     half.removeIf(each -> each.trial().filter(trial -> trial.isHeldOut() != isHeldOut).isPresent());
-    return new RuleRuns(candidates, setIndex, index, untested, half, credit);
+    return on(half);
+  }
+
+  public RuleRuns on(List<TrialOutcome> others) {
+    return new RuleRuns(candidates, setIndex, index, untested, others, credit);
   }
 
   public RuleRuns withoutHistory() {
-    return new RuleRuns(
-        candidates,
-        setIndex,
-        index,
-        untested,
-        outcomes.stream().filter(each -> each.trial().isPresent()).toList(),
-        credit);
+    return on(outcomes.stream().filter(each -> each.trial().isPresent()).toList());
   }
 
   public Score score() {

@@ -44,7 +44,11 @@ public record TrialOutcome(
    * @param changes those that had an effect
    * @param outcomes one for each seed that ran
    */
-  public record Rerun(List<Alternative> changes, List<TrialOutcome> outcomes) {}
+  public record Rerun(List<Alternative> changes, List<TrialOutcome> outcomes) {
+    public String clauses() {
+      return Alternative.allHold(changes);
+    }
+  }
 
   /** An outcome without the requests of users. */
   public TrialOutcome(
