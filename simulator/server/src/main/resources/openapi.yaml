@@ -5807,7 +5807,7 @@ components:
             properties:
               name: { type: string }
               component: { type: string }
-              reason: { enum: [equivalent, smaller, rare-job, refused, added, aborted, sampled, not-run] }
+              reason: { enum: [equivalent, smaller, rare-job, refused, added, aborted, sampled, monitoring-place, not-run] }
               instead: { type: [string, "null"], description: The fault that stands for it. }
         untested: { type: array, description: Alerts that may page but could not be evaluated., items: { type: string } }
         changes:
@@ -5862,7 +5862,7 @@ components:
         component: { type: string }
         standard: { type: boolean, description: Whether it is planned whatever the rules. }
         outcome: { type: string, enum: [gap, conditional, pages, harmless, not-tested, skipped] }
-        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, aborted, sampled, no-requests, not-run] }
+        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, aborted, sampled, monitoring-place, no-requests, not-run] }
         reasonText: { type: string }
         instead: { type: [string, "null"], description: The fault that ran in its place. }
     MapComponent:

@@ -65,7 +65,7 @@ record SystemTiming(
   /** How long a fault lasts in its first run. */
   long firstFaultMillis(ApplicableFault fault) {
     long untilVisible = FaultSelection.buildUpMillis(fault.fault()) + SHORT_WINDOW_MILLIS;
-    long millis = Math.max(PlanTiming.MIN_FAULT_MILLIS, untilVisible);
+    long millis = Math.max(PlanTiming.MIN_FAULT_MILLIS, Math.max(untilVisible, fault.minMillis()));
     for (SystemAims alert : alerts) {
       long withFullWindow = millisToNotify(alert, hitsOf(fault, alert.aimed()));
       millis = Math.max(millis, withFullWindow - deferredWindowMillis(alert));

@@ -91,6 +91,9 @@ public record FailureReader(
         && runs.stream().anyMatch(run -> !run.outcome().unresolvedInFault().isEmpty())) {
       return FaultResult.unmeasured(fault, FaultResult.Reason.SAMPLED);
     }
+    if (failure.cases().anyMatch(each -> MonitoringLoss.leavesOpen(each, team))) {
+      return FaultResult.unmeasured(fault, FaultResult.Reason.MONITORING_PLACE);
+    }
     return healthy().total() > 0
         ? FaultResult.measured(failure)
         : new FaultResult(

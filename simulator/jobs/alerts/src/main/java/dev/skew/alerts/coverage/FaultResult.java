@@ -50,6 +50,8 @@ public record FaultResult(
     ABORTED,
     /** It showed no lasting harm, but near a limit that a sample of the requests can hide. */
     SAMPLED,
+    /** It hurts users, and its page depends on where the monitoring runs. */
+    MONITORING_PLACE,
     /** It ran, but there were no requests that it could harm. */
     NO_REQUESTS,
     /** The tuning stopped before it had a result. */
@@ -93,7 +95,7 @@ public record FaultResult(
     return switch (reason) {
       case MEASURED, EQUIVALENT -> outcomeOf(failure.orElseThrow());
       case SMALLER, REFUSED, ADDED -> Outcome.SKIPPED;
-      case RARE_JOB, ABORTED, SAMPLED, NO_REQUESTS, NOT_RUN -> Outcome.NOT_TESTED;
+      case RARE_JOB, ABORTED, SAMPLED, MONITORING_PLACE, NO_REQUESTS, NOT_RUN -> Outcome.NOT_TESTED;
     };
   }
 

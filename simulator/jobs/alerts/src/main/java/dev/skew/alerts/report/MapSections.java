@@ -89,10 +89,11 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
   }
 
   private static boolean lacksRemedy(Failure failure) {
-    return failure
-        .cases()
-        .anyMatch(
-            each -> each.isUnpaged() && each.catcher().isEmpty() && each.ownAlert().isEmpty());
+    return !failure.fault().stopsMonitoring()
+        && failure
+            .cases()
+            .anyMatch(
+                each -> each.isUnpaged() && each.catcher().isEmpty() && each.ownAlert().isEmpty());
   }
 
   private TuneSection conditional() {

@@ -12,6 +12,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.tune.MonitoringDoubt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -151,6 +152,10 @@ public final class MapText {
           "the draft added %s; remove it from draft.added if your system has it"
               .formatted(result.fault().component());
       case ABORTED -> "a run ended early, or did not inject it";
+      case MONITORING_PLACE ->
+          result.fault().monitoringDoubt() == MonitoringDoubt.OTHER_REPLICA
+              ? "it hurts users, and only the Prometheus on the other side of the partition might page"
+              : "it hurts users, and its page depends on where the monitoring runs; set monitoringServers";
       case SAMPLED -> "only a sample ran near a limit, which can hide harm";
       case NOT_RUN -> "the tuning stopped before it had a result";
       case NO_REQUESTS -> "no requests to harm; " + response(result.failure().orElseThrow());
@@ -247,6 +252,10 @@ public final class MapText {
 
   /** What to do instead of adding a rule, if one of the team's alerts already fires. */
   static Optional<String> advice(Failure failure) {
+    if (failure.fault().stopsMonitoring() && failure.needsRule()) {
+      return Optional.of(
+          "Only a heartbeat can page without the monitoring. Route an alert on vector(1) to an outside service that pages when it stops arriving.");
+    }
     return failure
         .cases()
         .flatMap(each -> each.ownAlert().stream())

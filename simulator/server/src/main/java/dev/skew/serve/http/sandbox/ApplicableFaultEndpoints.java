@@ -45,7 +45,7 @@ public record ApplicableFaultEndpoints(Sandboxes sandboxes, Executor blocking) {
   }
 
   private static void write(JsonObject json, Scenario scenario) {
-    ApplicableFaults applicable = ApplicableFaults.of(scenario);
+    ApplicableFaults applicable = ApplicableFaults.forMap(scenario);
     json.putObjects("faults", applicable.faults(), ApplicableFaultEndpoints::writeFault);
     json.putObjects(
         "events",
