@@ -14,6 +14,7 @@ services:
       ingress: { routes: [{ path: /, to: orders }], healthCheck: { interval: 2s, fall: 3, rise: 2 } }
     - name: orders
       runtime: spring-boot
+      heap: 128MiB
       work: { percentiles: { p50: 15ms, p99: 100ms } }
       endpoints:
         - { name: 'GET /orders/{id}', calls: [postgres] }

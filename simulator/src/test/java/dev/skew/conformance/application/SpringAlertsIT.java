@@ -48,6 +48,17 @@ class SpringAlertsIT {
         .doesNotContainKeys("PoolPending", "ThreadsBusy");
   }
 
+  @Test
+  void aMemoryLeakFiresTheRecordedAlertsButNotThatOnTheHeap() throws Exception {
+    Outcome real =
+        Objects.requireNonNull(Outcome.read(Stack.SPRING_BOOT.recorded()).get("memory-leak"));
+    String leak =
+        "chaos service release --service orders --version v3.0.0 --duration 2m --leak-memory %dKiB"
+            .formatted(Stack.SPRING_BOOT.leakKibibytes);
+
+    assertThat(alerts("", new Fault.Entry(0, leak))).containsOnlyKeys(real.alerts().keySet());
+  }
+
   @Tag("soak")
   @ParameterizedTest
   @CsvSource(

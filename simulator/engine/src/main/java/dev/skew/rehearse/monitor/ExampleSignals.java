@@ -4,6 +4,7 @@ import dev.skew.observe.binding.Binding;
 import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.world.meter.Signal;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,15 @@ public final class ExampleSignals {
       Map.of(
           "INGRESS", "gateway", "CACHE", "pages", "QUEUE", "emails", "MESSAGE", "mailer", "PROBE",
           "prober");
+
+  /** They need settings that the planned application does not have. */
+  private static final Set<Signal> UNPLANNED =
+      EnumSet.of(
+          Signal.HEAP_USED,
+          Signal.HEAP_MAX,
+          Signal.EVENT_LOOP_LAG,
+          Signal.CACHE_MEMORY_USED,
+          Signal.CACHE_MEMORY_MAX);
 
   private static final String CALLEE = "orders";
 
@@ -61,7 +71,7 @@ public final class ExampleSignals {
     signals.addCalls(peers, FAILURES);
     signals.add(Signal.BUILD_INFO, List.of(VERSION));
     for (Signal signal : Signal.values()) {
-      if (signal.attributes().isEmpty()) {
+      if (signal.attributes().isEmpty() && !UNPLANNED.contains(signal)) {
         signals.add(signal);
       }
     }
@@ -74,7 +84,9 @@ public final class ExampleSignals {
    */
   static PossibleSignals of(String service, List<String> stores, List<Binding> bindings) {
     Predicate<Signal> has =
-        signal -> !components().contains(service) || componentOf(signal).equals(service);
+        signal ->
+            !UNPLANNED.contains(signal)
+                && (!components().contains(service) || componentOf(signal).equals(service));
     PossibleSignals signals = new PossibleSignals();
     if (has.test(Signal.CALL_DURATION)) {
       signals.addCalls(List.of(CALLEE), STATUSES);

@@ -5,6 +5,7 @@ import dev.skew.observe.exporter.MachineClock;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.meter.SignalSink;
 import dev.skew.world.node.NodeHandle;
+import java.util.List;
 import java.util.Optional;
 
 /** A deployment whose processes report signals, which the monitoring profile exports as metrics. */
@@ -18,6 +19,9 @@ public interface SignalSource {
 
   /** The service that a process belongs to; empty while it is down, or if it is no service. */
   Optional<String> serviceOf(NodeHandle server);
+
+  /** The servers of the queues that an application publishes to or consumes. */
+  List<NodeHandle> queueServersOf(String service);
 
   /** How long a scrape of a running process would wait for a worker. */
   default long scrapeWaitNanos(Cluster.Host host, MachineClock clock) {

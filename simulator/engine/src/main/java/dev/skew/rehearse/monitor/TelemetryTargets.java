@@ -107,7 +107,8 @@ public final class TelemetryTargets {
 
   private ScrapeEndpoint endpoint(
       DiscoveredTarget target, NodeId machine, Supplier<Optional<Cluster.Host>> host) {
-    ScrapeEndpoint own = new Server(target, machine, host);
+    ScrapeEndpoint own =
+        QueueReadingEndpoint.around(new Server(target, machine, host), cluster, profile);
     return target
         .exporter(profile)
         .<ScrapeEndpoint>map(

@@ -3,6 +3,7 @@ package dev.skew.rehearse.placement;
 import dev.skew.world.node.ServerSoftware;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /** One installation of a program, whose process its host starts, probes and stops. */
@@ -35,6 +36,11 @@ public interface Instance {
 
   /** The memory that the process holds beyond that of an idle one. */
   long grownBytes();
+
+  /** The error with which the process has ended itself since the last call. */
+  default Optional<String> takeFatalError() {
+    return Optional.empty();
+  }
 
   /** It will not be started again. */
   void remove();

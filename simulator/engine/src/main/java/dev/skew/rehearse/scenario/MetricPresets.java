@@ -20,9 +20,14 @@ public final class MetricPresets {
   /** The presets of message brokers. A queue is in at most one of them. */
   public static final List<String> BROKERS = List.of("kafka", "rabbitmq", "sqs");
 
-  /** The presets of queues and caches, which have only a part of their exporters' metrics. */
+  /**
+   * The presets of queues, caches and runtimes, which have only a part of their exporters' metrics.
+   */
   public static final List<String> PRODUCTS =
-      Stream.concat(BROKERS.stream(), Stream.of("sidekiq", "celery", "redis")).toList();
+      Stream.concat(
+              BROKERS.stream(),
+              Stream.of("sidekiq", "celery", "bullmq", "redis", "prom-client", "jvm"))
+          .toList();
 
   /** The presets besides the defaults whose metric names identify a library or a program. */
   public static final List<String> RECOGNIZED =

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 public enum QueueProduct implements Keyword {
   /** By default, Celery does not retry a task that raises an exception, whatever its broker. */
   CELERY("Celery without retries", OnFailure.HIDE, "maxDeliveries", "1"),
+  /** A job has one attempt unless it asks for more. */
+  BULLMQ("BullMQ without retries", OnFailure.HIDE, "maxDeliveries", "1"),
+
   /** A failed job waits in the retry set, outside its queue. The real pauses grow. */
   SIDEKIQ("Sidekiq", OnFailure.HIDE, "redelivery", "30s"),
   /** With the default visibility timeout. */
@@ -34,15 +37,24 @@ public enum QueueProduct implements Keyword {
     return Stream.of(values()).filter(each -> each.label().equalsIgnoreCase(name)).findFirst();
   }
 
-  /** The product whose preset a queue, or for Sidekiq its consumer, exports. */
+  /** The product whose preset a queue, or for Sidekiq and BullMQ its consumer, exports. */
   public static Optional<QueueProduct> of(MetricSettings metrics, String queue, String consumer) {
     return metrics.entries().stream()
         .flatMap(
             entry ->
                 named(entry.preset())
-                    .filter(product -> entry.appliesTo(product == SIDEKIQ ? consumer : queue))
+                    .filter(
+                        product -> product.exporters(queue, consumer).anyMatch(entry::appliesTo))
                     .stream())
         .min(Comparator.naturalOrder());
+  }
+
+  private Stream<String> exporters(String queue, String consumer) {
+    return switch (this) {
+      case SIDEKIQ -> Stream.of(consumer);
+      case BULLMQ -> Stream.of(queue, consumer);
+      case CELERY, SQS, RABBITMQ -> Stream.of(queue);
+    };
   }
 
   public String title() {

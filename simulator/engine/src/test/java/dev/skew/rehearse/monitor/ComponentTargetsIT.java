@@ -19,7 +19,7 @@ class ComponentTargetsIT {
       monitoring:
         scrape_interval: 5s
         jobs: { service: "${service}" }
-        metrics: [micrometer, prometheus, grpc, kafka, rabbitmq, sqs, sidekiq, celery, redis, haproxy]
+        metrics: [micrometer, prometheus, grpc, kafka, rabbitmq, sqs, sidekiq, celery, bullmq, redis, prom-client, jvm, haproxy]
       topology:
         nodes:
           - { role: service, service: ingress }
@@ -39,9 +39,9 @@ class ComponentTargetsIT {
               - { name: GET /, statuses: { 404: 1% }, calls: [{ to: mysql, cachedIn: cache }] }
               - { name: POST /orders, calls: [payments, emails, mysql] }
             jobs: [{ name: export, every: 10s, work: 1s }]
-          - { name: cache, cache: { keys: 100 } }
+          - { name: cache, cache: { keys: 100 }, maxMemory: 32MiB }
           - { name: emails, messageQueue: { consumer: mailer } }
-          - { name: mailer }
+          - { name: mailer, runtime: nodejs }
           - { name: payments, external: { rateLimit: 100/s } }
           - { name: prober, probes: [{ url: "https://shop.example.com", interval: 5s }] }
         edges: [{ from: web, to: mysql, pool: 2 }]
@@ -93,6 +93,21 @@ class ComponentTargetsIT {
                     each -> !each.name().matches(".*sidekiq.*failed.*")) // with their first event
                 .flatMap(each -> each.sampleNames().stream()))
         .isSubsetOf(names);
+  }
+
+  @Test
+  void aWorkerThatExportsItsQueueCannotBeScrapedWhileTheServerIsFrozen() {
+    ScrapedScenario run =
+        ScrapedScenario.of(
+            SHOP.replace("bullmq,", "{ preset: bullmq, services: [mailer] },")
+                + "timeline: [{ at: 20s, fault: chaos node pause --nodes emails-0 }]");
+
+    assertThat(run.series("bullmq_job_count{queue='emails', state='waiting'}", 19))
+        .extracting(each -> each.get("job"))
+        .containsExactly("mailer");
+    assertThat(run.series("up == 0", 40))
+        .extracting(each -> each.get("job"))
+        .containsExactlyInAnyOrder("emails", "mailer");
   }
 
   @Test

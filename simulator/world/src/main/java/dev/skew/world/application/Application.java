@@ -1,5 +1,6 @@
 package dev.skew.world.application;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +33,7 @@ public record Application(
   public Application {
     components = Collections.unmodifiableMap(new LinkedHashMap<>(components));
     pools = Collections.unmodifiableMap(new LinkedHashMap<>(pools));
-    clients = Map.copyOf(clients); // never iterated
+    clients = Collections.unmodifiableMap(new LinkedHashMap<>(clients));
   }
 
   /** The kind of a service. */
@@ -98,6 +99,13 @@ public record Application(
     Map<String, Pool> changed = new LinkedHashMap<>(pools);
     changed.put(edge, pool);
     return new Application(components, changed, clients, names, conditions);
+  }
+
+  /** A copy in which every call resolves the name of its callee. */
+  public Application withoutOpenConnections() {
+    Map<String, Client> changed = new LinkedHashMap<>(clients);
+    changed.replaceAll((edge, client) -> new Client(Duration.ZERO, client.hasOfflineQueue()));
+    return new Application(components, pools, changed, names, conditions);
   }
 
   /** A copy with changed conditions. */

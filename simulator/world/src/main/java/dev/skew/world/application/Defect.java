@@ -2,6 +2,7 @@ package dev.skew.world.application;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.world.topology.NodeId;
+import java.time.Duration;
 import java.util.Set;
 
 /**
@@ -33,6 +34,18 @@ public record Defect(Set<NodeId> instances, String endpoint, Effect effect) {
    * or the defect ends.
    */
   public record ConnectionLeak(String dependency, double share) implements Effect {}
+
+  /** Requests retain so much memory that an idle process has a full heap after a time. */
+  public record HeapExhaustion(Duration after) implements Effect {}
+
+  /** Other data keeps a heap, or the server of a cache or a queue, at a fraction of its limit. */
+  public record Fill(double share) implements Effect {}
+
+  /** Each request blocks the event loop. */
+  public record BlockingRequests(Duration length) implements Effect {}
+
+  /** A timer blocks the event loop. */
+  public record BlockingTimer(Duration length, Duration every) implements Effect {}
 
   /** Each call is made several times, one after the other. */
   public record RepeatedCalls(String dependency, int factor) implements Effect {}

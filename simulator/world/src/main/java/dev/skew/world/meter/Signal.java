@@ -18,6 +18,16 @@ public enum Signal {
   REQUEST_QUEUED(Type.GAUGE, List.of(), "Requests waiting for a worker."),
   WORKER_BUSY(Type.GAUGE, List.of(), "Workers that are processing a request."),
   WORKER_MAX(Type.GAUGE, List.of(), "The number of workers."),
+  HEAP_USED(
+      Type.GAUGE,
+      List.of(),
+      "Bytes of live data in the heap, without garbage; absent without a heap."),
+  HEAP_MAX(Type.GAUGE, List.of(), "The limit of the heap in bytes; absent if it is unknown."),
+  EVENT_LOOP_LAG(
+      Type.GAUGE,
+      List.of("statistic"),
+      "The time between the ticks of a 10 ms timer during the last 15 s. The statistic is mean, p50, p90, p99 or max."),
+
   CALL_DURATION(
       Type.HISTOGRAM,
       List.of("peer", "status", "error"),
@@ -75,6 +85,11 @@ public enum Signal {
       List.of("cache", "result"),
       "Lookups that a cache served; the result is hit or miss."),
   CACHE_ENTRIES(Type.GAUGE, List.of("cache"), "Entries in a cache."),
+  CACHE_MEMORY_USED(
+      Type.GAUGE,
+      List.of(),
+      "Bytes that the server of a cache or a queue uses; absent without maxMemory."),
+  CACHE_MEMORY_MAX(Type.GAUGE, List.of(), "The maxMemory of that server, in bytes."),
   QUEUE_DEPTH(
       Type.GAUGE,
       List.of("queue", "partition"),
@@ -88,6 +103,8 @@ public enum Signal {
   QUEUE_REDELIVERED(Type.COUNTER, List.of("queue"), "Deliveries that repeated a failed one."),
   QUEUE_DEAD_LETTERED(
       Type.COUNTER, List.of("queue"), "Messages that were given up after too many deliveries."),
+  QUEUE_DEAD_LETTERS(
+      Type.GAUGE, List.of("queue"), "The same as a gauge, for a queue that keeps such messages."),
   QUEUE_CONSUMERS(
       Type.GAUGE, List.of("queue"), "The consumer instances that answer the queue's heartbeats."),
   MESSAGE_DURATION(
@@ -164,7 +181,12 @@ public enum Signal {
   /** Whether its values are durations or timestamps, as opposed to counts. */
   public boolean isTime() {
     return switch (this) {
-      case QUEUE_OLDEST_AGE, JOB_LAST_DURATION, JOB_INTERVAL, PROBE_DURATION, PROBE_DNS_DURATION ->
+      case QUEUE_OLDEST_AGE,
+          EVENT_LOOP_LAG,
+          JOB_LAST_DURATION,
+          JOB_INTERVAL,
+          PROBE_DURATION,
+          PROBE_DNS_DURATION ->
           true;
       default -> isTimestamp() || type == Type.HISTOGRAM;
     };

@@ -37,8 +37,10 @@ record Flaws(
     int calls,
     Optional<Defect.Mistake> wrong,
     String endpoint,
-    String dependency) {
-  static final Flaws NONE = new Flaws(1, 0, 0, 0, 0, 1, Optional.empty(), "", "");
+    String dependency,
+    ProcessFlaws process) {
+  static final Flaws NONE =
+      new Flaws(1, 0, 0, 0, 0, 1, Optional.empty(), "", "", ProcessFlaws.NONE);
 
   private static final long MAX_LEAKED_BYTES = 1L << 30;
   private static final Flag<Double> SLOW = Flag.number("slow", 1.0, "processing time multiplier");
@@ -78,36 +80,56 @@ record Flaws(
         dependency.isEmpty() || affectsCalls,
         "--dependency requires --leak-connections, --calls or --wrong");
     require(
-        endpoint.isEmpty() || affectsCalls || slowdown > 1 || failShare > 0 || leakedBytes > 0,
+        endpoint.isEmpty()
+            || affectsCalls
+            || slowdown > 1
+            || failShare > 0
+            || leakedBytes > 0
+            || !process.isHarmless(),
         "--endpoint requires a defect, such as --fail");
+    require(
+        endpoint.isEmpty() || process.blockEvery().isZero(),
+        "specify either --endpoint or --block-every");
   }
 
-  private static void require(boolean condition, String message) {
+  static void require(boolean condition, String message) {
     if (!condition) {
       throw new IllegalArgumentException(message);
     }
   }
 
   static Flaws leakingConnections(String dependency, double share) {
-    return new Flaws(1, 0, 0, 0, share, 1, Optional.empty(), "", dependency);
+    return new Flaws(1, 0, 0, 0, share, 1, Optional.empty(), "", dependency, ProcessFlaws.NONE);
   }
 
   /** A dependency no longer accepts the credential. */
   static Flaws rejectedBy(String dependency) {
-    return new Flaws(1, 0, 0, 0, 0, 1, Optional.of(Defect.Mistake.CREDENTIAL), "", dependency);
+    return new Flaws(
+        1,
+        0,
+        0,
+        0,
+        0,
+        1,
+        Optional.of(Defect.Mistake.CREDENTIAL),
+        "",
+        dependency,
+        ProcessFlaws.NONE);
   }
 
   /** Adds the flags to a command. */
   static <F extends Fault> Verb.Builder<F> declare(Verb.Builder<F> verb, Function<F, Flaws> flaws) {
-    return verb.with(SLOW, flaws.andThen(Flaws::slowdown))
-        .with(FAIL, flaws.andThen(Flaws::failShare))
-        .with(ServiceFlags.STATUS, flaws.andThen(Flaws::status))
-        .with(LEAK_MEMORY, flaws.andThen(Flaws::leakedBytes))
-        .with(LEAK_CONNECTIONS, flaws.andThen(Flaws::connectionLeak))
-        .with(CALLS, flaws.andThen(Flaws::calls))
-        .with(WRONG, flaws.andThen(Flaws::wrong))
-        .with(ENDPOINT, flaws.andThen(Flaws::endpoint))
-        .with(ServiceFlags.DEPENDENCY, flaws.andThen(Flaws::dependency));
+    Verb.Builder<F> common =
+        verb.with(SLOW, flaws.andThen(Flaws::slowdown))
+            .with(FAIL, flaws.andThen(Flaws::failShare))
+            .with(ServiceFlags.STATUS, flaws.andThen(Flaws::status))
+            .with(LEAK_MEMORY, flaws.andThen(Flaws::leakedBytes))
+            .with(LEAK_CONNECTIONS, flaws.andThen(Flaws::connectionLeak))
+            .with(CALLS, flaws.andThen(Flaws::calls))
+            .with(WRONG, flaws.andThen(Flaws::wrong))
+            .with(ENDPOINT, flaws.andThen(Flaws::endpoint))
+            .with(ServiceFlags.DEPENDENCY, flaws.andThen(Flaws::dependency));
+    return ProcessFlaws.declare(common, flaws.andThen(Flaws::process));
   }
 
   static Flaws read(Arguments args) {
@@ -120,7 +142,8 @@ record Flaws(
         args.get(CALLS),
         args.get(WRONG),
         args.get(ENDPOINT),
-        args.get(ServiceFlags.DEPENDENCY));
+        args.get(ServiceFlags.DEPENDENCY),
+        ProcessFlaws.read(args));
   }
 
   boolean isHarmless() {
@@ -129,11 +152,15 @@ record Flaws(
 
   /** Whether it only slows or fails the whole service, as {@code slow} and {@code fail} do. */
   boolean isUniform() {
-    return !isHarmless() && leakedBytes == 0 && !affectsCalls() && endpoint.isEmpty();
+    return !isHarmless()
+        && leakedBytes == 0
+        && process.isHarmless()
+        && !affectsCalls()
+        && endpoint.isEmpty();
   }
 
   private boolean affectsWork() {
-    return slowdown > 1 || failShare > 0 || leakedBytes > 0;
+    return slowdown > 1 || failShare > 0 || leakedBytes > 0 || !process.isHarmless();
   }
 
   private boolean affectsCalls() {
@@ -150,7 +177,7 @@ record Flaws(
   }
 
   private List<Defect.Effect> effects() {
-    List<Defect.Effect> effects = new ArrayList<>();
+    List<Defect.Effect> effects = new ArrayList<>(process.effects());
     if (slowdown > 1) {
       effects.add(new Defect.Slowdown(slowdown));
     }
@@ -176,13 +203,13 @@ record Flaws(
     if (connectionLeak > 0) {
       classes.add(ServiceClasses.named("pool-exhaustion"));
     }
-    if (leakedBytes > 0) {
+    if (leakedBytes > 0 || process.leaks()) {
       classes.add(FaultClass.CRASH);
     }
     if (failShare > 0 || connectionLeak > 0 || wrong.isPresent()) {
       classes.add(FaultClass.FAILING_SERVICE);
     }
-    if (slowdown > 1 || calls > 1) {
+    if (slowdown > 1 || calls > 1 || process.blocks()) {
       classes.add(FaultClass.SLOW_SERVICE);
     }
     return classes;
@@ -195,6 +222,7 @@ record Flaws(
       return Optional.of(ServiceRefusal.SERVICE_HAS_NO_HANDLERS.with(service));
     }
     return Refusal.ifUnknown("endpoint", endpoint, handlers)
+        .or(() -> process.check(service, scope))
         .or(() -> affectsWork() ? scope.checkReceivesRequests(service) : Optional.empty())
         .or(() -> affectsCalls() ? checkCalls(service, scope) : Optional.empty());
   }

@@ -56,6 +56,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -283,7 +284,12 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
         image -> cluster.newDisk(id, none, none, image),
         cluster.seed().fork("service", id.name()),
         new StorePorts(cluster, node),
-        new Surroundings(pods, Processor.UNLIMITED, pods.tracing(), cluster.sampling()),
+        new Surroundings(
+            pods,
+            Processor.UNLIMITED,
+            pods.tracing(),
+            cluster.sampling(),
+            ServicePlan.machineBytes(cluster.scenario(), id)),
         new DurableState());
   }
 
@@ -330,6 +336,16 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
     return handle.process() instanceof ServiceServer server
         ? Optional.of(server.node().service())
         : Optional.empty();
+  }
+
+  @Override
+  public List<NodeHandle> queueServersOf(String service) {
+    return new ServiceScope(graph)
+        .queuesOf(service).stream()
+            .flatMap(queue -> graph.instancesOf(queue).stream())
+            .distinct()
+            .map(node -> Objects.requireNonNull(cluster.handle(node)))
+            .toList();
   }
 
   @Override

@@ -210,6 +210,8 @@ record ServiceLogLines(Application application, Directory directory, boolean log
       case "not-found" -> "no handler for the requested path, returning 404";
       case "unauthorized" -> "invalid credentials, returning 401";
       case "worker-timeout" -> "worker timed out; closed its connection and started another";
+      case "max-memory" -> "rejected write: used memory has reached the limit";
+      case "heap" -> "out of memory: no space left in the heap";
       case "max-length" -> "rejected message: the queue is at its maximum length";
       default -> "rejected request: " + refused.reason();
     };

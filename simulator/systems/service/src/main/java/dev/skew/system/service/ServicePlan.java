@@ -2,11 +2,13 @@ package dev.skew.system.service;
 
 import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
+import dev.skew.world.application.Application;
 import dev.skew.world.application.Conditions;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.FaultTargets;
@@ -28,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Converts a scenario's service settings to the configuration of the instances. */
@@ -39,8 +42,21 @@ final class ServicePlan {
 
   /** The graph of a scenario whose topology has instances of services. */
   static ServiceGraph graph(Scenario scenario) {
-    return graph(scenario.machinery().services(), instances(Names.of(scenario)))
-        .withApplication(application -> application.withConditions(none -> conditions(scenario)));
+    ServiceGraph graph =
+        graph(scenario.machinery().services(), instances(Names.of(scenario)))
+            .withApplication(
+                application -> application.withConditions(none -> conditions(scenario)));
+    return ModelFeature.OPEN_CONNECTIONS.isIn(scenario.model())
+        ? graph
+        : graph.withApplication(Application::withoutOpenConnections);
+  }
+
+  /** The memory by which a runtime sizes its heap on a machine; empty in a frozen model. */
+  static OptionalLong machineBytes(Scenario scenario, NodeId machine) {
+    HostSettings hosts = scenario.machinery().section(HostSettings.class);
+    return ModelFeature.PROCESS_LIMITS.isIn(scenario.model())
+        ? OptionalLong.of(hosts.of(machine.name()).memoryBytes())
+        : OptionalLong.empty();
   }
 
   /**

@@ -165,6 +165,11 @@ final class ServicePod implements Instance {
     return server().map(ServiceServer::grownBytes).orElse(0L);
   }
 
+  @Override
+  public Optional<String> takeFatalError() {
+    return software.takeFatalError();
+  }
+
   private Optional<ServiceServer> server() {
     return cluster.process(address()) instanceof ServiceServer server
         ? Optional.of(server)

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -92,7 +93,7 @@ final class ServicePods implements Directory {
             image -> cluster.newDisk(address, none, none, image),
             cluster.seed().fork("service", address.name() + "#" + address.index()),
             new StorePorts(cluster, seat.node(), standIn),
-            new Surroundings(this, seat.cpu(), tracing, cluster.sampling()),
+            new Surroundings(this, seat.cpu(), tracing, cluster.sampling(), OptionalLong.empty()),
             shared
                 .computeIfAbsent(seat.program(), name -> new DurableState())
                 .forInstance(seat.isEstablished()));

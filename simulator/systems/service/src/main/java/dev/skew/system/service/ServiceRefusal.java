@@ -7,6 +7,8 @@ enum ServiceRefusal implements ReasonCode {
   SERVICE_OF_OTHER_KIND("{0} is not {1}{2}"),
   NO_SERVICE_OF_KIND("; the scenario has none"),
   SERVICE_IS_PROBER("{0} is a prober and receives no requests; name another service"),
+  SERVICE_HAS_NO_LIMIT("{0} has no such memory limit; set its {1} in services.graph"),
+  SERVICE_HAS_NO_LOOP("{0} has no event loop; give it runtime: nodejs, or eventLoop: true"),
   SERVICE_IS_ROLE("{0} is a role of the server {1}; name that instead"),
   SERVICE_IS_EXTERNAL(
       "{0} is external, so it has no releases or settings; use chaos service fail, slow or rate-limit"),

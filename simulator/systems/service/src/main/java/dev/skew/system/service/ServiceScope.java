@@ -3,6 +3,9 @@ package dev.skew.system.service;
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.world.application.Component;
 import dev.skew.world.application.Endpoint;
@@ -26,7 +29,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks the names in a command against the services of a scenario. An empty name passes. */
-record ServiceScope(ServiceGraph graph) {
+record ServiceScope(ServiceGraph graph, Model model) {
+
+  /** For the questions that do not depend on the model. */
+  ServiceScope(ServiceGraph graph) {
+    this(graph, Model.DEFAULT);
+  }
+
   /** Runs a check, unless errors in the scenario hide its services. */
   static Optional<Reason> validate(
       FaultScope scope, Function<ServiceScope, Optional<Reason>> check) {
@@ -45,10 +54,12 @@ record ServiceScope(ServiceGraph graph) {
 
   static Optional<ServiceScope> of(FaultScope scope) {
     List<FaultTargets.Member> instances = ServicePlan.instances(scope);
+    Model model = scope instanceof Names names ? names.model() : Model.DEFAULT;
     return scope
         .find(CallGraph.class)
         .filter(calls -> !instances.isEmpty() && Placed.areKnown(scope))
-        .map(calls -> new ServiceScope(ServicePlan.graph(calls, complete(instances, calls))));
+        .map(
+            calls -> new ServiceScope(ServicePlan.graph(calls, complete(instances, calls)), model));
   }
 
   /** A service without instances is reported elsewhere, and must not hide other errors. */
@@ -148,6 +159,34 @@ record ServiceScope(ServiceGraph graph) {
         .filter(step -> step.cachedIn().equals(cache))
         .map(Step::to)
         .distinct()
+        .toList();
+  }
+
+  /** A runtime sets a limit only on a machine. */
+  boolean hasHeapLimit(String service) {
+    boolean hasDefault =
+        ModelFeature.PROCESS_LIMITS.isIn(model)
+            && graph.instancesOf(service).stream().noneMatch(ServicePlan::isStandIn);
+    return graph
+        .application()
+        .serverOf(service)
+        .heap()
+        .filter(heap -> hasDefault || heap.statedBytes().isPresent())
+        .isPresent();
+  }
+
+  /** Whether calls go on over an open connection while the name of the callee does not resolve. */
+  boolean keepsConnections(String service, String callee) {
+    String edge = new EdgeName(service, callee).toString();
+    return ModelFeature.OPEN_CONNECTIONS.isIn(model)
+        && !graph.application().clientOf(edge).idleTimeout().isZero();
+  }
+
+  /** The queues that a service publishes to or consumes. */
+  List<String> queuesOf(String service) {
+    return names(Kind.MessageQueue.class::isInstance).stream()
+        .filter(
+            queue -> callees(service, "").contains(queue) || callees(queue, "").contains(service))
         .toList();
   }
 

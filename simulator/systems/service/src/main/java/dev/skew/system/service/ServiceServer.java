@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The process of a service instance, which executes the effects of its {@link ServiceNode}. */
 final class ServiceServer implements NodeProcess {
@@ -33,10 +34,9 @@ final class ServiceServer implements NodeProcess {
   private static final int ROW_BYTES = 200;
   private static final ServiceRequest PROBE = new ServiceRequest(-1, "", "key-0", false, true);
 
-  /** Resident memory of a worker thread, a queued request and a cache entry. */
-  private static final long WORKER_BYTES = 256L << 10;
-
+  /** Resident memory of a queued request and a cache entry. */
   private static final long QUEUED_BYTES = 16L << 10;
+
   private static final long CACHED_BYTES = 512;
 
   private final NodeContext context;
@@ -50,6 +50,7 @@ final class ServiceServer implements NodeProcess {
   private final Supplier<Optional<Version>> version;
   private final Deque<ServiceInput.Intervention> interventions;
   private long lastProbeId;
+  private @Nullable String fatalError;
 
   ServiceServer(
       NodeContext context,
@@ -76,6 +77,11 @@ final class ServiceServer implements NodeProcess {
 
   Connections connections() {
     return connections;
+  }
+
+  /** The error with which it has ended itself. */
+  Optional<String> fatalError() {
+    return Optional.ofNullable(fatalError);
   }
 
   long uptimeNanos() {
@@ -179,7 +185,7 @@ final class ServiceServer implements NodeProcess {
 
   private void step(ServiceInput input) {
     List<ServiceEffect> effects = node.on(context.nowNanos(), input);
-    for (int i = 0; i < effects.size(); i++) {
+    for (int i = 0; i < effects.size() && fatalError == null; i++) {
       perform(effects.get(i));
     }
   }
@@ -204,6 +210,9 @@ final class ServiceServer implements NodeProcess {
       }
     } else if (effect instanceof ServiceEffect.SetTimer timer) {
       context.setTimer(timer.localNanos(), timer.timer());
+    } else if (effect instanceof ServiceEffect.Abort abort) {
+      fatalError = abort.message();
+      context.panic(abort.message());
     } else if (effect instanceof ServiceEffect.Note noted) {
       node.tracing().setLogging(noted.request());
       context.trace(noted.event());
@@ -213,8 +222,7 @@ final class ServiceServer implements NodeProcess {
 
   /** The memory that it holds beyond that of an idle process. */
   long grownBytes() {
-    long bytes =
-        node.inHand() * WORKER_BYTES + node.queueLength() * QUEUED_BYTES + node.leakedBytes();
+    long bytes = node.queueLength() * QUEUED_BYTES + node.grownBytes();
     for (Dependency dependency : node.dependencies()) {
       bytes += dependency.cachedEntries() * CACHED_BYTES;
     }

@@ -149,6 +149,15 @@ final class ServiceSoftware implements ServerSoftware {
     return graph.application().isRole(service) ? durable.ofRole(service) : durable;
   }
 
+  /** The error with which its latest process has ended itself, which is reported once. */
+  Optional<String> takeFatalError() {
+    Optional<String> error = Optional.ofNullable(current).flatMap(ServiceServer::fatalError);
+    if (error.isPresent()) {
+      current = null;
+    }
+    return error;
+  }
+
   ServiceGraph graph() {
     return graph;
   }

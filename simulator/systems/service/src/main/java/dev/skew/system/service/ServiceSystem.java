@@ -160,7 +160,7 @@ public final class ServiceSystem
             RolloutFaults.ALL,
             SettingFaults.ALL,
             ComponentFaults.ALL,
-            List.<FaultType<?>>of(SingleFailure.TYPE, ManualRequest.TYPE))
+            List.<FaultType<?>>of(MemoryFill.TYPE, SingleFailure.TYPE, ManualRequest.TYPE))
         .flatMap(List::stream)
         .toList();
   }

@@ -1,6 +1,7 @@
 package dev.skew.system.service;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.tune.IncidentTarget;
 import dev.skew.world.application.Component;
@@ -27,7 +28,8 @@ import java.util.stream.Stream;
 /**
  * The services, endpoints, calls and jobs of a scenario, as the fault catalog refers to them. The
  * variable {@code work} is the median processing time in milliseconds, and {@code requests} marks a
- * component that requests pass through.
+ * component that requests pass through. {@code noEviction} marks a server that rejects writes when
+ * it is full.
  */
 record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> background) {
   /** Good and bad releases share it, and it follows those that precede every course drill. */
@@ -84,6 +86,12 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
   private void addByKind(String service, List<IncidentTarget> all) {
     Kind kind = services.kindOf(service);
     Map<String, String> values = valuesOf(service);
+    if (ModelFeature.PROCESS_LIMITS.isIn(services.model())) {
+      values.put("freezable", service);
+    }
+    if (!services.graph().application().storageOf(service).evicts()) {
+      values.put("noEviction", service);
+    }
     if (kind instanceof Kind.Ingress ingress) {
       if (!ingress.host().isEmpty()) {
         values.put("host", ingress.host());
@@ -138,10 +146,24 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
     if (isExternal) {
       called.put("external", callee);
     }
+    all.add(nameOf(caller, callee, called));
     all.add(new IncidentTarget("callee", callee, called));
     if (isExternal || !isService) {
       all.add(new IncidentTarget(isExternal ? "external" : "database", callee, called));
     }
+  }
+
+  /**
+   * The name of a callee: a {@code connection} if the caller keeps one open, otherwise a {@code
+   * lookup}.
+   */
+  private IncidentTarget nameOf(String caller, String callee, Map<String, String> called) {
+    if (!services.keepsConnections(caller, callee)) {
+      return new IncidentTarget("lookup", callee, called);
+    }
+    Map<String, String> values = new TreeMap<>(called);
+    values.replace(IncidentTarget.LOSS, "new connections to it fail");
+    return new IncidentTarget("connection", callee, values);
   }
 
   private Map<String, String> part(String service, String variable, String name) {

@@ -79,7 +79,7 @@ final class Attempt {
     context.record(
         call.job,
         new ServiceEvent.AttemptSent(context.self, edge(), call.request.id(), call.number, total));
-    NameResolution.Failure lookup = dependency.resolver.resolve();
+    NameResolution.Failure lookup = dependency.resolve();
     Defect.Mistake mistake = context.defects().mistake(call.job.handler, dependency.peer());
     if (lookup == NameResolution.Failure.NXDOMAIN) {
       failAfter(REFUSAL_NANOS, Result.UNRESOLVED, "no such host");
@@ -206,6 +206,7 @@ final class Attempt {
     if (isLast) {
       dependency.recordResults(to, total, failures);
     }
+    dependency.onAttemptEnded(result);
     release(count);
     part.onAttemptEnded(result, isRetryable(result));
   }

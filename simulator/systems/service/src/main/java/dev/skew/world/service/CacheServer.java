@@ -40,6 +40,7 @@ final class CacheServer implements Behavior {
   /** The cache was in use before the run, but a restart empties it. */
   @Override
   public void start() {
+    context.storage.addCache(keys, this::liveEntries);
     count("hit", 0);
     count("miss", 0);
     if (!durable.hasStarted) {
@@ -57,6 +58,11 @@ final class CacheServer implements Behavior {
     }
     check(loaded >= 0 && loaded <= keys, "%d of %d keys are loaded", loaded, keys);
     double hitShare = settings.hitRatio() * loaded / keys;
+    if (job.isWrite() && context.storage.rejectsWrites()) {
+      context.recordRefusal(job, count, "max-memory");
+      done.accept(count, Result.OVERLOADED);
+      return;
+    }
     if (job.isWrite()) {
       // The other misses are for keys outside the working set.
       double usefulShare = loaded == keys ? 0 : (settings.hitRatio() - hitShare) / (1 - hitShare);
@@ -87,6 +93,10 @@ final class CacheServer implements Behavior {
 
   @Override
   public void collect(SignalSink sink) {
+    sink.value(Signal.CACHE_ENTRIES, List.of(context.service().name()), liveEntries());
+  }
+
+  private int liveEntries() {
     int live = loaded;
     for (Entries entries : expiring) {
       if (entries.expiresNanos() > context.nowNanos()) {
@@ -94,7 +104,7 @@ final class CacheServer implements Behavior {
       }
       live -= entries.count();
     }
-    sink.value(Signal.CACHE_ENTRIES, List.of(context.service().name()), live);
+    return live;
   }
 
   private void load(int count, long lifetimeNanos) {

@@ -3,7 +3,9 @@ package dev.skew.world.service;
 import dev.skew.world.application.Conditions;
 import dev.skew.world.application.Defect;
 import dev.skew.world.topology.NodeId;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The combined effect of the defects that one instance runs, on one handler at a time. */
@@ -45,6 +47,28 @@ record Defects(List<Defect> all) {
     return bytes;
   }
 
+  /** The time in which the requests of a handler fill the heap. */
+  Optional<Duration> heapExhaustion(String handler) {
+    return latest(Defect.HeapExhaustion.class, handler).map(Defect.HeapExhaustion::after);
+  }
+
+  /** The memory that is in use at least, out of a limit. */
+  long filledBytes(long limitBytes) {
+    return latest(Defect.Fill.class, "")
+        .map(fill -> (long) (fill.share() * (double) limitBytes))
+        .orElse(0L);
+  }
+
+  long blockNanos(String handler) {
+    return latest(Defect.BlockingRequests.class, handler)
+        .map(each -> each.length().toNanos())
+        .orElse(0L);
+  }
+
+  Optional<Defect.BlockingTimer> blockingTimer() {
+    return latest(Defect.BlockingTimer.class, "");
+  }
+
   double connectionLeakShare(String handler, String dependency) {
     double returned = 1;
     for (Defect.ConnectionLeak each : find(Defect.ConnectionLeak.class, handler)) {
@@ -71,7 +95,11 @@ record Defects(List<Defect> all) {
   }
 
   boolean leaksMemory() {
-    return all.stream().anyMatch(each -> each.effect() instanceof Defect.MemoryLeak);
+    return all.stream()
+        .anyMatch(
+            each ->
+                each.effect() instanceof Defect.MemoryLeak
+                    || each.effect() instanceof Defect.HeapExhaustion);
   }
 
   boolean leaksConnectionsTo(String dependency) {
@@ -80,6 +108,11 @@ record Defects(List<Defect> all) {
             each ->
                 each.effect() instanceof Defect.ConnectionLeak leak
                     && covers(leak.dependency(), dependency));
+  }
+
+  private <E extends Defect.Effect> Optional<E> latest(Class<E> type, String handler) {
+    List<E> found = find(type, handler);
+    return found.isEmpty() ? Optional.empty() : Optional.of(found.get(found.size() - 1));
   }
 
   private <E extends Defect.Effect> List<E> find(Class<E> type, String handler) {

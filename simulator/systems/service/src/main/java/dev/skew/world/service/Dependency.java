@@ -1,6 +1,8 @@
 package dev.skew.world.service;
 
+import dev.skew.world.application.Client;
 import dev.skew.world.application.Kind;
+import dev.skew.world.application.NameResolution;
 import dev.skew.world.application.Pool;
 import dev.skew.world.sampling.LoadGauge;
 import dev.skew.world.service.CallCounters.Counter;
@@ -27,7 +29,7 @@ public final class Dependency {
   final RetryBudget budget;
   final ReadCache cache;
   final Balancer balancer;
-  final Resolver resolver;
+  final @Nullable OfflineQueue offlineQueue;
   final Occupancy inFlight;
   final @Nullable HealthChecks health;
   final Map<Long, Attempt> attempts = new LinkedHashMap<>();
@@ -43,6 +45,12 @@ public final class Dependency {
 
   /** By node index, the instances that have replied since their connection was last lost. */
   private final BitSet connected = new BitSet();
+
+  private final Resolver resolver;
+  private final long idleTimeoutNanos;
+
+  /** Until then it has a connection, even without further calls. */
+  private long openUntilNanos;
 
   private EdgeSettings settings;
 
@@ -61,6 +69,9 @@ public final class Dependency {
             .filter(context.application()::isRole)
             .findFirst()
             .orElse("");
+    Client client = context.application().clientOf(settings.name().toString());
+    this.idleTimeoutNanos = client.idleTimeout().toNanos();
+    this.offlineQueue = client.hasOfflineQueue() ? new OfflineQueue(context) : null;
     String edge = "from %s to %s".formatted(settings.name().from(), settings.name().to());
     this.inFlight = Occupancy.of(context, "the concurrent calls " + edge, this::bulkhead);
     this.failureLimit = context.sampling.gauge("the failure threshold of calls " + edge);
@@ -209,6 +220,23 @@ public final class Dependency {
     new OutgoingCall(this, job, request, envelope, done).attempt();
   }
 
+  /** Resolves the name of the callee unless a connection is open; null on success. */
+  NameResolution.@Nullable Failure resolve() {
+    return context.nowNanos() < openUntilNanos ? null : resolver.resolve();
+  }
+
+  /** Notes what the end of an attempt says about the connection. */
+  void onAttemptEnded(Result result) {
+    if (result.isResponse()) {
+      openUntilNanos = context.nowNanos() + idleTimeoutNanos;
+      if (offlineQueue != null) {
+        offlineQueue.onConnected();
+      }
+    } else if (result.equals(Result.UNREACHABLE)) {
+      openUntilNanos = 0;
+    }
+  }
+
   /** Handles a reply, and returns whether it matched an attempt or a health check in flight. */
   boolean onReply(NodeId from, ServiceMessage.Reply reply) {
     Attempt attempt = attempts.get(reply.id());
@@ -261,6 +289,9 @@ public final class Dependency {
     }
     boolean wasConnected = connected.get(peer.index());
     connected.clear(peer.index());
+    if (wasConnected && connected.isEmpty()) {
+      openUntilNanos = 0;
+    }
     for (Attempt attempt : new ArrayList<>(attempts.values())) {
       if (peer.equals(attempt.to) && attempts.containsKey(attempt.id)) {
         attempt.mayHaveArrived = wasConnected;

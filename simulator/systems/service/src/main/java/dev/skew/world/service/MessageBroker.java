@@ -39,6 +39,7 @@ final class MessageBroker implements Behavior {
   /** How long the last delivery took, including the share of pauses for failed messages. */
   private double lastDeliveryNanos;
 
+  private long deadLetters;
   private int nextKey;
   private int nextPartition;
 
@@ -60,6 +61,7 @@ final class MessageBroker implements Behavior {
 
   @Override
   public void start() {
+    context.storage.addQueue(this::depth);
     count(Signal.QUEUE_PUBLISHED, 0);
     count(Signal.QUEUE_ACKNOWLEDGED, 0);
     count(Signal.QUEUE_REDELIVERED, 0);
@@ -75,15 +77,14 @@ final class MessageBroker implements Behavior {
     }
     sampleSize = Math.max(sampleSize, count);
     consumerLoad.addWork(count * lastDeliveryNanos / couriers.size());
-    int accepted = (int) Math.min(count, room());
+    boolean isOutOfMemory = context.storage.rejectsWrites();
+    int accepted = isOutOfMemory ? 0 : (int) Math.min(count, room());
     if (accepted > 0) {
       publish(accepted, false);
       done.accept(accepted, Result.OK);
     }
     if (accepted < count) {
-      context.record(
-          new ServiceEvent.CallRefused(
-              context.self, name, job.request().id(), "max-length", count - accepted));
+      context.recordRefusal(job, count - accepted, isOutOfMemory ? "max-memory" : "max-length");
       done.accept(count - accepted, Result.OVERLOADED);
     }
   }
@@ -92,8 +93,11 @@ final class MessageBroker implements Behavior {
     if (settings.maxLength() == 0) {
       return Long.MAX_VALUE;
     }
-    long depth = couriers.stream().mapToLong(each -> each.partition.depth()).sum();
-    return Math.max(0, settings.maxLength() - depth);
+    return Math.max(0, settings.maxLength() - depth());
+  }
+
+  private long depth() {
+    return couriers.stream().mapToLong(each -> each.partition.depth()).sum();
   }
 
   private void publish(int count, boolean isPoison) {
@@ -136,6 +140,7 @@ final class MessageBroker implements Behavior {
     sink.value(Signal.QUEUE_OLDEST_AGE, List.of(name), (double) oldestNanos / SimTime.SECOND);
     long consumers = consumer.balancer.upCount();
     sink.value(Signal.QUEUE_CONSUMERS, List.of(name), (double) consumers);
+    sink.value(Signal.QUEUE_DEAD_LETTERS, List.of(name), (double) deadLetters);
   }
 
   private void count(Signal signal, int messages) {
@@ -298,6 +303,7 @@ final class MessageBroker implements Behavior {
     private void recordDeadLetters(int messages) {
       if (messages > 0) {
         count(Signal.QUEUE_DEAD_LETTERED, messages);
+        deadLetters += messages;
         context.record(new ServiceEvent.DeadLettered(context.self, name, index, messages));
       }
     }

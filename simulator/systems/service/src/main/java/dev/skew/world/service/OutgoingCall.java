@@ -113,6 +113,26 @@ final class OutgoingCall {
     }
   }
 
+  /** Sends an attempt again that has waited in the offline queue, which is no retry. */
+  void repeatAttempt() {
+    number--;
+    attempt();
+  }
+
+  /** Waits for the client to reconnect; false if it has no offline queue. */
+  private boolean awaitsReconnection() {
+    OfflineQueue queue = dependency.offlineQueue;
+    if (queue == null) {
+      return false;
+    }
+    long timeoutNanos = dependency.settings().timeoutNanos();
+    long usedNanos =
+        timeoutNanos == EdgeSettings.NO_TIMEOUT_NANOS ? 0 : context.nowNanos() - startNanos;
+    stop = () -> queue.withdraw(this);
+    queue.hold(this, Math.max(0, timeoutNanos - usedNanos));
+    return true;
+  }
+
   private void borrowConnections() {
     ConnectionPool pool = dependency.pool;
     if (pool == null) {
@@ -172,7 +192,9 @@ final class OutgoingCall {
         if (!hasInstances) {
           CallSignals.recordRefused(context, dependency.peer(), count());
         }
-        withhold(hasInstances ? "panic" : "no-instance");
+        if (hasInstances || !awaitsReconnection()) {
+          withhold(hasInstances ? "panic" : "no-instance");
+        }
         return;
       }
     }
@@ -214,6 +236,9 @@ final class OutgoingCall {
   void onAttemptEnded(Result result, boolean isRetryable) {
     response = result;
     stop = null;
+    if (result.isConnectionFailure() && awaitsReconnection()) {
+      return;
+    }
     int count = count();
     if (!isRetryable) {
       complete(result);
@@ -254,7 +279,7 @@ final class OutgoingCall {
     }
   }
 
-  private void complete(Result result) {
+  void complete(Result result) {
     if (response != null) {
       countResponse(response);
     }

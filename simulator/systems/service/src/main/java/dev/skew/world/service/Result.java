@@ -47,6 +47,10 @@ record Result(Status status, int code, String cause) {
     return cause.isEmpty();
   }
 
+  boolean isConnectionFailure() {
+    return equals(UNREACHABLE) || equals(UNRESOLVED);
+  }
+
   /** Whether the work that needed it can go on. */
   boolean isSuccess() {
     return status == Status.OK && code < 400;

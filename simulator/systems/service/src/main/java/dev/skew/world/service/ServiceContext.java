@@ -19,6 +19,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The state that all parts of an instance share: identity, clock and pending effects. */
 final class ServiceContext {
@@ -30,6 +31,11 @@ final class ServiceContext {
   final Directory directory;
   final Processor cpu;
   final Server server;
+
+  /** The limit of the heap, if it has one. */
+  final Optional<Long> heapLimitBytes;
+
+  final StorageMemory storage;
   final Tracing tracing;
   final Sampling sampling;
   final RandomSource random;
@@ -67,6 +73,9 @@ final class ServiceContext {
     this.graph = graph;
     this.service = graph.serviceOf(configuredAs);
     this.server = graph.application().serverOf(service.name());
+    this.heapLimitBytes =
+        server.heap().flatMap(heap -> heap.limitBytes(surroundings.machineBytes()));
+    this.storage = new StorageMemory(graph.application().storageOf(service.name()), this::defects);
     this.defects = Defects.of(configuredAs, conditions());
   }
 
@@ -84,6 +93,8 @@ final class ServiceContext {
     this.graph = host.graph;
     this.service = graph.settingsOf(role);
     this.server = host.server;
+    this.heapLimitBytes = host.heapLimitBytes;
+    this.storage = host.storage;
     this.defects = host.defects;
   }
 
@@ -241,9 +252,13 @@ final class ServiceContext {
 
   /** Responds to requests on which no work is done. */
   void reject(Job job, int count, Result result, String reason) {
+    recordRefusal(job, count, reason);
+    respond(job, count, result);
+  }
+
+  void recordRefusal(Job job, int count, String reason) {
     record(
         job, new ServiceEvent.CallRefused(self, service.name(), job.request().id(), reason, count));
-    respond(job, count, result);
   }
 
   void record(ServiceEvent event) {
@@ -254,6 +269,11 @@ final class ServiceContext {
   void record(Job job, ServiceEvent event) {
     shared.effects.add(
         new ServiceEffect.Note(event, job.spans == null ? null : job.spans.received));
+  }
+
+  /** Ends the process with an error. */
+  void abort(String message) {
+    shared.effects.add(new ServiceEffect.Abort(message));
   }
 
   /** Writes to disk, then runs {@code done}, or {@code failed} if the disk is full. */

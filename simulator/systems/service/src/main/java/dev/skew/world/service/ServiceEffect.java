@@ -32,6 +32,9 @@ public sealed interface ServiceEffect {
     }
   }
 
+  /** End the process with an error. Later effects are void. */
+  record Abort(String message) implements ServiceEffect {}
+
   /** Start a timer on the node's clock. */
   record SetTimer(ServiceTimer timer, long localNanos) implements ServiceEffect {}
 

@@ -110,8 +110,8 @@ public sealed interface ServiceEvent extends TraceEvent {
    * The callee rejected a call.
    *
    * @param reason {@code gate}, {@code shed}, {@code queue-full}, {@code expired}, {@code
-   *     rate-limit}, {@code handshake}, {@code not-found}, {@code unauthorized}, {@code max-length}
-   *     or {@code worker-timeout}
+   *     rate-limit}, {@code handshake}, {@code not-found}, {@code unauthorized}, {@code
+   *     max-length}, {@code max-memory}, {@code heap} or {@code worker-timeout}
    * @param count the number of real calls that it stands for; for logs only
    */
   record CallRefused(NodeId node, String service, long request, String reason, int count)

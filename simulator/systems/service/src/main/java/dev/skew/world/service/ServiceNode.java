@@ -39,6 +39,8 @@ public final class ServiceNode {
   private final Map<String, ServiceNode> roles = new LinkedHashMap<>();
 
   private final List<JobSchedule> schedules = new ArrayList<>();
+  private final ProcessMemory memory;
+  private final EventLoop loop;
   private final Workbench workbench;
   private final Behavior behavior;
   private final RequestProcessor processor;
@@ -88,7 +90,9 @@ public final class ServiceNode {
     Component component =
         graph.application().components().getOrDefault(service, Component.calling(calls));
     StepRunner steps = new StepRunner(context, dependencies);
-    this.workbench = new Workbench(context, component.errorShare());
+    this.memory = new ProcessMemory(context, this::inHand);
+    this.loop = new EventLoop(context, memory, this::handle);
+    this.workbench = new Workbench(context, component.errorShare(), memory, loop);
     this.behavior = behaviorOf(context, component, steps, durable);
     this.processor = new RequestProcessor(context, ledger, workbench, behavior);
     this.externalLoad = new ExternalLoad(context, processor);
@@ -135,9 +139,11 @@ public final class ServiceNode {
     return processor.admission().active();
   }
 
-  /** How long a scrape would wait for a worker. It does not affect the instance's behavior. */
+  /** How long a scrape would wait to be served. It does not affect the instance's behavior. */
   public long scrapeWaitNanos(long nowNanos) {
-    return context.server.scrapesNeedWorker() ? processor.admission().waitNanos(nowNanos) : 0;
+    long workerNanos =
+        context.server.scrapesNeedWorker() ? processor.admission().waitNanos(nowNanos) : 0;
+    return workerNanos + loop.waitNanos(nowNanos);
   }
 
   /** The connections that a pool has open while no call is in flight, as its server sees them. */
@@ -164,7 +170,12 @@ public final class ServiceNode {
 
   /** The memory that a defect has leaked. */
   public long leakedBytes() {
-    return workbench.leakedBytes();
+    return memory.leakedBytes();
+  }
+
+  /** The resident memory of its requests in progress, and of what they have left behind. */
+  public long grownBytes() {
+    return memory.grownBytes();
   }
 
   /** The counters of this process's incoming calls. */
@@ -182,7 +193,10 @@ public final class ServiceNode {
       sink.value(Signal.REQUEST_QUEUED, List.of(), queueLength());
       sink.value(Signal.WORKER_BUSY, List.of(), inHand());
       sink.value(Signal.WORKER_MAX, List.of(), context.service().concurrency());
+      memory.collect(sink);
+      loop.collect(sink);
     }
+    context.storage.collect(sink);
     behavior.collect(sink);
     for (ServiceNode role : roles.values()) {
       role.context.signals.collect(sink);
@@ -223,7 +237,7 @@ public final class ServiceNode {
    */
   public List<ServiceEffect> on(long nowNanos, ServiceInput input) {
     context.begin(nowNanos);
-    handle(input);
+    loop.accept(input);
     return context.takeEffects();
   }
 
@@ -300,13 +314,13 @@ public final class ServiceNode {
       dependencies.get(i).configure(edges.get(i));
     }
     roles.values().forEach(role -> role.configure(graph));
-    workbench.onConfigured();
+    memory.onConfigured();
     externalLoad.update();
   }
 
   /** Estimated heap of queued and running requests, caches and signals. */
   public long estimatedBytes() {
-    return (queueLength() + inHand()) * 400L
+    return (queueLength() + inHand() + loop.waitingInputs()) * 400L
         + context.signals.estimatedBytes()
         + dependencies.stream().mapToLong(Dependency::estimatedBytes).sum();
   }

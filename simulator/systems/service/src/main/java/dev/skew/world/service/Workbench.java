@@ -16,26 +16,22 @@ final class Workbench {
   /** A handler for each single failure that is still to come. */
   private final List<String> failing = new ArrayList<>(0);
 
-  private long leakedBytes;
+  private final ProcessMemory memory;
+  private final EventLoop loop;
 
-  Workbench(ServiceContext context, double backgroundErrorShare) {
+  Workbench(
+      ServiceContext context, double backgroundErrorShare, ProcessMemory memory, EventLoop loop) {
+    this.memory = memory;
+    this.loop = loop;
     this.context = context;
     this.cpuLoad = context.sampling.gauge("the CPU of " + context.service().name());
     this.backgroundErrorShare = backgroundErrorShare;
-  }
-
-  long leakedBytes() {
-    return leakedBytes;
   }
 
   void intervene(ServiceInput.Intervention action) {
     if (action instanceof ServiceInput.FailOnce once) {
       failing.add(once.handler());
     }
-  }
-
-  void onConfigured() {
-    leakedBytes = context.defects().leaksMemory() ? leakedBytes : 0;
   }
 
   /**
@@ -51,7 +47,11 @@ final class Workbench {
     long workNanos = Math.round(duration.sampleNanos(context.random.nextDouble()) * slowdown);
     // A scheduled job spends its time waiting, and would otherwise hold up the requests.
     long elapsedNanos = job.isInternal() ? workNanos : useCpu(workNanos, count);
-    context.after(elapsedNanos, () -> onDone(job, count, workNanos, passed, failed));
+    long blockNanos = context.defects().blockNanos(job.handler);
+    if (blockNanos > 0) {
+      loop.block(blockNanos, count);
+    }
+    context.after(blockNanos + elapsedNanos, () -> onDone(job, count, workNanos, passed, failed));
   }
 
   private long useCpu(long workNanos, int count) {
@@ -63,7 +63,11 @@ final class Workbench {
     String service = context.service().name();
     context.record(
         new ServiceEvent.WorkDone(context.self, service, job.request().id(), workNanos, count));
-    leakedBytes += count * context.defects().leakedBytesPerRequest(job.handler);
+    memory.leak(job.handler, count);
+    if (memory.isFull()) {
+      onHeapFull(job, count, failed);
+      return;
+    }
     Trouble trouble = context.service().trouble();
     int injected =
         trouble.failShare() > 0 ? Counts.binomial(context.random, count, trouble.failShare()) : 0;
@@ -90,6 +94,16 @@ final class Workbench {
     }
     if (injected + thrown < count) {
       passed.accept(count - injected - thrown);
+    }
+  }
+
+  private void onHeapFull(Job job, int count, Continuation failed) {
+    if (memory.exitsWhenFull()) {
+      context.abort("reached the heap limit: out of memory");
+    } else {
+      job.exception = "handler";
+      context.recordRefusal(job, count, "heap");
+      failed.accept(count, Result.ERROR);
     }
   }
 

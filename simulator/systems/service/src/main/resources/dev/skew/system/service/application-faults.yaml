@@ -114,6 +114,30 @@
   hurtsUsers: true
   aims: [{ signal: worker_busy|request_queued|request_in_flight }]
 
+- name: app-event-loop-blocked
+  on: service
+  mapped: requests
+  description: a release blocks the event loop for 2s in every 2.5s
+  command: chaos service release --service ${service} --version ${version} --block 2s --block-every 2500ms
+  settles: true
+  hurtsUsers: true
+  aims: [{ signal: event_loop_lag }]
+- name: app-heap-high
+  on: service
+  risk: the process fails once its heap is full
+  description: live data takes 97% of the heap
+  command: chaos service fill --service ${service} --to 97%
+  settles: true
+  aims: [{ signal: heap_used, when: rises }]
+- name: app-heap-leak
+  on: service
+  mapped: requests
+  description: a release leaks memory, and fills the heap in 3m
+  command: chaos service release --service ${service} --version ${version} --exhaust-heap 3m
+  hurtsUsers: true
+  buildUp: 3m
+  aims: [{ signal: heap_used, fallback: true }]
+
 - family: app-traffic
   on: system
   at: system
@@ -125,7 +149,7 @@
     - { name: app-traffic-surge, factor: 10 }
   aims: [{ signal: &traffic request_duration|ingress_duration|ingress_server_responses|call_duration|query_duration|cache_lookups|queue_published, part: count, when: rises, fallback: true }]
 - name: app-traffic-stopped
-  on: site callee
+  on: site lookup connection
   at: gateway
   mapped: true
   description: its name no longer resolves
@@ -138,7 +162,7 @@
     - { signal: *traffic, part: count, when: falls, fallback: true }
     - { signal: probe_success|probe_status }
   incident:
-    - on: callee
+    - on: lookup
       story: The name ${service} no longer resolved, so its callers could not connect. Its servers were healthy.
       check: kubectl logs ${caller} --tail 5
       repair: escalate network --service ${service} --evidence 'lookups of ${service} fail'
@@ -413,6 +437,22 @@
     story: The server of ${service} was frozen on ${nodes}. Its unit was active, but ps showed the state T.
     check: ssh ${first} ps -eo pid,stat,cmd
     repair: for node in ${hosts}; do ssh $node sudo kill -CONT $(ssh $node ps aux | awk '$8 ~ /^T/ && $11 !~ /exporter/ {print $2}' | head -1); done
+- name: app-server-frozen
+  on: cache queue
+  needs: freezable
+  mapped: true
+  description: the server accepts connections, but does not answer
+  command: chaos node pause --nodes ${nodes}
+  settles: true
+  hurtsUsers: true
+  aims: []
+- name: app-server-full
+  on: cache queue
+  mapped: noEviction
+  description: the server has reached its memory limit
+  command: chaos service fill --service ${service}
+  settles: true
+  aims: [{ signal: cache_memory_used }]
 - name: app-cache-cold
   on: cache
   at: pages

@@ -1,16 +1,23 @@
 package dev.skew.system.service;
 
+import static dev.skew.world.meter.Signal.CACHE_ENTRIES;
 import static dev.skew.world.meter.Signal.CACHE_LOOKUPS;
+import static dev.skew.world.meter.Signal.CACHE_MEMORY_USED;
 import static dev.skew.world.meter.Signal.MESSAGE_DURATION;
 import static dev.skew.world.meter.Signal.QUEUE_DEPTH;
 import static dev.skew.world.meter.Signal.REQUEST_DURATION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.ApplicableFaults;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One server with a cache and two queues. */
 class SharedServerTest {
@@ -56,6 +63,64 @@ class SharedServerTest {
       assertThat(run.value("redis", QUEUE_DEPTH, "redis")).isLessThan(2);
       assertThat(run.advanceTo(20).value("redis", QUEUE_DEPTH)).isLessThan(3);
     }
+  }
+
+  @Test
+  void callsWaitWhileTheClientReconnectsAndFailAfterTwentyRetries() {
+    try (ApplicationRun run = new ApplicationRun(NODES, SERVICES, USERS)) {
+      run.advanceTo(5)
+          .perform("chaos node crash --kind kill --nodes redis-0 --duration 85s")
+          .advanceTo(6);
+
+      // Seven pauses that double from 50 ms, and thirteen of 5 s, take 71 s.
+      assertThat(run.increase(75, "web", REQUEST_DURATION)).isZero();
+      assertThat(run.increase(78, "web", REQUEST_DURATION, "POST", "500")).isGreaterThan(300);
+      assertThat(run.value("web", REQUEST_DURATION, "GET", "500")).isZero();
+      assertThat(run.increase(100, "web", REQUEST_DURATION, "200")).isGreaterThan(190);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFullServerRejectsAllWritesUnlessItEvicts(boolean evicts) {
+    try (ApplicationRun run =
+        new ApplicationRun(NODES, SERVICES.replace("evicts: false", "evicts: " + evicts), USERS)) {
+      run.advanceTo(5)
+          .perform("chaos service fill --service redis")
+          .perform("chaos service flush --service pages")
+          .advanceTo(15);
+
+      assertThat(run.value("redis", CACHE_MEMORY_USED)).isEqualTo(2 << 20);
+      assertThat(run.value("redis", CACHE_ENTRIES) > 0).isEqualTo(evicts);
+      assertThat(run.value("web", REQUEST_DURATION, "POST", "500") == 0).isEqualTo(evicts);
+      assertThat(run.value("web", REQUEST_DURATION, "GET", "500")).isZero();
+    }
+  }
+
+  @Test
+  void aBacklogFillsIt() {
+    try (ApplicationRun run = new ApplicationRun(NODES, SERVICES.replace("2MiB", "1MiB"), USERS)) {
+      run.advanceTo(5).perform("chaos node crash --nodes worker-0");
+
+      assertThat(run.increase(15, "web", REQUEST_DURATION, "500")).isZero();
+      assertThat(run.increase(45, "web", REQUEST_DURATION, "500")).isPositive();
+    }
+  }
+
+  @Test
+  void aMapFailsItOnceInEachWay() throws ScenarioException {
+    Scenario system =
+        ScenarioReader.read("test.yaml", ApplicationRun.scenario(NODES, SERVICES, USERS));
+
+    assertThat(ApplicableFaults.of(system).faults())
+        .filteredOn(ApplicableFault::isMapped)
+        .extracting(ApplicableFault::name)
+        .filteredOn(name -> name.matches("app-(backends|server|traffic).*-(redis|pages|emails)"))
+        .containsExactly(
+            "app-traffic-stopped-redis",
+            "app-backends-down-redis",
+            "app-server-frozen-redis",
+            "app-server-full-redis");
   }
 
   @ParameterizedTest

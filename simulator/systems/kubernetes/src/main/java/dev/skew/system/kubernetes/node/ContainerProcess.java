@@ -19,6 +19,7 @@ public final class ContainerProcess {
   /** How long a graceful program serves after SIGTERM, so that callers learn that it is leaving. */
   private static final long DRAIN_NANOS = 2 * SimTime.SECOND;
 
+  private static final int SIGABRT = 134;
   private static final int SIGKILL = 137;
   private static final int SIGTERM = 143;
 
@@ -122,7 +123,10 @@ public final class ContainerProcess {
     if (volume != null) {
       volume.write(image);
     }
-    if (spec.limits().memoryBytes() > 0 && memoryBytes() > spec.limits().memoryBytes()) {
+    Optional<String> fatal = server == null ? Optional.empty() : server.instance.takeFatalError();
+    if (fatal.isPresent()) {
+      fail(SIGABRT, fatal.get());
+    } else if (spec.limits().memoryBytes() > 0 && memoryBytes() > spec.limits().memoryBytes()) {
       killForMemory();
     } else if (volume != null && volume.isFull()) {
       fail(1, "write to the volume failed: no space left on device");
