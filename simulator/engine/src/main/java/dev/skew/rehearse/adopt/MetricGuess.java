@@ -52,7 +52,9 @@ public record MetricGuess(
    * @param sample the name of a series, such as {@code latency_seconds_bucket}
    */
   public static Optional<MetricGuess> of(String sample) {
-    if (sample.length() > 200 || KnownSeries.hasExporterPrefix(sample)) {
+    // Applications name the pool of node-postgres after its package.
+boolean isOfExporter = KnownSeries.hasExporterPrefix(sample) && !sample.startsWith("pg_pool_");
+if (sample.length() > 200 || isOfExporter) {
       return Optional.empty();
     }
     return firstOf(ROWS, sample);

@@ -1,5 +1,6 @@
 package dev.skew.setup.draft;
 
+import java.util.Optional;
 import dev.skew.rehearse.init.Product;
 import dev.skew.setup.metrics.ObservedCall;
 import java.util.LinkedHashMap;
@@ -53,6 +54,12 @@ final class Call {
   /** The cache that the caller tries first. */
   @Nullable Node cache;
 
+/** The endpoints that try the cache; empty for all that read. */
+Optional<Endpoints> cachedBy = Optional.empty();
+
+/** The endpoints that make this call; empty for all. */
+Optional<Endpoints> madeBy = Optional.empty();
+
   /** The measured calls per second; 0 if they are unknown. */
   private double perSecond;
 
@@ -81,7 +88,12 @@ final class Call {
     return basis == Basis.CORRECTION || basis == Basis.TRAFFIC;
   }
 
-  void addMeasurement(ObservedCall observed) {
+  boolean isMadeBy(Endpoints.Endpoint endpoint) { return madeBy.map(each -> each.list().contains(endpoint)).orElse(true); }
+
+/** The fraction of the requests that make this call, among those of the endpoints that do. */
+double shareInEndpoints() { return share / madeBy.map(Endpoints::share).orElse(1.0); }
+
+void addMeasurement(ObservedCall observed) {
     perSecond += observed.traffic().perSecond().orElse(0);
     // A measured ratio stays above 0, which would mean that it is unknown.
     observed.perRequest().ifPresent(ratio -> perRequest += Math.max(ratio, Double.MIN_NORMAL));

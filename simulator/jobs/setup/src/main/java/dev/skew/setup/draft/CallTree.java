@@ -59,8 +59,11 @@ final class CallTree {
     tree.connectQueues();
     tree.followBackground();
     tree.followListedCalls();
-    corrected.applyToExistingCalls();
-    nodes.with(Node.Role.STAND_IN).forEach(tree::decideWhetherCache);
+    Caches caches = new Caches(nodes, notes);
+caches.addBesideQueues();
+corrected.applyToExistingCalls();
+caches.connect();
+tree.reached.addAll(nodes.with(Node.Role.CACHE));
     tree.explain();
     return tree.sorted(ingresses);
   }
@@ -263,46 +266,6 @@ final class CallTree {
         node.isBackground = !node.calls().isEmpty();
       }
     }
-  }
-
-  /** A cache needs an origin, so it stays a plain service if any caller has no database. */
-  private void decideWhetherCache(Node node) {
-    List<Node> callers = nodes.callersOf(node);
-
-    boolean isRequired =
-        callers.stream()
-            .flatMap(each -> each.calls().stream())
-            .anyMatch(
-                each -> each.to == node && each.basis == Call.Basis.CORRECTION && !each.isOptional);
-    if (node.is(Product.Kind.CACHE)
-        && !isRequired
-        && !callers.isEmpty()
-        && callers.stream().allMatch(each -> cacheableCall(each).isPresent())) {
-      node.becomeCache();
-      for (Node caller : callers) {
-        cacheableCall(caller).orElseThrow().cache = node;
-        caller.removeCalls(each -> each.to == node);
-      }
-      notes.ask(
-          Weights.ASSUMED_CACHE,
-          "Caches that answer 90% of reads, and that requests can do without",
-          "--set %s=required if it holds sessions or locks".formatted(callers.get(0).pair(node)),
-          node.name);
-    } else {
-      notes.omit(
-          "Protocols, replication and exporters of products for which a plain service stands in",
-          "%s (%s)".formatted(node.name, node.product.orElseThrow().title()));
-    }
-  }
-
-  /**
-   * A stated call that requests make to a database, preferably a simulated one, without a cache.
-   */
-  private static Optional<Call> cacheableCall(Node caller) {
-    return caller.calls().stream()
-        .filter(each -> each.to.isDatabase() && each.cache == null)
-        .filter(each -> each.basis != Call.Basis.ASSUMED && !caller.isBackground)
-        .min(Comparator.comparing(each -> each.to.role() != Node.Role.SYSTEM));
   }
 
   private void explain() {

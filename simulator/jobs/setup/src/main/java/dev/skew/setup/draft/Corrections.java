@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 
 /**
  * What a user says about a draft, which outranks all evidence: {@code NAME=KIND}, {@code
- * CALLER:CALLEE=USE} and {@code users=RATE}.
+ * CALLER:CALLEE=USE}, {@code users=RATE} and {@code zones=COUNT}.
  */
 public final class Corrections {
 
-  private static final String USERS = "users";
+  private static final String USERS = "users"; private static final String ZONES = "zones";
   private static final String NAME = "[a-z][a-z0-9-]{0,62}";
   private static final String NOT_ZERO = "(?=.*[1-9])";
   private static final String PERCENTAGE = "100%|" + NOT_ZERO + "\\d{1,2}(\\.\\d{1,3})?%";
@@ -58,7 +58,9 @@ public final class Corrections {
 
   private record Rate(double perSecond) implements Correction {}
 
-  private record Line(String text, Correction correction) {}
+  private record ZoneCount(int zones) implements Correction {}
+
+private record Line(String text, Correction correction) {}
 
   private final Map<String, Line> bySubject = new LinkedHashMap<>();
 
@@ -95,7 +97,7 @@ public final class Corrections {
   private void add(String text) {
     int equals = text.indexOf('=');
     if (equals < 0) {
-      throw new InitException("expected NAME=KIND, CALLER:CALLEE=USE or users=RATE");
+      throw new InitException("expected NAME=KIND, CALLER:CALLEE=USE, users=RATE or zones=COUNT");
     }
     String subject = text.substring(0, equals);
     String value = text.substring(equals + 1);
@@ -118,7 +120,8 @@ public final class Corrections {
     if (subject.equals(USERS) && value.matches(RATE)) {
       return new Rate(Double.parseDouble(value.replace("/s", "")));
     }
-    return readName(subject, value);
+    if (subject.equals(ZONES) && value.matches("[1-9]")) { return new ZoneCount(Integer.parseInt(value)); }
+return readName(subject, value);
   }
 
   private static Call readCall(String from, String to, String value) {
@@ -149,8 +152,8 @@ public final class Corrections {
         };
     Optional<Product> product = product(value);
     if (kind == Kind.PRODUCT && product.isEmpty()) {
-      String rate = name.equals(USERS) ? "a rate such as 200/s, or " : "";
-      throw new InitException("expected " + rate + "one of " + String.join(", ", kinds()));
+      String number = switch (name) { case USERS -> "a rate such as 200/s, or "; case ZONES -> "a number from 1 to 9, or "; default -> ""; };
+throw new InitException("expected " + number + "one of " + String.join(", ", kinds()));
     }
     return new Name(name, kind, product);
   }
@@ -193,7 +196,10 @@ public final class Corrections {
     return ofType(Rate.class).map(Rate::perSecond).findFirst();
   }
 
-  private <T extends Correction> Stream<T> ofType(Class<T> type) {
+  /** The number of zones that the system runs in. */
+Optional<Integer> zones() { return ofType(ZoneCount.class).map(ZoneCount::zones).findFirst(); }
+
+private <T extends Correction> Stream<T> ofType(Class<T> type) {
     return bySubject.values().stream()
         .map(Line::correction)
         .filter(type::isInstance)

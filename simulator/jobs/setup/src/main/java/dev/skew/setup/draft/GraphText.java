@@ -1,5 +1,6 @@
 package dev.skew.setup.draft;
 
+import java.util.Comparator;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.compose.Entries;
@@ -160,7 +161,7 @@ final class GraphText {
     Map<String, Object> service =
         Entries.of(
             "name",
-            node.name,
+            node.name, "partOf", node.server() == node ? null : node.server().name,
             "runtime",
             node.runtime.map(each -> each.stack().runtime()).orElse(null),
             "work",
@@ -171,16 +172,16 @@ final class GraphText {
             workers(node),
             "workerTimeout",
             hasThreads ? "none" : null);
-    node.runtime.ifPresent(each -> service.putAll(each.serviceKeys()));
+    node.runtime.ifPresent(each -> service.putAll(each.serviceKeys())); service.putAll(MemoryLimits.of(node));
     probes
         .healthPathOf(node)
         .ifPresent(path -> service.put("health", withPath(service.get("health"), path)));
     switch (node.role()) {
       case INGRESS -> service.put("ingress", ingress(node));
-      case CACHE -> service.put("cache", Entries.of("hitRatio", "90%"));
+      case CACHE -> service.put("cache", Caches.settings(node, load.lookups(node)));
       case EXTERNAL -> service.put("external", Map.of());
       case QUEUE -> service.put("messageQueue", queue(node));
-      case APPLICATION -> service.putAll(Entries.of("endpoints", endpoints(node, callees)));
+      case APPLICATION -> service.putAll(Entries.of("endpoints", endpoints(node)));
       case STAND_IN, SYSTEM -> {}
     }
     if (node.isBackground && !callees.isEmpty()) {
@@ -208,20 +209,26 @@ final class GraphText {
   }
 
   /** The first endpoint takes the share that the others leave. */
-  private List<Object> endpoints(Node node, List<String> callees) {
-    List<Object> endpoints = new ArrayList<>();
-    for (var each : load.endpoints(node).entrySet()) {
-      String share = endpoints.isEmpty() ? null : Units.percent(each.getValue());
-      endpoints.add(ServiceGraph.endpoint(each.getKey(), share, callees));
-    }
-    double rest = 1 - load.endpoints(node).values().stream().mapToDouble(each -> each).sum();
-    if (!endpoints.isEmpty() && rest > Call.OCCASIONAL_SHARE) {
-      notes.assume(
-          "The first endpoint also takes the requests of rare and unnamed routes",
-          "%s (%s)".formatted(node.name, Units.percent(rest)));
-    }
-    return endpoints;
-  }
+  private List<Object> endpoints(Node node) {
+List<Object> endpoints = new ArrayList<>();
+for (Endpoints.Endpoint each : load.endpoints(node).list()) {
+String share = endpoints.isEmpty() ? null : Units.percent(each.share());
+endpoints.add(ServiceGraph.endpoint(each.name(), share, steps(node, each)));
+}
+return endpoints;
+}
+
+/** A request publishes its messages once its other calls have succeeded. */
+private static List<Object> steps(Node node, Endpoints.Endpoint endpoint) {
+return node.calls().stream().filter(call -> call.isMadeBy(endpoint))
+.sorted(Comparator.comparing(call -> call.to.role() == Node.Role.QUEUE))
+.map(call -> step(call, endpoint)).toList();
+}
+
+private static Object step(Call call, Endpoints.Endpoint endpoint) {
+boolean isCached = call.cachedBy.filter(each -> each.list().contains(endpoint)).isPresent();
+return isCached && call.cache != null ? Entries.of("to", call.to.name, "cachedIn", call.cache.name) : call.to.name;
+}
 
   private Object ingress(Node node) {
     List<Object> routes = new ArrayList<>();
@@ -241,12 +248,11 @@ final class GraphText {
     return ServiceGraph.ingress(node.site.host(), node.site.hasTls() ? "90d" : null, routes);
   }
 
-  /** The runtime that sets the defaults of a call: one to a service or an SQL database. */
+  /** The runtime that sets the defaults of a call: one to a service, an SQL database or Redis. */
   private static Optional<RuntimeDraft> runtimeOf(Node caller, Node callee) {
     boolean isPooled = callee.role() == Node.Role.SYSTEM && Pools.isPooled(callee.name);
     return caller.runtime.filter(
-        any ->
-            isPooled
+        runtime -> isPooled || (callee.isRedis() && runtime.impliesRedisClient())
                 || callee.role() == Node.Role.APPLICATION
                 || callee.role() == Node.Role.EXTERNAL);
   }
@@ -259,11 +265,11 @@ final class GraphText {
         "to",
         call.to.name,
         "share",
-        call.share > MAX_PARTIAL_SHARE ? null : Units.percent(call.share),
+        call.shareInEndpoints() > MAX_PARTIAL_SHARE ? null : Units.percent(call.shareInEndpoints()),
         "optional",
         call.isOptional ? true : null,
         "cachedIn",
-        call.cache == null ? null : call.cache.name,
+        call.cache == null || call.cachedBy.isPresent() ? null : call.cache.name,
         "timeout",
         needsTimeout ? timeoutSeconds() + "s" : null,
         "pool",

@@ -162,6 +162,6 @@ final class MeasuredCalls {
         rate > 0 ? OptionalDouble.of(rate) : OptionalDouble.empty(),
         most.errors(),
         most.latency(),
-        most.endpoints());
+        most.endpoints(), most.endpointSeconds());
   }
 }

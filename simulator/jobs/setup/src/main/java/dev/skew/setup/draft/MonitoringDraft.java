@@ -136,7 +136,7 @@ final class MonitoringDraft {
       if (node.role() == Node.Role.SYSTEM) {
         jobs.addAll(ScrapeJob.ofRole(node.name));
       } else if (node.role() != Node.Role.EXTERNAL
-          && !scrapes.ofServices().containsKey(node.shownAs())) {
+          && !scrapes.ofServices().containsKey(node.shownAs().server())) {
         profile.setService(node.name, unscraped);
       }
     }

@@ -1,5 +1,6 @@
 package dev.skew.setup.draft;
 
+import dev.skew.setup.metrics.RedisUsage;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Product;
@@ -77,7 +78,13 @@ final class Node {
   /** For an application, the stack that its files or metrics show. */
   Optional<RuntimeDraft> runtime = Optional.empty();
 
-  /** For an ingress, how users reach it. */
+  /** For Redis, what its exporter shows. */
+Optional<RedisUsage> usage = Optional.empty();
+
+/** The zones to which the inputs confine its instances; empty for all. */
+List<String> zones = List.of();
+
+/** For an ingress, how users reach it. */
   Site site = Site.UNNAMED;
 
   /** For a simulated system, its settings in the scenario, by top-level key. */
@@ -89,7 +96,7 @@ final class Node {
   private Role role;
   private int replicas;
   private boolean isRemoved;
-  private Node shownAs = this;
+  private Node shownAs = this; private Node server = this;
 
   Node(String name, Component component, Optional<Product> product, Role role) {
     this.name = name;
@@ -143,7 +150,15 @@ final class Node {
     require(carriesMessages(), "cannot hold a queue");
     role = Role.QUEUE;
     shownAs = broker;
-  }
+if (isRedis()) { becomePartOf(broker); }
+}
+
+void becomePartOf(Node other) { server = other; }
+
+/** The node whose machines run this one: itself, unless it is a further role of a Redis. */
+Node server() { return server; }
+
+boolean isRedis() { return product.isPresent() && product.equals(Products.byScheme("redis")); }
 
   /** The node that a report shows for this one: the broker for a queue, and otherwise itself. */
   Node shownAs() {
@@ -170,7 +185,7 @@ final class Node {
   /** Whether this node is a broker, or a cache in which job libraries keep their queues. */
   boolean carriesMessages() {
     return is(Product.Kind.BROKER)
-        || (product.isPresent() && product.equals(Products.byScheme("redis")));
+        || isRedis();
   }
 
   boolean isWorker() {
@@ -195,7 +210,9 @@ final class Node {
         && role != Role.EXTERNAL;
   }
 
-  int instances() {
+  void growTo(int instances) { replicas = Math.max(replicas, instances); }
+
+int instances() {
     return role == Role.QUEUE ? 1 : replicas;
   }
 

@@ -34,38 +34,29 @@ final class ScenarioText {
   private final List<Node> order;
   private final Load load;
   private final GraphText graph;
-  private final ProbeDraft probes;
+  private final ProbeDraft probes; private final List<String> incomplete;
   private final YamlWriter yaml = new YamlWriter();
 
-  private ScenarioText(List<Node> order, Load load, ProbeDraft probes, Notes notes) {
-    this.probes = probes;
+  ScenarioText(List<Node> order, Load load, MonitoringDraft monitoring, Notes notes) { this.probes = monitoring.probes(); this.incomplete = monitoring.incompleteMetrics();
     this.order = order;
     this.load = load;
     this.graph = new GraphText(order, load, probes, notes);
   }
 
-  static String of(
-      List<Node> order,
-      Load load,
-      Optional<Platform.Layout> layout,
-      MonitoringDraft monitoring,
-      Notes notes) {
-    ScenarioText text = new ScenarioText(order, load, monitoring.probes(), notes);
-    text.yaml.put("name", "my-system").put("duration", "5m").blankLine();
-    text.draft(monitoring.incompleteMetrics());
-    text.topology(layout);
-    order.stream()
-        .filter(each -> !each.sections.isEmpty())
-        .forEach(each -> text.yaml.blankLine().source(YamlText.compact(each.sections)));
-    text.graph.write(text.yaml.blankLine());
-    layout.ifPresent(each -> text.yaml.blankLine().source(each.sections()));
-    text.workloads();
-    text.baseline();
-    text.failure();
-    return text.yaml.toString();
-  }
+  String write(Optional<Platform.Layout> layout, List<String> zones) {
+yaml.put("name", "my-system").put("duration", "5m").blankLine();
+draft();
+topology(layout, zones);
+order.stream().filter(each -> !each.sections.isEmpty()).forEach(each -> yaml.blankLine().source(YamlText.compact(each.sections)));
+graph.write(yaml.blankLine());
+layout.ifPresent(each -> yaml.blankLine().source(each.sections()));
+workloads();
+baseline();
+failure();
+return yaml.toString();
+}
 
-  private void draft(List<String> incomplete) {
+private void draft() {
     List<String> added =
         order.stream().filter(each -> each.isAdded).map(each -> each.name).toList();
     yaml.comment(
@@ -107,21 +98,26 @@ final class ScenarioText {
     }
   }
 
-  private void topology(Optional<Platform.Layout> layout) {
+  private void topology(Optional<Platform.Layout> layout, List<String> zones) {
     List<Object> groups = new ArrayList<>();
     layout.ifPresent(each -> groups.add(Entries.of("role", each.role(), "count", each.nodes())));
     for (Node node : order) {
       Integer count = node.instances() == 1 ? null : node.instances();
       if (node.role() == Node.Role.SYSTEM) {
-        groups.add(Entries.of("role", node.name, "count", count));
-      } else if (!node.isHosted() && (node.role() != Node.Role.EXTERNAL || count != null)) {
-        groups.add(ServiceGraph.nodes(node.name, count));
+        groups.add(Entries.of("role", node.name, "count", count, "regions", node.zones));
+      } else if (!node.isHosted() && node.server() == node && (node.role() != Node.Role.EXTERNAL || count != null)) {
+        Map<String, Object> group = ServiceGraph.nodes(node.name, count); group.putAll(Entries.of("regions", node.zones)); groups.add(group);
       }
     }
     if (!probes.isEmpty()) {
       groups.add(ServiceGraph.nodes(probes.prober(), null));
     }
-    yaml.begin("topology").begin("nodes").source(YamlText.compactItems(groups)).end().end();
+    yaml.begin("topology");
+if (!zones.isEmpty()) {
+yaml.comment("The zones. The nodes of a group take them in turn, unless it has regions of its own.");
+yaml.source(YamlText.compact(Entries.of("regions", zones)));
+}
+yaml.begin("nodes").source(YamlText.compactItems(groups)).end().end();
   }
 
   private double simulatedRate() {

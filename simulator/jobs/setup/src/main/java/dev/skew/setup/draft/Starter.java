@@ -1,5 +1,6 @@
 package dev.skew.setup.draft;
 
+import java.util.Collection;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlWriter;
@@ -151,18 +152,20 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     Dependencies stated = new Dependencies(inventory, nodes, notes);
     Map<Node, Traffic> traffic =
         new MeasuredCalls(inventory, nodes, stated.outside(), notes).apply(measurements.calls());
-    List<Node> order = connect(inventory, stated, nodes, corrections, notes);
+    MeasuredServices.matchRedis(measurements, nodes);
+List<Node> order = connect(inventory, stated, nodes, corrections, notes);
     Node main = order.get(0).calls().get(0).to;
-    Map<Node, Program> programs =
-        MeasuredServices.match(measurements, nodes.with(Node.Role.APPLICATION), main, notes);
-    MeasuredServices.chooseRuntimes(
-        measurements, nodes.with(Node.Role.APPLICATION), programs, notes);
+    List<Node> applications = nodes.with(Node.Role.APPLICATION);
+Map<Node, Program> programs = MeasuredServices.match(measurements, applications, main, notes);
+MeasuredServices.chooseRuntimes(measurements, applications, programs, notes);
 
     programs.forEach((node, program) -> traffic.put(node, program.traffic().orElseThrow()));
-    Load load = new Load(order, traffic, corrections.rate(), notes);
+    List<String> zones = new Zones(order, measurements, inputs.platform(), notes).choose(corrections.zones());
+Load load = new Load(order, traffic, corrections.rate(), notes);
 
     ProfileFile profile = new ProfileFile(notes);
-    profile.add(measurements, programs);
+    Map<Node, Program> scraped = MeasuredServices.withWorkers(measurements, applications, programs);
+profile.add(measurements, scraped);
     MonitoringDraft monitoring = new MonitoringDraft(inputs.monitoring(), inventory, nodes, notes);
     monitoring.addTo(profile);
     Optional<Adoption> adoption =
@@ -171,32 +174,32 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
             .map(rules -> Adoption.of(rules, profile.metricsOnly()));
     List<AlertGroup> groups = adoption.map(each -> groupsOf(each, order, notes)).orElse(List.of());
     List<Platform.Hosted> hosted = hosted(order, load);
-    String namespace =
-        Stream.concat(
-                programs.values().stream().flatMap(each -> each.namespaces().stream()),
-                groups.stream().filter(Starter::isNamespace).map(AlertGroup::name))
-            .findFirst()
-            .orElse("");
+    String namespace = namespace(programs.values(), groups);
     Optional<Platform.Layout> layout =
         inputs
             .platform()
             .filter(each -> !hosted.isEmpty())
-            .map(each -> each.layOut(hosted, namespace, notes));
+            .map(each -> each.layOut(hosted, namespace, zones, notes));
     inputs.throwIfInvalid();
     layout.ifPresent(each -> profile.extend(each.profile()));
     for (AlertGroup group : groups) {
       Node named = namedBy(group, order).orElse(main);
       profile.adopt(adoption.orElseThrow().profileText(group), order, named);
     }
-    nodes.with(Node.Role.INGRESS).forEach(profile::nameRoutes);
+    nodes.with(Node.Role.INGRESS).forEach(profile::nameRoutes); scraped.forEach((node, each) -> profile.nameQueue(node, each, nodes.with(Node.Role.QUEUE)));
     return new Starter(
-        ScenarioText.of(order, load, layout, monitoring, notes),
+        new ScenarioText(order, load, monitoring, notes).write(layout, zones),
         profile.text(),
         DraftGraph.of(order),
         true);
   }
 
-  private static List<Platform.Hosted> hosted(List<Node> order, Load load) {
+  /** The first that metrics or rules name; otherwise empty. */
+private static String namespace(Collection<Program> programs, List<AlertGroup> groups) {
+return Stream.concat(programs.stream().flatMap(each -> each.namespaces().stream()), groups.stream().filter(Starter::isNamespace).map(AlertGroup::name)).findFirst().orElse("");
+}
+
+private static List<Platform.Hosted> hosted(List<Node> order, Load load) {
     return order.stream()
         .filter(Node::isHosted)
         .map(

@@ -23,7 +23,10 @@ import java.util.stream.Stream;
 /** The presets and bindings that export a program's metrics as it does. */
 public final class ObservedBindings {
 
-  private static final Pattern CODE = Pattern.compile("[1-5]\\d\\d");
+  /** The preset of the library that reports queues on the page of an application. */
+private static final String IN_PROCESS_QUEUES = "bullmq";
+
+private static final Pattern CODE = Pattern.compile("[1-5]\\d\\d");
   private static final Pattern CLASS = Pattern.compile("[1-5]xx");
   private static final Pattern FAILURE = Pattern.compile("(?i)(server_?)?error|fail(ed|ure)");
   private static final Pattern SUCCESS = Pattern.compile("(?i)ok|success(ful)?");
@@ -55,17 +58,27 @@ public final class ObservedBindings {
     }
   }
 
-  private final Notes notes;
+  private final boolean isApplication;
+private final Notes notes;
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
-  private ObservedBindings(Notes notes) {
+  private ObservedBindings(boolean isApplication, Notes notes) { this.isApplication = isApplication;
     this.notes = notes;
   }
 
-  public static List<Entry> of(Program program, Notes notes) {
-    ObservedBindings bindings = new ObservedBindings(notes);
+  /**
+ * The entries for a program.
+ *
+ * @param isApplication whether it is known as one of the drafted applications
+ */
+public static List<Entry> of(Program program, boolean isApplication, Notes notes) {
+    ObservedBindings bindings = new ObservedBindings(isApplication, notes);
     List<Family> families = new ArrayList<>(program.families());
-    families.sort(Comparator.comparing(each -> !isAboutRequests(each)));
+    if (!isApplication && !program.products().isEmpty()) {
+// The requests of a data store or its exporter are not those of an application.
+families.removeIf(ObservedBindings::isAboutRequests);
+}
+families.sort(Comparator.comparing(each -> !isAboutRequests(each)));
     families.forEach(bindings::add);
     return List.copyOf(bindings.entries.values());
   }
@@ -95,7 +108,7 @@ public final class ObservedBindings {
       return;
     }
     String name = preset.get();
-    boolean isRestricted = isOwn && !MetricPresets.DEFAULTS.contains(name);
+    boolean isRestricted = (isOwn || (isApplication && name.equals(IN_PROCESS_QUEUES))) && !MetricPresets.DEFAULTS.contains(name);
     Entry entry =
         entries.computeIfAbsent(
             name, key -> new Entry(key, Entries.of("preset", key), isRestricted));

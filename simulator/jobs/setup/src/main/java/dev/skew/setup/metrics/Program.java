@@ -1,5 +1,6 @@
 package dev.skew.setup.metrics;
 
+import java.util.stream.Stream;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.init.Product;
 import java.util.LinkedHashSet;
@@ -19,6 +20,12 @@ public final class Program {
   final Map<String, Map<Labels, Double>> samples = new TreeMap<>();
   final Set<String> instances = new TreeSet<>();
   final Set<String> namespaces = new TreeSet<>();
+
+/** The zones in the labels of its targets. */
+final Set<String> zones = new TreeSet<>();
+
+/** The last values of the gauges that describe a server or a machine. */
+final Map<Labels, Double> gauges = new TreeMap<>();
 
   /** The scrape jobs of Skew whose metrics it has. */
   final Set<String> exporters = new TreeSet<>();
@@ -58,11 +65,21 @@ public final class Program {
     return List.copyOf(namespaces);
   }
 
-  public List<String> exporters() {
+  public List<String> zones() { return List.copyOf(zones); }
+
+Stream<Labels> gaugesOf(String metric) { return gauges.keySet().stream().filter(each -> each.metric().equals(metric)); }
+
+public List<String> exporters() {
     return List.copyOf(exporters);
   }
 
-  public List<String> signs() {
+  /** The values of the label {@code queue} in its metrics of backlogs, if they are plain names. */
+public List<String> queues() {
+return families().stream().filter(each -> each.meaning().filter(meaning -> meaning.signal().attributes().contains("queue")).isPresent())
+.flatMap(each -> each.valuesOf("queue").stream()).filter(each -> each.matches("[\\w.:-]{1,63}")).distinct().toList();
+}
+
+public List<String> signs() {
     return List.copyOf(signs);
   }
 
@@ -80,6 +97,6 @@ public final class Program {
   }
 
   List<Family> families() {
-    return Family.of(samples, types);
+    return Family.of(samples, types).stream().filter(each -> !each.name().equals(RedisUsage.COMMANDS)).toList();
   }
 }

@@ -27,12 +27,13 @@ import java.util.stream.Stream;
  * @param perSecond empty if the metrics cover an unknown time
  * @param errors the fraction that fails
  * @param endpoints the fractions of the most frequent methods and routes
+ * @param endpointSeconds the mean duration of those that have one
  */
 public record Traffic(
     OptionalDouble perSecond,
     double errors,
     Optional<Latency> latency,
-    Map<String, Double> endpoints) {
+    Map<String, Double> endpoints, Map<String, Double> endpointSeconds) {
 
   private static final int MAX_ENDPOINTS = 5;
   private static final double MIN_ENDPOINT_SHARE = 0.01;
@@ -72,8 +73,7 @@ public record Traffic(
     String status = label(counted, "status");
     double total = sum(counted.counts(), each -> true);
     double failed = sum(counted.counts(), each -> FAILURE.matcher(each.get(status)).matches());
-    String method = label(counted, "method");
-    String route = label(counted, "route");
+    
     return Optional.of(
         new Traffic(
             hasRates && total > 0 ? OptionalDouble.of(total) : OptionalDouble.empty(),
@@ -84,11 +84,26 @@ public record Traffic(
                         latency(each, each.meaning().orElseThrow().unit() == Binding.Unit.SECONDS)
                             .stream())
                 .findFirst(),
-            endpoints(
-                counted.counts(),
-                each -> method.isEmpty() ? "GET" : each.get(method),
-                each -> route.isEmpty() && !method.isEmpty() ? "/" : each.get(route))));
-  }
+            endpoints(counted.counts(), endpointIn(counted)), meanSeconds(requests)));
+}
+
+private static Function<Labels, Optional<String>> endpointIn(Family family) {
+String method = label(family, "method");
+String route = label(family, "route");
+return series -> endpoint(method.isEmpty() ? "GET" : series.get(method), route.isEmpty() && !method.isEmpty() ? "/" : series.get(route));
+}
+
+private static Map<String, Double> meanSeconds(List<Family> requests) {
+Map<String, Double> means = new TreeMap<>();
+for (Family family : requests) {
+double unit = family.meaning().orElseThrow().unit() == Binding.Unit.SECONDS ? 1 : 1e-3;
+Map<String, Double> sums = byEndpoint(family.part("_sum"), endpointIn(family));
+byEndpoint(family.part("_count"), endpointIn(family)).forEach((endpoint, count) -> {
+if (count > 0 && sums.containsKey(endpoint)) { means.putIfAbsent(endpoint, unit * sums.get(endpoint) / count); }
+});
+}
+return means;
+}
 
   /** The traffic in the series of one call, which are given by their names. */
   static Traffic ofCalls(
@@ -102,7 +117,7 @@ public record Traffic(
         Family.of(samples, Map.of()).stream()
             .flatMap(each -> latency(each, each.name().endsWith("_seconds")).stream())
             .findFirst(),
-        endpoints(counts, source::method, source::route));
+        endpoints(counts, each -> endpoint(source.method(each), source.route(each))), Map.of());
   }
 
   /** The number or the rate of the requests that a program answers. */
@@ -184,20 +199,11 @@ public record Traffic(
   }
 
   private static Map<String, Double> endpoints(
-      Map<Labels, Double> counts, Function<Labels, String> method, Function<Labels, String> route) {
-    double total = sum(counts, each -> true);
-    Map<String, Double> shares = new TreeMap<>();
-    counts.forEach(
-        (series, value) -> {
-          String verb = method.apply(series).toUpperCase(Locale.ROOT);
-          String path = route.apply(series);
-          if (verb.matches("GET|HEAD|POST|PUT|PATCH|DELETE")
-              && ROUTE.matcher(path).matches()
-              && !CheckRequests.areCountedBy(series)) {
-            shares.merge(verb + " " + masked(path), value / total, Double::sum);
-          }
-        });
-    Map<String, Double> top = new LinkedHashMap<>();
+      Map<Labels, Double> counts, Function<Labels, Optional<String>> endpointOf) {
+double total = sum(counts, each -> true);
+Map<String, Double> shares = byEndpoint(counts, endpointOf);
+shares.replaceAll((endpoint, count) -> count / total);
+Map<String, Double> top = new LinkedHashMap<>();
     shares.entrySet().stream()
         .filter(each -> each.getValue() >= MIN_ENDPOINT_SHARE)
         .sorted(Comparator.comparing(each -> -each.getValue()))
@@ -205,6 +211,19 @@ public record Traffic(
         .forEach(each -> top.put(each.getKey(), each.getValue()));
     return top;
   }
+
+private static Map<String, Double> byEndpoint(Map<Labels, Double> values, Function<Labels, Optional<String>> endpointOf) {
+Map<String, Double> sums = new TreeMap<>();
+values.forEach((series, value) -> {
+if (!CheckRequests.areCountedBy(series)) { endpointOf.apply(series).ifPresent(each -> sums.merge(each, value, Double::sum)); }
+});
+return sums;
+}
+
+private static Optional<String> endpoint(String method, String path) {
+String verb = method.toUpperCase(Locale.ROOT);
+return verb.matches("GET|HEAD|POST|PUT|PATCH|DELETE") && ROUTE.matcher(path).matches() ? Optional.of(verb + " " + masked(path)) : Optional.empty();
+}
 
   /**
    * This also covers the placeholders of other libraries, such as {@code #val} and {@code [id]}.

@@ -31,7 +31,7 @@ final class ClusterDraft {
   private final Sources sources;
   private final Map<Source, Platform.Hosted> hosted;
   private final Notes notes;
-  private final String namespace;
+  private final String namespace; private final List<String> zones;
   private final ReferencedObjects referenced;
   private final ClusterSize size = new ClusterSize();
   private final List<Map<String, Object>> objects = new ArrayList<>();
@@ -42,7 +42,7 @@ final class ClusterDraft {
    * @param preferred the namespace if no workload names one; can be empty
    */
   ClusterDraft(
-      Sources sources, Map<Source, Platform.Hosted> hosted, String preferred, Notes notes) {
+      Sources sources, Map<Source, Platform.Hosted> hosted, String preferred, List<String> zones, Notes notes) { this.zones = zones;
     this.sources = sources;
     this.hosted = hosted;
     this.notes = notes;
@@ -63,9 +63,9 @@ final class ClusterDraft {
     sources.ofKind("PodDisruptionBudget").forEach(this::addBudget);
     sources.ofKind("CronJob").forEach(this::addCronJob);
     objects.addAll(referenced.objects());
-    notes.assume(
-        "The cluster has %d nodes, sized so that all pods fit if one is lost"
-            .formatted(size.nodes()));
+    boolean isAnyConfined = hosted.keySet().stream().anyMatch(each -> !new ZoneRules(each).among(zones).isEmpty());
+int nodes = zones.isEmpty() ? size.nodes() : size.nodesIn(zones.size(), isAnyConfined);
+notes.assume("The cluster has %d nodes, sized so that all pods fit if %s is lost".formatted(nodes, zones.isEmpty() ? "one" : "a zone"));
     notes.omit("Images, commands, labels, annotations, and values that are not plain addresses");
 
     YamlWriter yaml = new YamlWriter();
@@ -77,7 +77,7 @@ final class ClusterDraft {
     }
     yaml.comment("A container runs the service that its image is named after.");
     yaml.begin("objects").source(YamlText.compactItems(objects)).end().end();
-    return new Platform.Layout(KubernetesSettings.ROLE, size.nodes(), yaml.toString(), PROFILE);
+    return new Platform.Layout(KubernetesSettings.ROLE, nodes, yaml.toString(), PROFILE);
   }
 
   private void addWorkload(Source workload, Platform.Hosted service) {
@@ -91,7 +91,7 @@ final class ClusterDraft {
     Map<String, Object> spec = Entries.of("replicas", (long) service.component().replicas());
     spec.putAll(PodDraft.copy(given, "minReadySeconds"));
     spec.putAll(isStateful ? statefulFields(workload.value()) : deploymentFields(workload));
-    spec.put("template", pod.template(service.service(), service.addresses()));
+    spec.put("template", pod.template(service.service(), service.addresses(), zones));
     add(workload, kind, spec).ifPresent(workload.value()::reject);
     int replicas =
         sources.autoscalerOf(workload).map(each -> addAutoscaler(each, kind, workload)).orElse(0);
@@ -250,7 +250,7 @@ final class ClusterDraft {
             "activeDeadlineSeconds",
             "ttlSecondsAfterFinished");
     String program = job.name() + (written(job.namespace()).isEmpty() ? "" : "." + job.namespace());
-    task.put("template", pod.template(program + ".job", Map.of()));
+    task.put("template", pod.template(program + ".job", Map.of(), List.of()));
     Map<String, Object> spec =
         PodDraft.copy(
             given.at("spec"),

@@ -1,5 +1,6 @@
 package dev.skew.system.kubernetes.init;
 
+import dev.skew.rehearse.init.ZoneDemand;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.InitException;
@@ -179,12 +180,16 @@ public final class ManifestPlatform implements Platform {
   }
 
   @Override
-  public Layout layOut(List<Hosted> workloads, String namespace, Notes notes) {
+  public ZoneDemand zonesOf(Component component) { return new ZoneRules(sourceOf(component)).demand(component.replicas()); }
+
+@Override public Layout layOut(List<Hosted> workloads, String namespace, Notes notes) { return layOut(workloads, namespace, List.of(), notes); }
+
+@Override public Layout layOut(List<Hosted> workloads, String namespace, List<String> zones, Notes notes) {
     Map<Source, Hosted> hosted = new LinkedHashMap<>();
     for (Hosted each : workloads) {
       hosted.put(sourceOf(each.component()), each);
     }
-    return new ClusterDraft(sources, hosted, namespace, notes).layout();
+    return new ClusterDraft(sources, hosted, namespace, zones, notes).layout();
   }
 
   private Source sourceOf(Component component) {
