@@ -32,7 +32,8 @@ class ApplicationIT {
       return;
     }
 
-    Map<String, Outcome> recorded = Outcome.read(stack.recorded());
+    stack.assumeRecorded();
+Map<String, Outcome> recorded = Outcome.read(stack.recorded());
     Map<String, Outcome> current =
         Prediction.of(stack, Fault.selected(stack, Soak.ENABLED ? "" : QUICK));
     Comparison comparison = Comparison.of(recorded, current);

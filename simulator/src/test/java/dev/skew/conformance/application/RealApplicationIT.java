@@ -46,7 +46,8 @@ class RealApplicationIT {
     List<Trial> trials = new ArrayList<>();
     for (Stack stack : Stack.selected()) {
       try {
-        String versions = stack.prepare();
+        if (!UPDATE) { stack.assumeRecorded(); }
+String versions = stack.prepare();
         Fault.selected(stack, "").forEach(fault -> trials.add(new Trial(stack, fault, versions)));
       } catch (TestAbortedException missing) {
         report(stack.toString(), missing);
