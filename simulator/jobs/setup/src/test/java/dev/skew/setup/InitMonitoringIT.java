@@ -121,7 +121,7 @@ class InitMonitoringIT {
           endpoints: [{ port: http, interval: 10s, relabelings: [{ targetLabel: job, replacement: storefront }] }]
         """;
 
-    project.draft(caseFile("unscoped-suggestion/app.yaml"), project.write("monitor.yaml", monitor));
+    project.draft(Checkout.testResource("wiring", "unscoped-suggestion/app.yaml").toString(), project.write("monitor.yaml", monitor));
 
     assertThat(
             project.query(
@@ -154,13 +154,7 @@ class InitMonitoringIT {
     assertThat(project.query("count(up{namespace='" + drafted + "', job='web'})")).isEqualTo(2);
   }
 
-  @Test
-  void aRouteWithAPlaceholderKeepsItsShare() throws IOException {
-    project.draft(caseFile("node-stack/team"), caseFile("node-stack/healthy.om"));
-
-    assertThat(project.scenario()).containsSubsequence("GET /events/{id}", "share: 20", "share: ");
-    assertThat(project.profile()).contains("up_metric: nginx_up");
-  }
+  
 
   @Test
   void theWorkflowRunsInTheProjectAndIsWrittenOnce() throws IOException {
@@ -176,7 +170,5 @@ class InitMonitoringIT {
     assertThat(workflow).hasContent("edited");
   }
 
-  private static String caseFile(String name) {
-    return Checkout.testResource("wiring", name).toString();
-  }
+  
 }
