@@ -3276,7 +3276,7 @@ paths:
                   items: { $ref: "#/components/schemas/NamedFile" }
                 environment: { type: string, description: "The one to read, such as `staging`. By default, the nearest to production." }
                 corrections:
-                  description: "`NAME=KIND`, `CALLER:CALLEE=required|optional|none|20%` or `users=200/s`."
+                  description: "`NAME=KIND`, `CALLER:CALLEE=required|optional|none|20%`, `users=200/s`, `zones=3`, or an answer such as `api:postgres.timeout=none`."
                   type: array
                   maxItems: 1000
                   items: { type: string }

@@ -33,7 +33,7 @@ class ApplicationIT {
     }
 
     stack.assumeRecorded();
-Map<String, Outcome> recorded = Outcome.read(stack.recorded());
+    Map<String, Outcome> recorded = Outcome.read(stack.recorded());
     Map<String, Outcome> current =
         Prediction.of(stack, Fault.selected(stack, Soak.ENABLED ? "" : QUICK));
     Comparison comparison = Comparison.of(recorded, current);

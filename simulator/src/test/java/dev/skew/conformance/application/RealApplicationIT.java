@@ -46,8 +46,10 @@ class RealApplicationIT {
     List<Trial> trials = new ArrayList<>();
     for (Stack stack : Stack.selected()) {
       try {
-        if (!UPDATE) { stack.assumeRecorded(); }
-String versions = stack.prepare();
+        if (!UPDATE) {
+          stack.assumeRecorded();
+        }
+        String versions = stack.prepare();
         Fault.selected(stack, "").forEach(fault -> trials.add(new Trial(stack, fault, versions)));
       } catch (TestAbortedException missing) {
         report(stack.toString(), missing);

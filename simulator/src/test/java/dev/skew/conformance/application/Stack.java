@@ -1,11 +1,11 @@
 package dev.skew.conformance.application;
 
-import java.nio.file.Files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.skew.testkit.Checkout;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 enum Stack {
   GO(10, 8, 384, 1),
   GUNICORN(10, 8, 384, 3),
-  SPRING_BOOT(30, 4, 96, 10), NODEJS(10, 8, 384, 1);
+  SPRING_BOOT(30, 4, 96, 10),
+  NODEJS(10, 8, 384, 1);
 
   static final Path ROOT = Checkout.testResource("conformance/applications").toAbsolutePath();
   static final Path LOGS = Path.of("target/conformance/applications");
@@ -59,12 +60,17 @@ enum Stack {
   }
 
   /** Aborts the test for a stack that has never been recorded, and so has no score to keep. */
-void assumeRecorded() throws IOException {
-boolean hasScore = Files.readString(Checkout.path("docs/fidelity.md")).lines().anyMatch(line -> line.matches("\\| `" + this + "` \\| \\d+ of \\d+ pairs.*"));
-assumeTrue(hasScore || Files.exists(recorded()), this + " is not compared until it is recorded; see docs/conformance.md");
-}
+  void assumeRecorded() throws IOException {
+    boolean hasScore =
+        Files.readString(Checkout.path("docs/fidelity.md"))
+            .lines()
+            .anyMatch(line -> line.matches("\\| `" + this + "` \\| \\d+ of \\d+ pairs.*"));
+    assumeTrue(
+        hasScore || Files.exists(recorded()),
+        this + " is not compared until it is recorded; see docs/conformance.md");
+  }
 
-Path firstPredictions() {
+  Path firstPredictions() {
     return directory().resolve("first-predictions");
   }
 

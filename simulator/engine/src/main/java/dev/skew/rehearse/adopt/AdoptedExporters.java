@@ -41,7 +41,8 @@ record AdoptedExporters(Map<String, String> upMetrics) {
         Products.byName(product).filter(each -> each.kind() != Product.Kind.SIMULATED).isPresent();
     List<String> servers =
         system.machinery().services().serviceNames().stream()
-            .filter(name -> OwnSystem.containsWords(name, product)).filter(name -> !system.machinery().services().application().isRole(name))
+            .filter(name -> OwnSystem.containsWords(name, product))
+            .filter(name -> !system.machinery().services().application().isRole(name))
             .toList();
     return isPlainServer && servers.size() == 1 ? Optional.of(servers.get(0)) : Optional.empty();
   }

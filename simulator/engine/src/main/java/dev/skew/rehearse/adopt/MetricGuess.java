@@ -53,8 +53,8 @@ public record MetricGuess(
    */
   public static Optional<MetricGuess> of(String sample) {
     // Applications name the pool of node-postgres after its package.
-boolean isOfExporter = KnownSeries.hasExporterPrefix(sample) && !sample.startsWith("pg_pool_");
-if (sample.length() > 200 || isOfExporter) {
+    boolean isOfExporter = KnownSeries.hasExporterPrefix(sample) && !sample.startsWith("pg_pool_");
+    if (sample.length() > 200 || isOfExporter) {
       return Optional.empty();
     }
     return firstOf(ROWS, sample);

@@ -40,13 +40,17 @@ public interface Platform {
    */
   Layout layOut(List<Hosted> workloads, String namespace, Notes notes);
 
-/**
- * The same for nodes that take some zones in turn.
- *
- * @param zones empty for a single one
- */
-default Layout layOut(List<Hosted> workloads, String namespace, List<String> zones, Notes notes) { return layOut(workloads, namespace, notes); }
+  /**
+   * The same for nodes that take some zones in turn.
+   *
+   * @param zones empty for a single one
+   */
+  default Layout layOut(List<Hosted> workloads, String namespace, List<String> zones, Notes notes) {
+    return layOut(workloads, namespace, notes);
+  }
 
-/** What one of the components that it has described asks of zones. */
-default ZoneDemand zonesOf(Component component) { return ZoneDemand.NONE; }
+  /** What one of the components that it has described asks of zones. */
+  default ZoneDemand zonesOf(Component component) {
+    return ZoneDemand.NONE;
+  }
 }

@@ -2,6 +2,7 @@ package dev.skew.rehearse.init;
 
 import java.util.List;
 import java.util.Locale;
+
 /**
  * What a workload asks of the zones that it runs in.
  *
@@ -20,7 +21,11 @@ public record ZoneDemand(List<String> allowed, List<String> excluded, int least)
 
   /** The zones that it is confined to; empty if it can use all of them, or none. */
   public List<String> among(List<String> zones) {
-    List<String> usable = zones.stream().filter(each -> (allowed.isEmpty() || allowed.contains(each)) && !excluded.contains(each)).toList();
+    List<String> usable =
+        zones.stream()
+            .filter(
+                each -> (allowed.isEmpty() || allowed.contains(each)) && !excluded.contains(each))
+            .toList();
     return usable.equals(zones) ? List.of() : usable;
   }
 }

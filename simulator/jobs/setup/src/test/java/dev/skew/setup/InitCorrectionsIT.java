@@ -46,9 +46,9 @@ class InitCorrectionsIT {
           web:cart=optional   | { from: web, to: cart, optional: true }  | ~
           web:cart=12.5%      | { from: web, to: cart, share: 12.5% }    | ~
           web:cart=none       | { from: cart, to: postgres               | from: web, to: cart
-          web:mail=required   | { from: web, to: mail } # corrected      | ~
-          admin:cart=required | { from: admin, to: cart }                | ~
-          web:redis=required  | { from: web, to: redis }                 | cachedIn
+          web:mail=required   | mail, optional: false } # corrected      | ~
+          admin:cart=required | from: admin, to: cart,                   | ~
+          web:redis=required  | to: redis, optional: false               | cachedIn
           redis:jobs=required | consumer: jobs                           | name: poll
           ingress:admin=none  | routes: [{ path: /, to: web }]           | ~
           ingress:admin=5%    | to: admin, share: 5%                     | ~
@@ -118,7 +118,9 @@ class InitCorrectionsIT {
   void commentsStayAndARemovalThatAnEditPreventsIsReported() throws IOException {
     project.write("out/corrections.txt", "web:mail=required # for receipts\n");
     project.init(compose);
-    edit("{ from: web, to: mail }", "{ from: web, to: mail, timeout: 1s }");
+    edit(
+        "{ from: web, to: mail, optional: false }",
+        "{ from: web, to: mail, optional: false, timeout: 1s }");
     edit("{ from: cart, to: postgres, pool: 10 }", "{ from: cart, to: postgres, pool: 7 }");
 
     assertThat(project.corrected("cart:postgres=none").init(compose))

@@ -121,7 +121,9 @@ class InitMonitoringIT {
           endpoints: [{ port: http, interval: 10s, relabelings: [{ targetLabel: job, replacement: storefront }] }]
         """;
 
-    project.draft(Checkout.testResource("wiring", "unscoped-suggestion/app.yaml").toString(), project.write("monitor.yaml", monitor));
+    project.draft(
+        Checkout.testResource("wiring", "unscoped-suggestion/app.yaml").toString(),
+        project.write("monitor.yaml", monitor));
 
     assertThat(
             project.query(
@@ -154,8 +156,6 @@ class InitMonitoringIT {
     assertThat(project.query("count(up{namespace='" + drafted + "', job='web'})")).isEqualTo(2);
   }
 
-  
-
   @Test
   void theWorkflowRunsInTheProjectAndIsWrittenOnce() throws IOException {
     project.write(".git/HEAD", "");
@@ -169,6 +169,4 @@ class InitMonitoringIT {
     draft("");
     assertThat(workflow).hasContent("edited");
   }
-
-  
 }

@@ -1,21 +1,22 @@
 package dev.skew.setup.draft;
 
-import dev.skew.rehearse.init.Setting;
-import java.util.Comparator;
-import dev.skew.setup.metrics.RedisUsage;
 import dev.skew.rehearse.compose.Entries;
-import dev.skew.setup.question.Weights;
-import java.util.ArrayList;
-import dev.skew.world.application.Application;
-import java.util.Optional;
-import java.util.List;
-import java.util.stream.Stream;
-import dev.skew.rehearse.init.Product;
-import dev.skew.rehearse.meter.Units;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Component;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Product;
+import dev.skew.rehearse.init.Setting;
+import dev.skew.rehearse.meter.Units;
+import dev.skew.setup.metrics.RedisUsage;
+import dev.skew.setup.question.Weights;
+import dev.skew.world.application.Application;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Decides which servers are caches, which calls they answer, and how often. */
 final class Caches {
 
@@ -35,7 +36,9 @@ final class Caches {
   /** Gives each Redis that holds queues a cache too, if its metrics or its callers suggest one. */
   void addBesideQueues() {
     for (Node queue : nodes.with(Node.Role.QUEUE)) {
-      if (queue.isRedis() && queue.server() == queue && nodes.all().size() < Application.MAX_SERVICES) {
+      if (queue.isRedis()
+          && queue.server() == queue
+          && nodes.all().size() < Application.MAX_SERVICES) {
         addBeside(queue);
       }
     }
@@ -44,13 +47,19 @@ final class Caches {
   private void addBeside(Node server) {
     Map<Node, String> evidence = new LinkedHashMap<>();
     for (Node caller : nodes.callersOf(server)) {
-      boolean hasOtherCache = caller.calls().stream().anyMatch(each -> each.to.is(Product.Kind.CACHE) && each.to.role() != Node.Role.QUEUE);
+      boolean hasOtherCache =
+          caller.calls().stream()
+              .anyMatch(
+                  each -> each.to.is(Product.Kind.CACHE) && each.to.role() != Node.Role.QUEUE);
       if (!hasOtherCache && cacheableCall(caller).isPresent()) {
-        cacheVariable(caller, server).or(() -> server.usage.flatMap(RedisUsage::signOfCache)).ifPresent(sign -> evidence.put(caller, sign));
+        cacheVariable(caller, server)
+            .or(() -> server.usage.flatMap(RedisUsage::signOfCache))
+            .ifPresent(sign -> evidence.put(caller, sign));
       }
     }
     if (!evidence.isEmpty()) {
-      Node cache = nodes.add(Component.named(server.name + "-cache", 1), server.product, Node.Role.CACHE);
+      Node cache =
+          nodes.add(Component.named(server.name + "-cache", 1), server.product, Node.Role.CACHE);
       cache.becomePartOf(server);
       evidence.forEach((caller, sign) -> caller.addCall(cache, Call.Basis.ADDRESS, sign));
     }
@@ -80,10 +89,15 @@ final class Caches {
     }
     for (Node caller : callers) {
       if (canDoWithout(caller, cache)) {
-        notes.ask(Weights.ASSUMED_CACHE, "Servers of queues that also seem to cache reads",
-            "--set %s=none, or =required if it holds sessions or locks".formatted(caller.pair(cache)),
+        notes.ask(
+            Weights.ASSUMED_CACHE,
+            "Servers of queues that also seem to cache reads",
+            "--set %s=none, or =required if it holds sessions or locks"
+                .formatted(caller.pair(cache)),
             "%s (%s)".formatted(cache.server().name, caller.callTo(cache).orElseThrow().evidence));
-        notes.assume("Caches that answer 90% of reads, since the lookups of queues hide the real ratio", cache.name);
+        notes.assume(
+            "Caches that answer 90% of reads, since the lookups of queues hide the real ratio",
+            cache.name);
         readThrough(caller, cache);
       }
     }
@@ -92,14 +106,20 @@ final class Caches {
   /** A cache needs an origin, so it stays a plain service if any caller has no database. */
   private void decideWhetherCache(Node node) {
     List<Node> callers = nodes.callersOf(node);
-    if (node.is(Product.Kind.CACHE) && !callers.isEmpty() && callers.stream().allMatch(each -> canDoWithout(each, node))) {
+    if (node.is(Product.Kind.CACHE)
+        && !callers.isEmpty()
+        && callers.stream().allMatch(each -> canDoWithout(each, node))) {
       node.becomeCache();
       callers.forEach(each -> readThrough(each, node));
-      notes.ask(Weights.ASSUMED_CACHE,
-          "Caches that answer %s of reads, and that requests can do without".formatted(Units.percent(hitRatio(node))),
-          "--set %s=required if it holds sessions or locks".formatted(callers.get(0).pair(node)), node.name);
+      notes.ask(
+          Weights.ASSUMED_CACHE,
+          "Caches that answer %s of reads, and that requests can do without"
+              .formatted(Units.percent(hitRatio(node))),
+          "--set %s=required if it holds sessions or locks".formatted(callers.get(0).pair(node)),
+          node.name);
     } else {
-      notes.omit("Protocols, replication and exporters of products for which a plain service stands in",
+      notes.omit(
+          "Protocols, replication and exporters of products for which a plain service stands in",
           "%s (%s)".formatted(node.name, node.product.orElseThrow().title()));
     }
   }
@@ -115,7 +135,9 @@ final class Caches {
     caller.removeCalls(each -> each.to == cache);
   }
 
-  /** A stated call that requests make to a database, preferably a simulated one, without a cache. */
+  /**
+   * A stated call that requests make to a database, preferably a simulated one, without a cache.
+   */
   private static Optional<Call> cacheableCall(Node caller) {
     return caller.calls().stream()
         .filter(each -> each.to.isDatabase() && each.cache == null)
@@ -125,12 +147,13 @@ final class Caches {
 
   /** It is measured only if the cache has a server of its own. */
   static double hitRatio(Node cache) {
-    return Math.min(MAX_HIT_RATIO, cache.usage.flatMap(RedisUsage::hitRatio).orElse(ASSUMED_HIT_RATIO));
+    return Math.min(
+        MAX_HIT_RATIO, cache.usage.flatMap(RedisUsage::hitRatio).orElse(ASSUMED_HIT_RATIO));
   }
 
   /**
-   * The value of the key {@code cache}. A simulated cache also misses the entries that have expired,
-   * so its ratio and its working set are those with which it settles at {@link #hitRatio}.
+   * The value of the key {@code cache}. A simulated cache also misses the entries that have
+   * expired, so its ratio and its working set are those with which it settles at {@link #hitRatio}.
    */
   static Map<String, Object> settings(Node cache, double lookupsPerSecond) {
     double settled = hitRatio(cache);
@@ -143,6 +166,7 @@ final class Caches {
     double loadedKeys = Math.min(expiry.get().keys(), (1 - settled) * lookupsPerLife);
     double whenFull = settled + loadedKeys / lookupsPerLife;
     long keys = Math.max(1, Math.min(MAX_KEYS, Math.round(loadedKeys * whenFull / settled)));
-    return Entries.of("hitRatio", Units.percent(whenFull), "keys", keys, "ttl", Units.wholeSeconds(ttlSeconds));
+    return Entries.of(
+        "hitRatio", Units.percent(whenFull), "keys", keys, "ttl", Units.wholeSeconds(ttlSeconds));
   }
 }

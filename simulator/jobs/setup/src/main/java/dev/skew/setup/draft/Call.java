@@ -1,10 +1,10 @@
 package dev.skew.setup.draft;
 
-import java.util.Optional;
 import dev.skew.rehearse.init.Product;
 import dev.skew.setup.metrics.ObservedCall;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An edge of the draft: a dependency, a route of an ingress, or a queue's delivery of messages. */
@@ -54,11 +54,11 @@ final class Call {
   /** The cache that the caller tries first. */
   @Nullable Node cache;
 
-/** The endpoints that try the cache; empty for all that read. */
-Optional<Endpoints> cachedBy = Optional.empty();
+  /** The endpoints that try the cache; empty for all that read. */
+  Optional<Endpoints> cachedBy = Optional.empty();
 
-/** The endpoints that make this call; empty for all. */
-Optional<Endpoints> madeBy = Optional.empty();
+  /** The endpoints that make this call; empty for all. */
+  Optional<Endpoints> madeBy = Optional.empty();
 
   /** The measured calls per second; 0 if they are unknown. */
   private double perSecond;
@@ -88,12 +88,16 @@ Optional<Endpoints> madeBy = Optional.empty();
     return basis == Basis.CORRECTION || basis == Basis.TRAFFIC;
   }
 
-  boolean isMadeBy(Endpoints.Endpoint endpoint) { return madeBy.map(each -> each.list().contains(endpoint)).orElse(true); }
+  boolean isMadeBy(Endpoints.Endpoint endpoint) {
+    return madeBy.map(each -> each.list().contains(endpoint)).orElse(true);
+  }
 
-/** The fraction of the requests that make this call, among those of the endpoints that do. */
-double shareInEndpoints() { return share / madeBy.map(Endpoints::share).orElse(1.0); }
+  /** The fraction of the requests that make this call, among those of the endpoints that do. */
+  double shareInEndpoints() {
+    return share / madeBy.map(Endpoints::share).orElse(1.0);
+  }
 
-void addMeasurement(ObservedCall observed) {
+  void addMeasurement(ObservedCall observed) {
     perSecond += observed.traffic().perSecond().orElse(0);
     // A measured ratio stays above 0, which would mean that it is unknown.
     observed.perRequest().ifPresent(ratio -> perRequest += Math.max(ratio, Double.MIN_NORMAL));

@@ -60,10 +60,10 @@ final class CallTree {
     tree.followBackground();
     tree.followListedCalls();
     Caches caches = new Caches(nodes, notes);
-caches.addBesideQueues();
-corrected.applyToExistingCalls();
-caches.connect();
-tree.reached.addAll(nodes.with(Node.Role.CACHE));
+    caches.addBesideQueues();
+    corrected.applyToExistingCalls();
+    caches.connect();
+    tree.reached.addAll(nodes.with(Node.Role.CACHE));
     tree.explain();
     return tree.sorted(ingresses);
   }

@@ -1,9 +1,12 @@
 package dev.skew.setup.draft;
 
 import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.assume.SettingValue;
 import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
+import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,11 +18,13 @@ import java.util.stream.Stream;
 
 /**
  * What a user says about a draft, which outranks all evidence: {@code NAME=KIND}, {@code
- * CALLER:CALLEE=USE}, {@code users=RATE} and {@code zones=COUNT}.
+ * CALLER:CALLEE=USE}, {@code users=RATE}, {@code zones=COUNT}, and the answers to the questions of
+ * a map.
  */
 public final class Corrections {
 
-  private static final String USERS = "users"; private static final String ZONES = "zones";
+  private static final String USERS = "users";
+  private static final String ZONES = "zones";
   private static final String NAME = "[a-z][a-z0-9-]{0,62}";
   private static final String NOT_ZERO = "(?=.*[1-9])";
   private static final String PERCENTAGE = "100%|" + NOT_ZERO + "\\d{1,2}(\\.\\d{1,3})?%";
@@ -60,7 +65,9 @@ public final class Corrections {
 
   private record ZoneCount(int zones) implements Correction {}
 
-private record Line(String text, Correction correction) {}
+  private record Answer(SettingValue value) implements Correction {}
+
+  private record Line(String text, Correction correction) {}
 
   private final Map<String, Line> bySubject = new LinkedHashMap<>();
 
@@ -101,14 +108,26 @@ private record Line(String text, Correction correction) {}
     }
     String subject = text.substring(0, equals);
     String value = text.substring(equals + 1);
-    if (!subject.matches(NAME + "(:" + NAME + ")?")) {
+    if (!subject.matches(NAME + "(:" + NAME + ")?(\\.\\w*)?")) {
       throw new InitException(
           "expected a name as the draft has it, or two of them with a colon between");
     }
     if (value.isEmpty()) {
       bySubject.remove(subject);
+    } else if (SettingValue.isMeantBy(text)) {
+      // Answers can overlap, so the latest one must come last.
+      bySubject.remove(subject);
+      bySubject.put(subject, new Line(text, readAnswer(text)));
     } else {
       bySubject.put(subject, new Line(text, read(subject, value)));
+    }
+  }
+
+  private static Answer readAnswer(String text) {
+    try {
+      return new Answer(SettingValue.parse(text));
+    } catch (IllegalArgumentException e) {
+      throw new InitException(String.valueOf(e.getMessage()));
     }
   }
 
@@ -120,8 +139,10 @@ private record Line(String text, Correction correction) {}
     if (subject.equals(USERS) && value.matches(RATE)) {
       return new Rate(Double.parseDouble(value.replace("/s", "")));
     }
-    if (subject.equals(ZONES) && value.matches("[1-9]")) { return new ZoneCount(Integer.parseInt(value)); }
-return readName(subject, value);
+    if (subject.equals(ZONES) && value.matches("[1-9]")) {
+      return new ZoneCount(Integer.parseInt(value));
+    }
+    return readName(subject, value);
   }
 
   private static Call readCall(String from, String to, String value) {
@@ -152,10 +173,23 @@ return readName(subject, value);
         };
     Optional<Product> product = product(value);
     if (kind == Kind.PRODUCT && product.isEmpty()) {
-      String number = switch (name) { case USERS -> "a rate such as 200/s, or "; case ZONES -> "a number from 1 to 9, or "; default -> ""; };
-throw new InitException("expected " + number + "one of " + String.join(", ", kinds()));
+      String number =
+          switch (name) {
+            case USERS -> "a rate such as 200/s, or ";
+            case ZONES -> "a number from 1 to 9, or ";
+            default -> "";
+          };
+      throw new InitException("expected " + number + "one of " + String.join(", ", kinds()));
     }
     return new Name(name, kind, product);
+  }
+
+  static void askAboutUnused(String subject, Notes notes) {
+    notes.ask(
+        Weights.UNUSED_CORRECTION,
+        "Corrections that fit nothing in the draft",
+        "--set %s= withdraws one".formatted(subject),
+        subject);
   }
 
   /** What a correction is about, such as {@code web:stock}. */
@@ -191,15 +225,21 @@ throw new InitException("expected " + number + "one of " + String.join(", ", kin
     return ofType(Call.class).toList();
   }
 
+  public List<SettingValue> answers() {
+    return ofType(Answer.class).map(Answer::value).toList();
+  }
+
   /** The requests per second of all users. */
   Optional<Double> rate() {
     return ofType(Rate.class).map(Rate::perSecond).findFirst();
   }
 
   /** The number of zones that the system runs in. */
-Optional<Integer> zones() { return ofType(ZoneCount.class).map(ZoneCount::zones).findFirst(); }
+  Optional<Integer> zones() {
+    return ofType(ZoneCount.class).map(ZoneCount::zones).findFirst();
+  }
 
-private <T extends Correction> Stream<T> ofType(Class<T> type) {
+  private <T extends Correction> Stream<T> ofType(Class<T> type) {
     return bySubject.values().stream()
         .map(Line::correction)
         .filter(type::isInstance)

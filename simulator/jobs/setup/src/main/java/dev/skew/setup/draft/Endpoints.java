@@ -1,16 +1,17 @@
 package dev.skew.setup.draft;
 
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.List;
-import dev.skew.setup.metrics.Traffic;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.meter.Units;
+import dev.skew.setup.metrics.Traffic;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /**
  * Some or all of the measured endpoints of a service.
  *
@@ -40,16 +41,21 @@ record Endpoints(List<Endpoint> list) {
    */
   static Endpoints of(Node node, Traffic traffic, Notes notes) {
     Map<String, Double> shares = new LinkedHashMap<>(traffic.endpoints());
-    node.component.container().ifPresent(each -> each.probePaths().forEach(path -> shares.remove("GET " + path)));
+    node.component
+        .container()
+        .ifPresent(each -> each.probePaths().forEach(path -> shares.remove("GET " + path)));
     double rest = 1 - shares.values().stream().mapToDouble(each -> each).sum();
     if (!shares.isEmpty() && rest > Call.OCCASIONAL_SHARE) {
-      notes.assume("The first endpoint also takes the requests of rare and unnamed routes", "%s (%s)".formatted(node.name, Units.percent(rest)));
+      notes.assume(
+          "The first endpoint also takes the requests of rare and unnamed routes",
+          "%s (%s)".formatted(node.name, Units.percent(rest)));
     }
     List<Endpoint> list = new ArrayList<>();
-    shares.forEach((name, share) -> {
-      double seconds = traffic.endpointSeconds().getOrDefault(name, Double.POSITIVE_INFINITY);
-      list.add(new Endpoint(name, list.isEmpty() ? share + rest : share, seconds));
-    });
+    shares.forEach(
+        (name, share) -> {
+          double seconds = traffic.endpointSeconds().getOrDefault(name, Double.POSITIVE_INFINITY);
+          list.add(new Endpoint(name, list.isEmpty() ? share + rest : share, seconds));
+        });
     return new Endpoints(List.copyOf(list));
   }
 
@@ -63,10 +69,11 @@ record Endpoints(List<Endpoint> list) {
 
   /** The endpoints that together have a share of the requests; empty unless only one set does. */
   Optional<Endpoints> withShare(double share) {
-    List<Endpoints> fitting = IntStream.range(1, 1 << list.size())
-        .mapToObj(members -> that(each -> (members & (1 << list.indexOf(each))) != 0))
-        .filter(each -> Math.abs(each.share() - share) <= TOLERANCE * share)
-        .toList();
+    List<Endpoints> fitting =
+        IntStream.range(1, 1 << list.size())
+            .mapToObj(members -> that(each -> (members & (1 << list.indexOf(each))) != 0))
+            .filter(each -> Math.abs(each.share() - share) <= TOLERANCE * share)
+            .toList();
     return fitting.size() == 1 ? Optional.of(fitting.get(0)) : Optional.empty();
   }
 

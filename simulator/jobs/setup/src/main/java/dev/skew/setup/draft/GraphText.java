@@ -1,6 +1,5 @@
 package dev.skew.setup.draft;
 
-import java.util.Comparator;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.compose.Entries;
@@ -11,6 +10,7 @@ import dev.skew.rehearse.scenario.QueueProduct;
 import dev.skew.setup.metrics.Traffic;
 import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -161,7 +161,9 @@ final class GraphText {
     Map<String, Object> service =
         Entries.of(
             "name",
-            node.name, "partOf", node.server() == node ? null : node.server().name,
+            node.name,
+            "partOf",
+            node.server() == node ? null : node.server().name,
             "runtime",
             node.runtime.map(each -> each.stack().runtime()).orElse(null),
             "work",
@@ -172,7 +174,8 @@ final class GraphText {
             workers(node),
             "workerTimeout",
             hasThreads ? "none" : null);
-    node.runtime.ifPresent(each -> service.putAll(each.serviceKeys())); service.putAll(MemoryLimits.of(node));
+    node.runtime.ifPresent(each -> service.putAll(each.serviceKeys()));
+    service.putAll(MemoryLimits.of(node));
     probes
         .healthPathOf(node)
         .ifPresent(path -> service.put("health", withPath(service.get("health"), path)));
@@ -210,25 +213,29 @@ final class GraphText {
 
   /** The first endpoint takes the share that the others leave. */
   private List<Object> endpoints(Node node) {
-List<Object> endpoints = new ArrayList<>();
-for (Endpoints.Endpoint each : load.endpoints(node).list()) {
-String share = endpoints.isEmpty() ? null : Units.percent(each.share());
-endpoints.add(ServiceGraph.endpoint(each.name(), share, steps(node, each)));
-}
-return endpoints;
-}
+    List<Object> endpoints = new ArrayList<>();
+    for (Endpoints.Endpoint each : load.endpoints(node).list()) {
+      String share = endpoints.isEmpty() ? null : Units.percent(each.share());
+      endpoints.add(ServiceGraph.endpoint(each.name(), share, steps(node, each)));
+    }
+    return endpoints;
+  }
 
-/** A request publishes its messages once its other calls have succeeded. */
-private static List<Object> steps(Node node, Endpoints.Endpoint endpoint) {
-return node.calls().stream().filter(call -> call.isMadeBy(endpoint))
-.sorted(Comparator.comparing(call -> call.to.role() == Node.Role.QUEUE))
-.map(call -> step(call, endpoint)).toList();
-}
+  /** A request publishes its messages once its other calls have succeeded. */
+  private static List<Object> steps(Node node, Endpoints.Endpoint endpoint) {
+    return node.calls().stream()
+        .filter(call -> call.isMadeBy(endpoint))
+        .sorted(Comparator.comparing(call -> call.to.role() == Node.Role.QUEUE))
+        .map(call -> step(call, endpoint))
+        .toList();
+  }
 
-private static Object step(Call call, Endpoints.Endpoint endpoint) {
-boolean isCached = call.cachedBy.filter(each -> each.list().contains(endpoint)).isPresent();
-return isCached && call.cache != null ? Entries.of("to", call.to.name, "cachedIn", call.cache.name) : call.to.name;
-}
+  private static Object step(Call call, Endpoints.Endpoint endpoint) {
+    boolean isCached = call.cachedBy.filter(each -> each.list().contains(endpoint)).isPresent();
+    return isCached && call.cache != null
+        ? Entries.of("to", call.to.name, "cachedIn", call.cache.name)
+        : call.to.name;
+  }
 
   private Object ingress(Node node) {
     List<Object> routes = new ArrayList<>();
@@ -252,7 +259,9 @@ return isCached && call.cache != null ? Entries.of("to", call.to.name, "cachedIn
   private static Optional<RuntimeDraft> runtimeOf(Node caller, Node callee) {
     boolean isPooled = callee.role() == Node.Role.SYSTEM && Pools.isPooled(callee.name);
     return caller.runtime.filter(
-        runtime -> isPooled || (callee.isRedis() && runtime.impliesRedisClient())
+        runtime ->
+            isPooled
+                || (callee.isRedis() && runtime.impliesRedisClient())
                 || callee.role() == Node.Role.APPLICATION
                 || callee.role() == Node.Role.EXTERNAL);
   }

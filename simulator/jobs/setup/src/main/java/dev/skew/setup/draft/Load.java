@@ -1,18 +1,17 @@
 package dev.skew.setup.draft;
 
-import java.util.function.Predicate;
-import dev.skew.setup.metrics.RedisUsage;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.meter.Units;
+import dev.skew.setup.metrics.RedisUsage;
 import dev.skew.setup.metrics.Traffic;
 import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The rates, durations and failures of a draft's services: measured if possible, or assumed. */
@@ -25,7 +24,7 @@ final class Load {
 
   private static final double DEFAULT_RATE = 10;
   private static final double DEFAULT_READ_SHARE = 0.8;
-private static final double MIN_RATE = 1;
+  private static final double MIN_RATE = 1;
   private static final double MAX_RATE = 200_000;
   private static final double DEFAULT_WORK_SECONDS = 0.002;
   private static final double MAX_WORK_SECONDS = 30;
@@ -40,11 +39,9 @@ private static final double MIN_RATE = 1;
    */
   private static final double MAX_UTILIZATION = 0.3;
 
-  
-
   private static final String SAME_RATE = "Calls that only the endpoints with the same rate make";
 
-private final List<Node> order;
+  private final List<Node> order;
   private final Map<Node, Traffic> measured;
   private final Notes notes;
 
@@ -55,7 +52,7 @@ private final List<Node> order;
   private final Map<Node, Double> errors = new HashMap<>();
 
   private final Map<Node, Endpoints> endpoints = new HashMap<>();
-private final double total;
+  private final double total;
 
   /** What the stated rate of the users is to the measured one. */
   private final double scale;
@@ -70,9 +67,11 @@ private final double total;
     this.order = order;
     this.measured = measured;
     this.notes = notes;
-for (Node node : order) {
-if (node.role() == Node.Role.APPLICATION) { traffic(node).ifPresent(each -> endpoints.put(node, Endpoints.of(node, each, notes))); }
-}
+    for (Node node : order) {
+      if (node.role() == Node.Role.APPLICATION) {
+        traffic(node).ifPresent(each -> endpoints.put(node, Endpoints.of(node, each, notes)));
+      }
+    }
     List<Node> ingresses = order.stream().filter(each -> each.role() == Node.Role.INGRESS).toList();
     ingresses.forEach(each -> rates.put(each, enter(each, DEFAULT_RATE / ingresses.size())));
     double found = ingresses.stream().mapToDouble(this::rate).sum();
@@ -87,7 +86,8 @@ if (node.role() == Node.Role.APPLICATION) { traffic(node).ifPresent(each -> endp
     }
     order.stream().filter(each -> each.role() != Node.Role.INGRESS).forEach(this::flow);
     for (int i = order.size() - 1; i >= 0; i--) {
-      assignCalls(order.get(i)); time(order.get(i));
+      assignCalls(order.get(i));
+      time(order.get(i));
       fail(order.get(i));
     }
   }
@@ -127,20 +127,25 @@ if (node.role() == Node.Role.APPLICATION) { traffic(node).ifPresent(each -> endp
         / node.instances();
   }
 
-  Endpoints endpoints(Node node) { return endpoints.getOrDefault(node, new Endpoints(List.of())); }
+  Endpoints endpoints(Node node) {
+    return endpoints.getOrDefault(node, new Endpoints(List.of()));
+  }
 
-/** The reads per second that try a cache. */
-double lookups(Node cache) {
-double lookups = 0;
-for (Node caller : order) {
-Endpoints all = endpoints(caller);
-double reads = all.list().isEmpty() ? DEFAULT_READ_SHARE : all.that(Endpoints.Endpoint::reads).share();
-for (Call call : caller.calls()) {
-if (call.cache == cache) { lookups += rate(caller) * call.share * call.cachedBy.map(Endpoints::share).orElse(reads); }
-}
-}
-return lookups;
-}
+  /** The reads per second that try a cache. */
+  double lookups(Node cache) {
+    double lookups = 0;
+    for (Node caller : order) {
+      Endpoints all = endpoints(caller);
+      double reads =
+          all.list().isEmpty() ? DEFAULT_READ_SHARE : all.that(Endpoints.Endpoint::reads).share();
+      for (Call call : caller.calls()) {
+        if (call.cache == cache) {
+          lookups += rate(caller) * call.share * call.cachedBy.map(Endpoints::share).orElse(reads);
+        }
+      }
+    }
+    return lookups;
+  }
 
   private Optional<Traffic> traffic(Node node) {
     return Optional.ofNullable(measured.get(node));
@@ -203,57 +208,82 @@ return lookups;
       notes.omit("The part of the measured rate that known callers do not explain", node.name);
     }
     node.calls().stream().filter(Call::isMeasured).forEach(each -> measureShare(node, each));
-assumeOnlyWritesPublish(node);
-}
+    assumeOnlyWritesPublish(node);
+  }
 
-private void assumeOnlyWritesPublish(Node caller) {
-Endpoints writes = endpoints(caller).that(each -> !each.reads());
-if (writes.list().isEmpty() || writes.equals(endpoints(caller))) { return; }
-for (Call call : caller.calls()) {
-if (call.to.role() == Node.Role.QUEUE && !call.isMeasured() && !call.isShareStated) {
-call.madeBy = Optional.of(writes);
-call.share *= writes.share();
-notes.ask(Weights.ASSUMED_PUBLISHERS, "Only requests that write publish messages", "--set %s=100%%".formatted(caller.pair(call.to.shownAs())), caller.arrow(call.to.shownAs()));
-}
-}
-}
+  private void assumeOnlyWritesPublish(Node caller) {
+    Endpoints writes = endpoints(caller).that(each -> !each.reads());
+    if (writes.list().isEmpty() || writes.equals(endpoints(caller))) {
+      return;
+    }
+    for (Call call : caller.calls()) {
+      if (call.to.role() == Node.Role.QUEUE && !call.isMeasured() && !call.isShareStated) {
+        call.madeBy = Optional.of(writes);
+        call.share *= writes.share();
+        notes.ask(
+            Weights.ASSUMED_PUBLISHERS,
+            "Only requests that write publish messages",
+            "--set %s=100%%".formatted(caller.pair(call.to.shownAs())),
+            caller.arrow(call.to.shownAs()));
+      }
+    }
+  }
 
-/** Gives each measured call to the endpoints that have its rate. */
-private void assignCalls(Node caller) {
-for (Call call : caller.calls()) {
-boolean hasRates = measuredRate(caller).isPresent() && measuredRate(call.to).isPresent();
-if (call.cache != null) {
-assignLookups(caller, call, call.cache);
-} else if (!call.isShareStated && call.madeBy.isEmpty() && (call.isMeasured() || (hasRates && isOnly(call, each -> each.to == call.to)))) {
-assignCall(caller, call);
-}
-}
-}
+  /** Gives each measured call to the endpoints that have its rate. */
+  private void assignCalls(Node caller) {
+    for (Call call : caller.calls()) {
+      boolean hasRates = measuredRate(caller).isPresent() && measuredRate(call.to).isPresent();
+      if (call.cache != null) {
+        assignLookups(caller, call, call.cache);
+      } else if (!call.isShareStated
+          && call.madeBy.isEmpty()
+          && (call.isMeasured() || (hasRates && isOnly(call, each -> each.to == call.to)))) {
+        assignCall(caller, call);
+      }
+    }
+  }
 
-private boolean isOnly(Call call, Predicate<Call> kind) {
-return order.stream().flatMap(each -> each.calls().stream()).filter(kind).allMatch(call::equals);
-}
+  private boolean isOnly(Call call, Predicate<Call> kind) {
+    return order.stream()
+        .flatMap(each -> each.calls().stream())
+        .filter(kind)
+        .allMatch(call::equals);
+  }
 
-/** An endpoint that is faster than each one of the callee cannot always wait for it. */
-private void assignCall(Node caller, Call call) {
-double leastSeconds = endpoints(call.to).list().stream().mapToDouble(Endpoints.Endpoint::meanSeconds).filter(Double::isFinite).min().orElse(0);
-endpoints(caller).that(each -> each.meanSeconds() >= leastSeconds).withShare(call.share)
-.filter(some -> !some.equals(endpoints(caller)))
-.ifPresent(some -> {
-call.madeBy = Optional.of(some);
-call.share = some.share();
-notes.assume(SAME_RATE, "%s (%s)".formatted(caller.arrow(call.to), some.names()));
-});
-}
+  /** An endpoint that is faster than each one of the callee cannot always wait for it. */
+  private void assignCall(Node caller, Call call) {
+    double leastSeconds =
+        endpoints(call.to).list().stream()
+            .mapToDouble(Endpoints.Endpoint::meanSeconds)
+            .filter(Double::isFinite)
+            .min()
+            .orElse(0);
+    endpoints(caller)
+        .that(each -> each.meanSeconds() >= leastSeconds)
+        .withShare(call.share)
+        .filter(some -> !some.equals(endpoints(caller)))
+        .ifPresent(
+            some -> {
+              call.madeBy = Optional.of(some);
+              call.share = some.share();
+              notes.assume(SAME_RATE, "%s (%s)".formatted(caller.arrow(call.to), some.names()));
+            });
+  }
 
-private void assignLookups(Node caller, Call call, Node cache) {
-OptionalDouble requests = measuredRate(caller);
-if (requests.isPresent() && isOnly(call, each -> each.cache == cache)) {
-Endpoints reads = endpoints(caller).that(Endpoints.Endpoint::reads);
-call.cachedBy = cache.server().usage.flatMap(RedisUsage::getsPerSecond).flatMap(gets -> reads.withShare(gets / requests.getAsDouble()));
-call.cachedBy.ifPresent(some -> notes.assume(SAME_RATE, "%s (%s)".formatted(caller.arrow(cache), some.names())));
-}
-}
+  private void assignLookups(Node caller, Call call, Node cache) {
+    OptionalDouble requests = measuredRate(caller);
+    if (requests.isPresent() && isOnly(call, each -> each.cache == cache)) {
+      Endpoints reads = endpoints(caller).that(Endpoints.Endpoint::reads);
+      call.cachedBy =
+          cache
+              .server()
+              .usage
+              .flatMap(RedisUsage::getsPerSecond)
+              .flatMap(gets -> reads.withShare(gets / requests.getAsDouble()));
+      call.cachedBy.ifPresent(
+          some -> notes.assume(SAME_RATE, "%s (%s)".formatted(caller.arrow(cache), some.names())));
+    }
+  }
 
   private void measureShare(Node caller, Call call) {
     double calls = call.measuredPerRequest(measuredRate(caller).orElse(rate(caller) / scale));
@@ -320,25 +350,33 @@ call.cachedBy.ifPresent(some -> notes.assume(SAME_RATE, "%s (%s)".formatted(call
       Node node = order.get(i);
       double success = node == broken ? 0 : 1 - errors(node);
       if (node.role() == Node.Role.INGRESS) {
-for (Call call : node.calls()) { success -= call.share * failures.getOrDefault(call.to, 0.0); }
-} else if (!endpoints(node).list().isEmpty()) {
-success *= endpoints(node).list().stream().mapToDouble(each -> each.share() * successOfCalls(node, call -> call.isMadeBy(each), failures)).sum();
-} else if (node.role() != Node.Role.QUEUE) {
-success *= successOfCalls(node, any -> true, failures);
-}
+        for (Call call : node.calls()) {
+          success -= call.share * failures.getOrDefault(call.to, 0.0);
+        }
+      } else if (!endpoints(node).list().isEmpty()) {
+        success *=
+            endpoints(node).list().stream()
+                .mapToDouble(
+                    each ->
+                        each.share() * successOfCalls(node, call -> call.isMadeBy(each), failures))
+                .sum();
+      } else if (node.role() != Node.Role.QUEUE) {
+        success *= successOfCalls(node, any -> true, failures);
+      }
       failures.put(node, Math.max(0, Math.min(1, 1 - success)));
     }
     return failures;
   }
 
-private static double successOfCalls(Node caller, Predicate<Call> isMade, Map<Node, Double> failures) {
-double success = 1;
-for (Call call : caller.calls()) {
-if (isMade.test(call) && !call.isOptional) {
-double misses = call.cache == null ? 1 : 1 - Caches.hitRatio(call.cache);
-success *= 1 - call.shareInEndpoints() * failures.getOrDefault(call.to, 0.0) * misses;
-}
-}
-return success;
-}
+  private static double successOfCalls(
+      Node caller, Predicate<Call> isMade, Map<Node, Double> failures) {
+    double success = 1;
+    for (Call call : caller.calls()) {
+      if (isMade.test(call) && !call.isOptional) {
+        double misses = call.cache == null ? 1 : 1 - Caches.hitRatio(call.cache);
+        success *= 1 - call.shareInEndpoints() * failures.getOrDefault(call.to, 0.0) * misses;
+      }
+    }
+    return success;
+  }
 }

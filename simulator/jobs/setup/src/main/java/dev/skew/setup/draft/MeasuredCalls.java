@@ -162,6 +162,7 @@ final class MeasuredCalls {
         rate > 0 ? OptionalDouble.of(rate) : OptionalDouble.empty(),
         most.errors(),
         most.latency(),
-        most.endpoints(), most.endpointSeconds());
+        most.endpoints(),
+        most.endpointSeconds());
   }
 }

@@ -1,6 +1,5 @@
 package dev.skew.setup.draft;
 
-import dev.skew.setup.metrics.RedisUsage;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
@@ -9,6 +8,7 @@ import dev.skew.rehearse.init.Products;
 import dev.skew.setup.metrics.Measurements;
 import dev.skew.setup.metrics.ObservedCall;
 import dev.skew.setup.metrics.Program;
+import dev.skew.setup.metrics.RedisUsage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -105,29 +105,42 @@ final class MeasuredServices {
   }
 
   /** Gives each Redis the exporter that is named after it, or the only one to the only server. */
-static void matchRedis(Measurements measurements, Nodes nodes) {
-List<Node> servers = nodes.all().stream().filter(Node::isRedis).toList();
-for (Node server : servers) {
-List<Program> exporters = measurements.programs().stream().filter(each -> each.products().contains(server.product.orElseThrow())).toList();
-boolean isOnlyPair = servers.size() == 1 && exporters.size() == 1;
-server.usage = exporters.stream()
-.filter(each -> isOnlyPair || isNamedAfter(each, server) || Nodes.plain(each.name()).equals(server.name + "-exporter"))
-// A job with further targets mixes several servers.
-.filter(each -> each.instances() <= server.instances())
-.findFirst().map(RedisUsage::new);
-}
-}
+  static void matchRedis(Measurements measurements, Nodes nodes) {
+    List<Node> servers = nodes.all().stream().filter(Node::isRedis).toList();
+    for (Node server : servers) {
+      List<Program> exporters =
+          measurements.programs().stream()
+              .filter(each -> each.products().contains(server.product.orElseThrow()))
+              .toList();
+      boolean isOnlyPair = servers.size() == 1 && exporters.size() == 1;
+      server.usage =
+          exporters.stream()
+              .filter(
+                  each ->
+                      isOnlyPair
+                          || isNamedAfter(each, server)
+                          || Nodes.plain(each.name()).equals(server.name + "-exporter"))
+              // A job with further targets mixes several servers.
+              .filter(each -> each.instances() <= server.instances())
+              .findFirst()
+              .map(RedisUsage::new);
+    }
+  }
 
-/** Adds the programs that count no requests, such as workers, to those of the services. */
-static Map<Node, Program> withWorkers(Measurements measurements, List<Node> applications, Map<Node, Program> matched) {
-Map<Node, Program> all = new LinkedHashMap<>(matched);
-for (Node node : applications) {
-measurements.programs().stream().filter(each -> isNamedAfter(each, node) && !all.containsValue(each)).findFirst().ifPresent(each -> all.putIfAbsent(node, each));
-}
-return all;
-}
+  /** Adds the programs that count no requests, such as workers, to those of the services. */
+  static Map<Node, Program> withWorkers(
+      Measurements measurements, List<Node> applications, Map<Node, Program> matched) {
+    Map<Node, Program> all = new LinkedHashMap<>(matched);
+    for (Node node : applications) {
+      measurements.programs().stream()
+          .filter(each -> isNamedAfter(each, node) && !all.containsValue(each))
+          .findFirst()
+          .ifPresent(each -> all.putIfAbsent(node, each));
+    }
+    return all;
+  }
 
-static boolean isNamedAfter(Program program, Node node) {
+  static boolean isNamedAfter(Program program, Node node) {
     String name = Nodes.plain(program.name());
     return Nodes.plain(node.component.name()).equals(name)
         || node.component.listener().hosts().contains(name);

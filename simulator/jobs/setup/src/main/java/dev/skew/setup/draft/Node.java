@@ -1,11 +1,11 @@
 package dev.skew.setup.draft;
 
-import dev.skew.setup.metrics.RedisUsage;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.init.Setting;
+import dev.skew.setup.metrics.RedisUsage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -79,12 +79,12 @@ final class Node {
   Optional<RuntimeDraft> runtime = Optional.empty();
 
   /** For Redis, what its exporter shows. */
-Optional<RedisUsage> usage = Optional.empty();
+  Optional<RedisUsage> usage = Optional.empty();
 
-/** The zones to which the inputs confine its instances; empty for all. */
-List<String> zones = List.of();
+  /** The zones to which the inputs confine its instances; empty for all. */
+  List<String> zones = List.of();
 
-/** For an ingress, how users reach it. */
+  /** For an ingress, how users reach it. */
   Site site = Site.UNNAMED;
 
   /** For a simulated system, its settings in the scenario, by top-level key. */
@@ -96,7 +96,8 @@ List<String> zones = List.of();
   private Role role;
   private int replicas;
   private boolean isRemoved;
-  private Node shownAs = this; private Node server = this;
+  private Node shownAs = this;
+  private Node server = this;
 
   Node(String name, Component component, Optional<Product> product, Role role) {
     this.name = name;
@@ -150,15 +151,23 @@ List<String> zones = List.of();
     require(carriesMessages(), "cannot hold a queue");
     role = Role.QUEUE;
     shownAs = broker;
-if (isRedis()) { becomePartOf(broker); }
-}
+    if (isRedis()) {
+      becomePartOf(broker);
+    }
+  }
 
-void becomePartOf(Node other) { server = other; }
+  void becomePartOf(Node other) {
+    server = other;
+  }
 
-/** The node whose machines run this one: itself, unless it is a further role of a Redis. */
-Node server() { return server; }
+  /** The node whose machines run this one: itself, unless it is a further role of a Redis. */
+  Node server() {
+    return server;
+  }
 
-boolean isRedis() { return product.isPresent() && product.equals(Products.byScheme("redis")); }
+  boolean isRedis() {
+    return product.isPresent() && product.equals(Products.byScheme("redis"));
+  }
 
   /** The node that a report shows for this one: the broker for a queue, and otherwise itself. */
   Node shownAs() {
@@ -184,8 +193,7 @@ boolean isRedis() { return product.isPresent() && product.equals(Products.bySche
 
   /** Whether this node is a broker, or a cache in which job libraries keep their queues. */
   boolean carriesMessages() {
-    return is(Product.Kind.BROKER)
-        || isRedis();
+    return is(Product.Kind.BROKER) || isRedis();
   }
 
   boolean isWorker() {
@@ -210,9 +218,11 @@ boolean isRedis() { return product.isPresent() && product.equals(Products.bySche
         && role != Role.EXTERNAL;
   }
 
-  void growTo(int instances) { replicas = Math.max(replicas, instances); }
+  void growTo(int instances) {
+    replicas = Math.max(replicas, instances);
+  }
 
-int instances() {
+  int instances() {
     return role == Role.QUEUE ? 1 : replicas;
   }
 

@@ -80,7 +80,10 @@ final class Nodes {
     String own = plain(component.name());
     String subject = corrected.containsKey(own) ? own : nameOf(component, product, role, identity);
     Corrections.Name correction = corrected.get(subject);
-    if (correction == null || role == Node.Role.INGRESS || role == Node.Role.QUEUE || role == Node.Role.CACHE) {
+    if (correction == null
+        || role == Node.Role.INGRESS
+        || role == Node.Role.QUEUE
+        || role == Node.Role.CACHE) {
       return register(component, product, role, identity);
     }
     unused.remove(correction);
@@ -184,9 +187,12 @@ final class Nodes {
   }
 
   /** Removes a node that nothing calls. */
-void remove(Node node) { byName.remove(node.name); byComponent.values().removeIf(node::equals); }
+  void remove(Node node) {
+    byName.remove(node.name);
+    byComponent.values().removeIf(node::equals);
+  }
 
-/** By its name in the draft, or that of one of its components. */
+  /** By its name in the draft, or that of one of its components. */
   Optional<Node> find(String name) {
     return Optional.ofNullable(byName.getOrDefault(plain(name), byComponent.get(plain(name))));
   }

@@ -304,21 +304,28 @@ final class ProfileFile {
     service.putAll(Entries.of("metric_relabel_configs", steps));
   }
 
-  /** A drafted queue is named after its server, but rules select the name that a program reports. */
-void nameQueue(Node reporter, Program program, List<Node> queues) {
-List<Node> own = queues.stream().filter(each -> each.calls(reporter) || reporter.calls(each)).toList();
-List<String> names = program.queues();
-if (own.size() != 1 || names.size() != 1) {
-names.forEach(each -> notes.omit("The names of queues that match no single queue of the draft", each));
-return;
-}
-Map<String, Object> service = section(services, reporter.name);
-List<Object> steps = new ArrayList<>(List.of(relabel(List.of("queue"), own.get(0).name, names.get(0))));
-if (service.get("metric_relabel_configs") instanceof List<?> stated) { steps.addAll(stated); }
-service.put("metric_relabel_configs", steps);
-}
+  /**
+   * A drafted queue is named after its server, but rules select the name that a program reports.
+   */
+  void nameQueue(Node reporter, Program program, List<Node> queues) {
+    List<Node> own =
+        queues.stream().filter(each -> each.calls(reporter) || reporter.calls(each)).toList();
+    List<String> names = program.queues();
+    if (own.size() != 1 || names.size() != 1) {
+      names.forEach(
+          each -> notes.omit("The names of queues that match no single queue of the draft", each));
+      return;
+    }
+    Map<String, Object> service = section(services, reporter.name);
+    List<Object> steps =
+        new ArrayList<>(List.of(relabel(List.of("queue"), own.get(0).name, names.get(0))));
+    if (service.get("metric_relabel_configs") instanceof List<?> stated) {
+      steps.addAll(stated);
+    }
+    service.put("metric_relabel_configs", steps);
+  }
 
-private static Object relabel(List<String> labels, String regex, String value) {
+  private static Object relabel(List<String> labels, String regex, String value) {
     return Entries.of(
         "source_labels",
         labels,

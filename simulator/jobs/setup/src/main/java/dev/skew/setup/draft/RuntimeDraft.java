@@ -149,9 +149,11 @@ record RuntimeDraft(
   }
 
   /** Whether the runtime has defaults for calls to Redis. */
-boolean impliesRedisClient() { return stack.runtime().equals("nodejs"); }
+  boolean impliesRedisClient() {
+    return stack.runtime().equals("nodejs");
+  }
 
-/** Whether each worker is a process, of which hardly anyone runs only the default of one. */
+  /** Whether each worker is a process, of which hardly anyone runs only the default of one. */
   boolean hasProcesses() {
     return stack.workers() == 1;
   }

@@ -34,29 +34,39 @@ final class ScenarioText {
   private final List<Node> order;
   private final Load load;
   private final GraphText graph;
-  private final ProbeDraft probes; private final List<String> incomplete;
+  private final ProbeDraft probes;
+  private final List<String> incomplete;
   private final YamlWriter yaml = new YamlWriter();
 
-  ScenarioText(List<Node> order, Load load, MonitoringDraft monitoring, Notes notes) { this.probes = monitoring.probes(); this.incomplete = monitoring.incompleteMetrics();
+  ScenarioText(List<Node> order, Load load, MonitoringDraft monitoring, Notes notes) {
+    this.probes = monitoring.probes();
+    this.incomplete = monitoring.incompleteMetrics();
     this.order = order;
     this.load = load;
     this.graph = new GraphText(order, load, probes, notes);
   }
 
-  String write(Optional<Platform.Layout> layout, List<String> zones) {
-yaml.put("name", "my-system").put("duration", "5m").blankLine();
-draft();
-topology(layout, zones);
-order.stream().filter(each -> !each.sections.isEmpty()).forEach(each -> yaml.blankLine().source(YamlText.compact(each.sections)));
-graph.write(yaml.blankLine());
-layout.ifPresent(each -> yaml.blankLine().source(each.sections()));
-workloads();
-baseline();
-failure();
-return yaml.toString();
-}
+  String write(
+      Optional<Platform.Layout> layout, List<String> zones, Map<String, Object> monitoringServers) {
+    yaml.put("name", "my-system").put("duration", "5m").blankLine();
+    draft();
+    topology(layout, zones);
+    if (!monitoringServers.isEmpty()) {
+      yaml.blankLine().comment("The zone of each replica of the monitoring.");
+      yaml.source(YamlText.compact(Entries.of("monitoringServers", monitoringServers)));
+    }
+    order.stream()
+        .filter(each -> !each.sections.isEmpty())
+        .forEach(each -> yaml.blankLine().source(YamlText.compact(each.sections)));
+    graph.write(yaml.blankLine());
+    layout.ifPresent(each -> yaml.blankLine().source(each.sections()));
+    workloads();
+    baseline();
+    failure();
+    return yaml.toString();
+  }
 
-private void draft() {
+  private void draft() {
     List<String> added =
         order.stream().filter(each -> each.isAdded).map(each -> each.name).toList();
     yaml.comment(
@@ -105,19 +115,24 @@ private void draft() {
       Integer count = node.instances() == 1 ? null : node.instances();
       if (node.role() == Node.Role.SYSTEM) {
         groups.add(Entries.of("role", node.name, "count", count, "regions", node.zones));
-      } else if (!node.isHosted() && node.server() == node && (node.role() != Node.Role.EXTERNAL || count != null)) {
-        Map<String, Object> group = ServiceGraph.nodes(node.name, count); group.putAll(Entries.of("regions", node.zones)); groups.add(group);
+      } else if (!node.isHosted()
+          && node.server() == node
+          && (node.role() != Node.Role.EXTERNAL || count != null)) {
+        Map<String, Object> group = ServiceGraph.nodes(node.name, count);
+        group.putAll(Entries.of("regions", node.zones));
+        groups.add(group);
       }
     }
     if (!probes.isEmpty()) {
       groups.add(ServiceGraph.nodes(probes.prober(), null));
     }
     yaml.begin("topology");
-if (!zones.isEmpty()) {
-yaml.comment("The zones. The nodes of a group take them in turn, unless it has regions of its own.");
-yaml.source(YamlText.compact(Entries.of("regions", zones)));
-}
-yaml.begin("nodes").source(YamlText.compactItems(groups)).end().end();
+    if (!zones.isEmpty()) {
+      yaml.comment(
+          "The zones. The nodes of a group take them in turn, unless it has regions of its own.");
+      yaml.source(YamlText.compact(Entries.of("regions", zones)));
+    }
+    yaml.begin("nodes").source(YamlText.compactItems(groups)).end().end();
   }
 
   private double simulatedRate() {

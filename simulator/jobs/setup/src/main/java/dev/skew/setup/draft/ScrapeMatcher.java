@@ -89,7 +89,8 @@ record ScrapeMatcher(Inventory inventory, Nodes nodes, Wiring wiring) {
   Optional<Node> serverOf(KnownExporter exporter, List<Component> running) {
     List<Node> servers =
         nodes.all().stream()
-            .filter(each -> each.shownAs() == each && each.server() == each && each.product.isPresent())
+            .filter(
+                each -> each.shownAs() == each && each.server() == each && each.product.isPresent())
             .filter(
                 each ->
                     exporter.servers().stream()

@@ -1,6 +1,5 @@
 package dev.skew.setup.draft;
 
-import java.util.Collection;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlWriter;
@@ -22,9 +21,9 @@ import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.setup.metrics.Measurements;
 import dev.skew.setup.metrics.Program;
 import dev.skew.setup.metrics.Traffic;
-import dev.skew.setup.question.Weights;
 import dev.skew.setup.read.Inputs;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +81,14 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
             bare.scenario,
             bare.profile,
             "the draft would be invalid; correct the inputs, or name fewer:");
+    String text = bare.scenario;
+    if (planned.isEmpty()) {
+      text = AnsweredSettings.write(text, scenario, corrections, notes);
+      scenario =
+          requireValid(text, bare.profile, "your answers make the draft invalid; change them:");
+    } else {
+      corrections.answers().forEach(each -> Corrections.askAboutUnused(each.name().text(), notes));
+    }
     boolean isHealthy = planned.isPresent() || isHealthy(scenario, runner, notes);
     YamlWriter head =
         new YamlWriter().comment("Drafted by skew init from " + inputs.summary() + ".");
@@ -89,7 +96,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     notes.writeTo(end);
     return new Starter(
         "# yaml-language-server: $schema=%s\n%s# Its assumptions are listed at the end.\n\n%s\n%s"
-            .formatted(SCHEMA_FILE, head, bare.scenario, end),
+            .formatted(SCHEMA_FILE, head, text, end),
         head
             + YamlText.comment("What the metrics of " + SCENARIO_FILE + " are called.")
             + "\n"
@@ -153,19 +160,20 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     Map<Node, Traffic> traffic =
         new MeasuredCalls(inventory, nodes, stated.outside(), notes).apply(measurements.calls());
     MeasuredServices.matchRedis(measurements, nodes);
-List<Node> order = connect(inventory, stated, nodes, corrections, notes);
+    List<Node> order = connect(inventory, stated, nodes, corrections, notes);
     Node main = order.get(0).calls().get(0).to;
     List<Node> applications = nodes.with(Node.Role.APPLICATION);
-Map<Node, Program> programs = MeasuredServices.match(measurements, applications, main, notes);
-MeasuredServices.chooseRuntimes(measurements, applications, programs, notes);
+    Map<Node, Program> programs = MeasuredServices.match(measurements, applications, main, notes);
+    MeasuredServices.chooseRuntimes(measurements, applications, programs, notes);
 
     programs.forEach((node, program) -> traffic.put(node, program.traffic().orElseThrow()));
-    List<String> zones = new Zones(order, measurements, inputs.platform(), notes).choose(corrections.zones());
-Load load = new Load(order, traffic, corrections.rate(), notes);
+    List<String> zones =
+        new Zones(order, measurements, inputs.platform(), notes).choose(corrections.zones());
+    Load load = new Load(order, traffic, corrections.rate(), notes);
 
     ProfileFile profile = new ProfileFile(notes);
     Map<Node, Program> scraped = MeasuredServices.withWorkers(measurements, applications, programs);
-profile.add(measurements, scraped);
+    profile.add(measurements, scraped);
     MonitoringDraft monitoring = new MonitoringDraft(inputs.monitoring(), inventory, nodes, notes);
     monitoring.addTo(profile);
     Optional<Adoption> adoption =
@@ -186,20 +194,27 @@ profile.add(measurements, scraped);
       Node named = namedBy(group, order).orElse(main);
       profile.adopt(adoption.orElseThrow().profileText(group), order, named);
     }
-    nodes.with(Node.Role.INGRESS).forEach(profile::nameRoutes); scraped.forEach((node, each) -> profile.nameQueue(node, each, nodes.with(Node.Role.QUEUE)));
+    nodes.with(Node.Role.INGRESS).forEach(profile::nameRoutes);
+    scraped.forEach((node, each) -> profile.nameQueue(node, each, nodes.with(Node.Role.QUEUE)));
+    Map<String, Object> places =
+        new MonitoringPlaces(inventory, inputs.platform(), zones).settings(notes);
     return new Starter(
-        new ScenarioText(order, load, monitoring, notes).write(layout, zones),
+        new ScenarioText(order, load, monitoring, notes).write(layout, zones, places),
         profile.text(),
         DraftGraph.of(order),
         true);
   }
 
   /** The first that metrics or rules name; otherwise empty. */
-private static String namespace(Collection<Program> programs, List<AlertGroup> groups) {
-return Stream.concat(programs.stream().flatMap(each -> each.namespaces().stream()), groups.stream().filter(Starter::isNamespace).map(AlertGroup::name)).findFirst().orElse("");
-}
+  private static String namespace(Collection<Program> programs, List<AlertGroup> groups) {
+    return Stream.concat(
+            programs.stream().flatMap(each -> each.namespaces().stream()),
+            groups.stream().filter(Starter::isNamespace).map(AlertGroup::name))
+        .findFirst()
+        .orElse("");
+  }
 
-private static List<Platform.Hosted> hosted(List<Node> order, Load load) {
+  private static List<Platform.Hosted> hosted(List<Node> order, Load load) {
     return order.stream()
         .filter(Node::isHosted)
         .map(
@@ -235,13 +250,7 @@ private static List<Platform.Hosted> hosted(List<Node> order, Load load) {
         CallTree.build(
             FrontEnds.find(inventory, stated, nodes, corrected, notes), nodes, corrected, notes);
     unused.addAll(corrected.unused());
-    unused.forEach(
-        each ->
-            notes.ask(
-                Weights.UNUSED_CORRECTION,
-                "Corrections that fit nothing in the draft",
-                "--set %s= withdraws one".formatted(each),
-                each));
+    unused.forEach(each -> Corrections.askAboutUnused(each, notes));
     return order;
   }
 

@@ -39,10 +39,16 @@ public final class Measurements {
       List.of("app_kubernetes_io_name", "app", "application", "service_name", "service");
   private static final Pattern NAME = Pattern.compile("[\\w./-]{1,63}");
 
-  private static final List<String> ZONE_LABELS = List.of("topology_kubernetes_io_zone", "cloud_availability_zone", "availability_zone", "az", "zone");
-private static final String NODE_LABELS = "kube_node_labels";
+  private static final List<String> ZONE_LABELS =
+      List.of(
+          "topology_kubernetes_io_zone",
+          "cloud_availability_zone",
+          "availability_zone",
+          "az",
+          "zone");
+  private static final String NODE_LABELS = "kube_node_labels";
 
-private final List<LabelMatcher> matchers;
+  private final List<LabelMatcher> matchers;
   private final Map<String, String> types = new HashMap<>(); // never iterated
   private final Map<String, Use> uses = new TreeMap<>();
   private final Map<String, Program> programs = new TreeMap<>();
@@ -128,8 +134,10 @@ private final List<LabelMatcher> matchers;
     return use(sample).isKept || use(sample).isCall;
   }
 
-/** Whether the last value of each of its series matters. */
-static boolean isDescriptive(String gauge) { return RedisUsage.GAUGES.contains(gauge) || gauge.equals(NODE_LABELS); }
+  /** Whether the last value of each of its series matters. */
+  static boolean isDescriptive(String gauge) {
+    return RedisUsage.GAUGES.contains(gauge) || gauge.equals(NODE_LABELS);
+  }
 
   /**
    * Of a server's metrics, those to ask for: calls, the kept ones, one of each exporter and sign.
@@ -143,7 +151,7 @@ static boolean isDescriptive(String gauge) { return RedisUsage.GAUGES.contains(g
       boolean isFirst = use.product.filter(seen::add).isPresent();
       isFirst |= use.sign.filter(seen::add).isPresent();
       isFirst |= use.exporter.filter(seen::add).isPresent();
-if ((isFirst || use.isKept || isDescriptive(name)) && !use.isCall) {
+      if ((isFirst || use.isKept || isDescriptive(name)) && !use.isCall) {
         selected.add(name);
       }
     }
@@ -157,7 +165,8 @@ if ((isFirst || use.isKept || isDescriptive(name)) && !use.isCall) {
         name ->
             new Use(
                 Labels.isLegacyName(name)
-                    && (Family.isOfInterest(name) || name.equals(RedisUsage.COMMANDS)) && !CallSources.isThirdParty(name),
+                    && (Family.isOfInterest(name) || name.equals(RedisUsage.COMMANDS))
+                    && !CallSources.isThirdParty(name),
                 CallSources.of(name).isPresent(),
                 CallSources.isThirdParty(name),
                 Products.byMetric(name),
@@ -233,28 +242,37 @@ if ((isFirst || use.isKept || isDescriptive(name)) && !use.isCall) {
           .ifPresent(program.namespaces::add);
     }
     addZone(program, labels);
-return Optional.of(program);
+    return Optional.of(program);
   }
 
-/** Only {@code up} has nothing but target labels. Elsewhere, a zone can be one of DNS or memory. */
-private static void addZone(Program program, Labels labels) {
-if (labels.metric().equals("up")) {
-ZONE_LABELS.stream().map(labels::get).filter(NAME.asMatchPredicate()).findFirst().ifPresent(program.zones::add);
-}
-}
+  /**
+   * Only {@code up} has nothing but target labels. Elsewhere, a zone can be one of DNS or memory.
+   */
+  private static void addZone(Program program, Labels labels) {
+    if (labels.metric().equals("up")) {
+      ZONE_LABELS.stream()
+          .map(labels::get)
+          .filter(NAME.asMatchPredicate())
+          .findFirst()
+          .ifPresent(program.zones::add);
+    }
+  }
 
-/** Keeps the value of a series, if it is that of a descriptive gauge. */
-void describe(Labels labels, double value, String page) {
-if (isDescriptive(labels.metric()) && Double.isFinite(value)) {
-programOf(labels, page).ifPresent(program -> {
-requireRoom(program.gauges.size());
-program.gauges.put(labels, value);
-});
-}
-}
+  /** Keeps the value of a series, if it is that of a descriptive gauge. */
+  void describe(Labels labels, double value, String page) {
+    if (isDescriptive(labels.metric()) && Double.isFinite(value)) {
+      programOf(labels, page)
+          .ifPresent(
+              program -> {
+                requireRoom(program.gauges.size());
+                program.gauges.put(labels, value);
+              });
+    }
+  }
 
   /** Adds a series of a server. The value of a counter is its rate. */
-  public void add(Labels labels, double value) { describe(labels, value, "");
+  public void add(Labels labels, double value) {
+    describe(labels, value, "");
     programOf(labels, "").ifPresent(program -> add(program, labels, value));
   }
 
@@ -304,11 +322,16 @@ program.gauges.put(labels, value);
   }
 
   /** The zones of the nodes of a Kubernetes cluster. */
-public List<String> clusterZones() {
-return programs.values().stream().flatMap(each -> each.gaugesOf(NODE_LABELS)).map(each -> each.get("label_topology_kubernetes_io_zone")).filter(NAME.asMatchPredicate()).distinct().toList();
-}
+  public List<String> clusterZones() {
+    return programs.values().stream()
+        .flatMap(each -> each.gaugesOf(NODE_LABELS))
+        .map(each -> each.get("label_topology_kubernetes_io_zone"))
+        .filter(NAME.asMatchPredicate())
+        .distinct()
+        .toList();
+  }
 
-public boolean isEmpty() {
+  public boolean isEmpty() {
     return uses.isEmpty();
   }
 

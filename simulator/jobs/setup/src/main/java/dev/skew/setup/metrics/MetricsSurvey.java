@@ -169,8 +169,11 @@ public final class MetricsSurvey {
 
   private String query(String name) {
     String selector = selector(name);
-    if (name.equals("up") || Measurements.isDescriptive(name)) { return selector; }
-if (!into.isKept(name)) { return  "count by (job) (" + selector + ")";
+    if (name.equals("up") || Measurements.isDescriptive(name)) {
+      return selector;
+    }
+    if (!into.isKept(name)) {
+      return "count by (job) (" + selector + ")";
     }
     // A series with a single sample has no rate, but its labels matter.
     String rate = "rate(%s[%s]) or 0 * %1$s".formatted(selector, Durations.format(WINDOW_MILLIS));

@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 public final class ObservedBindings {
 
   /** The preset of the library that reports queues on the page of an application. */
-private static final String IN_PROCESS_QUEUES = "bullmq";
+  private static final String IN_PROCESS_QUEUES = "bullmq";
 
-private static final Pattern CODE = Pattern.compile("[1-5]\\d\\d");
+  private static final Pattern CODE = Pattern.compile("[1-5]\\d\\d");
   private static final Pattern CLASS = Pattern.compile("[1-5]xx");
   private static final Pattern FAILURE = Pattern.compile("(?i)(server_?)?error|fail(ed|ure)");
   private static final Pattern SUCCESS = Pattern.compile("(?i)ok|success(ful)?");
@@ -59,26 +59,27 @@ private static final Pattern CODE = Pattern.compile("[1-5]\\d\\d");
   }
 
   private final boolean isApplication;
-private final Notes notes;
+  private final Notes notes;
   private final Map<String, Entry> entries = new LinkedHashMap<>();
 
-  private ObservedBindings(boolean isApplication, Notes notes) { this.isApplication = isApplication;
+  private ObservedBindings(boolean isApplication, Notes notes) {
+    this.isApplication = isApplication;
     this.notes = notes;
   }
 
   /**
- * The entries for a program.
- *
- * @param isApplication whether it is known as one of the drafted applications
- */
-public static List<Entry> of(Program program, boolean isApplication, Notes notes) {
+   * The entries for a program.
+   *
+   * @param isApplication whether it is known as one of the drafted applications
+   */
+  public static List<Entry> of(Program program, boolean isApplication, Notes notes) {
     ObservedBindings bindings = new ObservedBindings(isApplication, notes);
     List<Family> families = new ArrayList<>(program.families());
     if (!isApplication && !program.products().isEmpty()) {
-// The requests of a data store or its exporter are not those of an application.
-families.removeIf(ObservedBindings::isAboutRequests);
-}
-families.sort(Comparator.comparing(each -> !isAboutRequests(each)));
+      // The requests of a data store or its exporter are not those of an application.
+      families.removeIf(ObservedBindings::isAboutRequests);
+    }
+    families.sort(Comparator.comparing(each -> !isAboutRequests(each)));
     families.forEach(bindings::add);
     return List.copyOf(bindings.entries.values());
   }
@@ -108,7 +109,9 @@ families.sort(Comparator.comparing(each -> !isAboutRequests(each)));
       return;
     }
     String name = preset.get();
-    boolean isRestricted = (isOwn || (isApplication && name.equals(IN_PROCESS_QUEUES))) && !MetricPresets.DEFAULTS.contains(name);
+    boolean isRestricted =
+        (isOwn || (isApplication && name.equals(IN_PROCESS_QUEUES)))
+            && !MetricPresets.DEFAULTS.contains(name);
     Entry entry =
         entries.computeIfAbsent(
             name, key -> new Entry(key, Entries.of("preset", key), isRestricted));

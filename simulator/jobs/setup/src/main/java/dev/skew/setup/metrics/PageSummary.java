@@ -85,7 +85,8 @@ public final class PageSummary implements PageReader.Sink {
       entry.target.accept(seconds);
       times.accept(seconds);
     }
-    readUptime(series, value); into.describe(series, value, name);
+    readUptime(series, value);
+    into.describe(series, value, name);
   }
 
   /** Returns null for a series whose values do not matter. */

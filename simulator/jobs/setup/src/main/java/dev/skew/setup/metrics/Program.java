@@ -1,6 +1,5 @@
 package dev.skew.setup.metrics;
 
-import java.util.stream.Stream;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.init.Product;
 import java.util.LinkedHashSet;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What the targets of one job, or one page, export. */
 public final class Program {
@@ -21,11 +21,11 @@ public final class Program {
   final Set<String> instances = new TreeSet<>();
   final Set<String> namespaces = new TreeSet<>();
 
-/** The zones in the labels of its targets. */
-final Set<String> zones = new TreeSet<>();
+  /** The zones in the labels of its targets. */
+  final Set<String> zones = new TreeSet<>();
 
-/** The last values of the gauges that describe a server or a machine. */
-final Map<Labels, Double> gauges = new TreeMap<>();
+  /** The last values of the gauges that describe a server or a machine. */
+  final Map<Labels, Double> gauges = new TreeMap<>();
 
   /** The scrape jobs of Skew whose metrics it has. */
   final Set<String> exporters = new TreeSet<>();
@@ -65,21 +65,33 @@ final Map<Labels, Double> gauges = new TreeMap<>();
     return List.copyOf(namespaces);
   }
 
-  public List<String> zones() { return List.copyOf(zones); }
+  public List<String> zones() {
+    return List.copyOf(zones);
+  }
 
-Stream<Labels> gaugesOf(String metric) { return gauges.keySet().stream().filter(each -> each.metric().equals(metric)); }
+  Stream<Labels> gaugesOf(String metric) {
+    return gauges.keySet().stream().filter(each -> each.metric().equals(metric));
+  }
 
-public List<String> exporters() {
+  public List<String> exporters() {
     return List.copyOf(exporters);
   }
 
   /** The values of the label {@code queue} in its metrics of backlogs, if they are plain names. */
-public List<String> queues() {
-return families().stream().filter(each -> each.meaning().filter(meaning -> meaning.signal().attributes().contains("queue")).isPresent())
-.flatMap(each -> each.valuesOf("queue").stream()).filter(each -> each.matches("[\\w.:-]{1,63}")).distinct().toList();
-}
+  public List<String> queues() {
+    return families().stream()
+        .filter(
+            each ->
+                each.meaning()
+                    .filter(meaning -> meaning.signal().attributes().contains("queue"))
+                    .isPresent())
+        .flatMap(each -> each.valuesOf("queue").stream())
+        .filter(each -> each.matches("[\\w.:-]{1,63}"))
+        .distinct()
+        .toList();
+  }
 
-public List<String> signs() {
+  public List<String> signs() {
     return List.copyOf(signs);
   }
 
@@ -97,6 +109,8 @@ public List<String> signs() {
   }
 
   List<Family> families() {
-    return Family.of(samples, types).stream().filter(each -> !each.name().equals(RedisUsage.COMMANDS)).toList();
+    return Family.of(samples, types).stream()
+        .filter(each -> !each.name().equals(RedisUsage.COMMANDS))
+        .toList();
   }
 }

@@ -1,11 +1,12 @@
 package dev.skew.setup.metrics;
 
-import java.util.Comparator;
-import java.util.function.Predicate;
 import dev.skew.observe.telemetry.Labels;
-import java.util.Optional;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
 /** What redis_exporter shows of the use of a server. */
 public final class RedisUsage {
 
@@ -18,7 +19,8 @@ public final class RedisUsage {
   private static final String MAX_BYTES = "redis_memory_max_bytes";
   private static final String INFO = "redis_instance_info";
 
-  static final List<String> GAUGES = List.of(KEYS, EXPIRING_KEYS, REMAINING_SECONDS, MAX_BYTES, INFO);
+  static final List<String> GAUGES =
+      List.of(KEYS, EXPIRING_KEYS, REMAINING_SECONDS, MAX_BYTES, INFO);
 
   /** The commands with which caches are read. Job libraries mostly use lists, sets and hashes. */
   private static final List<String> GETS = List.of("get", "mget", "getex");
@@ -54,11 +56,14 @@ public final class RedisUsage {
 
   /** Of the database with the most expiring keys; empty unless those are most of its keys. */
   public Optional<Expiry> expiry() {
-    return exporter.gaugesOf(EXPIRING_KEYS)
+    return exporter
+        .gaugesOf(EXPIRING_KEYS)
         .max(Comparator.comparingDouble(series -> beside(series, EXPIRING_KEYS)))
         .filter(series -> 2 * beside(series, EXPIRING_KEYS) > beside(series, KEYS))
         // On average, a key has half of its life left.
-        .map(series -> new Expiry(beside(series, EXPIRING_KEYS), 2 * beside(series, REMAINING_SECONDS)))
+        .map(
+            series ->
+                new Expiry(beside(series, EXPIRING_KEYS), 2 * beside(series, REMAINING_SECONDS)))
         .filter(each -> each.ttlSeconds > 0);
   }
 
@@ -69,7 +74,11 @@ public final class RedisUsage {
 
   /** The value of {@code maxmemory-policy}. */
   public Optional<String> policy() {
-    return exporter.gaugesOf(INFO).map(each -> each.get("maxmemory_policy")).filter(each -> !each.isEmpty()).findFirst();
+    return exporter
+        .gaugesOf(INFO)
+        .map(each -> each.get("maxmemory_policy"))
+        .filter(each -> !each.isEmpty())
+        .findFirst();
   }
 
   private double gets() {

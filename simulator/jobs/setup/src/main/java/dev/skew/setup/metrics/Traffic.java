@@ -33,7 +33,8 @@ public record Traffic(
     OptionalDouble perSecond,
     double errors,
     Optional<Latency> latency,
-    Map<String, Double> endpoints, Map<String, Double> endpointSeconds) {
+    Map<String, Double> endpoints,
+    Map<String, Double> endpointSeconds) {
 
   private static final int MAX_ENDPOINTS = 5;
   private static final double MIN_ENDPOINT_SHARE = 0.01;
@@ -73,7 +74,7 @@ public record Traffic(
     String status = label(counted, "status");
     double total = sum(counted.counts(), each -> true);
     double failed = sum(counted.counts(), each -> FAILURE.matcher(each.get(status)).matches());
-    
+
     return Optional.of(
         new Traffic(
             hasRates && total > 0 ? OptionalDouble.of(total) : OptionalDouble.empty(),
@@ -84,26 +85,34 @@ public record Traffic(
                         latency(each, each.meaning().orElseThrow().unit() == Binding.Unit.SECONDS)
                             .stream())
                 .findFirst(),
-            endpoints(counted.counts(), endpointIn(counted)), meanSeconds(requests)));
-}
+            endpoints(counted.counts(), endpointIn(counted)),
+            meanSeconds(requests)));
+  }
 
-private static Function<Labels, Optional<String>> endpointIn(Family family) {
-String method = label(family, "method");
-String route = label(family, "route");
-return series -> endpoint(method.isEmpty() ? "GET" : series.get(method), route.isEmpty() && !method.isEmpty() ? "/" : series.get(route));
-}
+  private static Function<Labels, Optional<String>> endpointIn(Family family) {
+    String method = label(family, "method");
+    String route = label(family, "route");
+    return series ->
+        endpoint(
+            method.isEmpty() ? "GET" : series.get(method),
+            route.isEmpty() && !method.isEmpty() ? "/" : series.get(route));
+  }
 
-private static Map<String, Double> meanSeconds(List<Family> requests) {
-Map<String, Double> means = new TreeMap<>();
-for (Family family : requests) {
-double unit = family.meaning().orElseThrow().unit() == Binding.Unit.SECONDS ? 1 : 1e-3;
-Map<String, Double> sums = byEndpoint(family.part("_sum"), endpointIn(family));
-byEndpoint(family.part("_count"), endpointIn(family)).forEach((endpoint, count) -> {
-if (count > 0 && sums.containsKey(endpoint)) { means.putIfAbsent(endpoint, unit * sums.get(endpoint) / count); }
-});
-}
-return means;
-}
+  private static Map<String, Double> meanSeconds(List<Family> requests) {
+    Map<String, Double> means = new TreeMap<>();
+    for (Family family : requests) {
+      double unit = family.meaning().orElseThrow().unit() == Binding.Unit.SECONDS ? 1 : 1e-3;
+      Map<String, Double> sums = byEndpoint(family.part("_sum"), endpointIn(family));
+      byEndpoint(family.part("_count"), endpointIn(family))
+          .forEach(
+              (endpoint, count) -> {
+                if (count > 0 && sums.containsKey(endpoint)) {
+                  means.putIfAbsent(endpoint, unit * sums.get(endpoint) / count);
+                }
+              });
+    }
+    return means;
+  }
 
   /** The traffic in the series of one call, which are given by their names. */
   static Traffic ofCalls(
@@ -117,7 +126,8 @@ return means;
         Family.of(samples, Map.of()).stream()
             .flatMap(each -> latency(each, each.name().endsWith("_seconds")).stream())
             .findFirst(),
-        endpoints(counts, each -> endpoint(source.method(each), source.route(each))), Map.of());
+        endpoints(counts, each -> endpoint(source.method(each), source.route(each))),
+        Map.of());
   }
 
   /** The number or the rate of the requests that a program answers. */
@@ -200,10 +210,10 @@ return means;
 
   private static Map<String, Double> endpoints(
       Map<Labels, Double> counts, Function<Labels, Optional<String>> endpointOf) {
-double total = sum(counts, each -> true);
-Map<String, Double> shares = byEndpoint(counts, endpointOf);
-shares.replaceAll((endpoint, count) -> count / total);
-Map<String, Double> top = new LinkedHashMap<>();
+    double total = sum(counts, each -> true);
+    Map<String, Double> shares = byEndpoint(counts, endpointOf);
+    shares.replaceAll((endpoint, count) -> count / total);
+    Map<String, Double> top = new LinkedHashMap<>();
     shares.entrySet().stream()
         .filter(each -> each.getValue() >= MIN_ENDPOINT_SHARE)
         .sorted(Comparator.comparing(each -> -each.getValue()))
@@ -212,18 +222,24 @@ Map<String, Double> top = new LinkedHashMap<>();
     return top;
   }
 
-private static Map<String, Double> byEndpoint(Map<Labels, Double> values, Function<Labels, Optional<String>> endpointOf) {
-Map<String, Double> sums = new TreeMap<>();
-values.forEach((series, value) -> {
-if (!CheckRequests.areCountedBy(series)) { endpointOf.apply(series).ifPresent(each -> sums.merge(each, value, Double::sum)); }
-});
-return sums;
-}
+  private static Map<String, Double> byEndpoint(
+      Map<Labels, Double> values, Function<Labels, Optional<String>> endpointOf) {
+    Map<String, Double> sums = new TreeMap<>();
+    values.forEach(
+        (series, value) -> {
+          if (!CheckRequests.areCountedBy(series)) {
+            endpointOf.apply(series).ifPresent(each -> sums.merge(each, value, Double::sum));
+          }
+        });
+    return sums;
+  }
 
-private static Optional<String> endpoint(String method, String path) {
-String verb = method.toUpperCase(Locale.ROOT);
-return verb.matches("GET|HEAD|POST|PUT|PATCH|DELETE") && ROUTE.matcher(path).matches() ? Optional.of(verb + " " + masked(path)) : Optional.empty();
-}
+  private static Optional<String> endpoint(String method, String path) {
+    String verb = method.toUpperCase(Locale.ROOT);
+    return verb.matches("GET|HEAD|POST|PUT|PATCH|DELETE") && ROUTE.matcher(path).matches()
+        ? Optional.of(verb + " " + masked(path))
+        : Optional.empty();
+  }
 
   /**
    * This also covers the placeholders of other libraries, such as {@code #val} and {@code [id]}.

@@ -35,16 +35,16 @@ public final class Weights {
   public static final int SECOND_DATABASE = 50;
   public static final int UNCALLED_SERVICE = 48;
   public static final int ASSUMED_ZONES = 46;
-public static final int ASSUMED_SCHEDULE = 45;
+  public static final int ASSUMED_SCHEDULE = 45;
   public static final int UNKNOWN_ADDRESS = 45;
   public static final int ASSUMED_CONSUMER = 40;
   public static final int UNOBSERVED_CALL = 40;
   public static final int UNUSED_SETTING = 40;
   public static final int ASSUMED_PUBLISHERS = 38;
-public static final int ASSUMED_WORKERS = 35;
+  public static final int ASSUMED_WORKERS = 35;
   public static final int LIMIT_RAISED_FOR_ASSUMED_POOLS = 30;
   public static final int OPTIONAL_CALL = 25;
-public static final int SINGLE_ZONE = 20;
+  public static final int SINGLE_ZONE = 20;
 
   private Weights() {}
 }

@@ -12,6 +12,7 @@ import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.setup.DraftJob;
 import dev.skew.setup.DraftReport;
 import dev.skew.setup.project.ExampleProject;
+import dev.skew.setup.project.ProjectAnswers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +50,9 @@ public final class InitCommand extends CliCommand {
       paramLabel = "CORRECTION",
       description =
           "Correct the draft, now and in later runs: NAME=KIND (application, entry, external, none"
-              + " or a product), CALLER:CALLEE=USE (required, optional, none or a percentage), or"
-              + " users=RATE. Repeatable.")
+              + " or a product), CALLER:CALLEE=USE (required, optional, none or a percentage),"
+              + " users=RATE, zones=COUNT, or an answer that skew tune asks for, such as"
+              + " api:postgres.timeout=none. Answers need no --from. Repeatable.")
   private List<String> corrections = new ArrayList<>();
 
   @Mixin private TextOrJson format = new TextOrJson();
@@ -58,7 +60,10 @@ public final class InitCommand extends CliCommand {
   @Override
   public Integer call() throws BadFileException {
     if (!from.areGiven()) {
-      return writeExample();
+      if (format.isJson()) {
+        throw new BadInputException("--format json prints a draft, so it requires --from");
+      }
+      return corrections.isEmpty() ? writeExample() : writeAnswers();
     }
     DraftReport report = draft();
     if (format.isJson()) {
@@ -79,14 +84,16 @@ public final class InitCommand extends CliCommand {
     }
   }
 
-  private int writeExample() {
-    if (!corrections.isEmpty()) {
+  private int writeAnswers() {
+    if (!ProjectAnswers.areAll(corrections)) {
       throw new BadInputException(
-          "--set requires --from; repeat the command that drafted the project");
+          "--set requires --from, except to give an answer; repeat the command that drafted the project");
     }
-    if (format.isJson()) {
-      throw new BadInputException("--format json prints a draft, so it requires --from");
-    }
+    print(ProjectAnswers.write(directory, corrections).lines());
+    return ExitCode.MET;
+  }
+
+  private int writeExample() {
     print(ExampleProject.writeTo(directory).lines());
     listNextSteps(true);
     return ExitCode.MET;

@@ -31,7 +31,8 @@ final class ClusterDraft {
   private final Sources sources;
   private final Map<Source, Platform.Hosted> hosted;
   private final Notes notes;
-  private final String namespace; private final List<String> zones;
+  private final String namespace;
+  private final List<String> zones;
   private final ReferencedObjects referenced;
   private final ClusterSize size = new ClusterSize();
   private final List<Map<String, Object>> objects = new ArrayList<>();
@@ -42,7 +43,12 @@ final class ClusterDraft {
    * @param preferred the namespace if no workload names one; can be empty
    */
   ClusterDraft(
-      Sources sources, Map<Source, Platform.Hosted> hosted, String preferred, List<String> zones, Notes notes) { this.zones = zones;
+      Sources sources,
+      Map<Source, Platform.Hosted> hosted,
+      String preferred,
+      List<String> zones,
+      Notes notes) {
+    this.zones = zones;
     this.sources = sources;
     this.hosted = hosted;
     this.notes = notes;
@@ -63,9 +69,12 @@ final class ClusterDraft {
     sources.ofKind("PodDisruptionBudget").forEach(this::addBudget);
     sources.ofKind("CronJob").forEach(this::addCronJob);
     objects.addAll(referenced.objects());
-    boolean isAnyConfined = hosted.keySet().stream().anyMatch(each -> !new ZoneRules(each).among(zones).isEmpty());
-int nodes = zones.isEmpty() ? size.nodes() : size.nodesIn(zones.size(), isAnyConfined);
-notes.assume("The cluster has %d nodes, sized so that all pods fit if %s is lost".formatted(nodes, zones.isEmpty() ? "one" : "a zone"));
+    boolean isAnyConfined =
+        hosted.keySet().stream().anyMatch(each -> !new ZoneRules(each).among(zones).isEmpty());
+    int nodes = zones.isEmpty() ? size.nodes() : size.nodesIn(zones.size(), isAnyConfined);
+    notes.assume(
+        "The cluster has %d nodes, sized so that all pods fit if %s is lost"
+            .formatted(nodes, zones.isEmpty() ? "one" : "a zone"));
     notes.omit("Images, commands, labels, annotations, and values that are not plain addresses");
 
     YamlWriter yaml = new YamlWriter();

@@ -53,16 +53,16 @@ final class ClusterSize {
   }
 
   /**
- * The same number of nodes in each of several zones, of which one can be lost.
- *
- * @param isAnyConfined whether some pods cannot use all zones, so that each needs room for all
- */
-int nodesIn(int zones, boolean isAnyConfined) {
-int perZone = isAnyConfined ? nodes() : (int) Math.ceil((nodes() - 1.0) / (zones - 1));
-return zones * perZone;
-}
+   * The same number of nodes in each of several zones, of which one can be lost.
+   *
+   * @param isAnyConfined whether some pods cannot use all zones, so that each needs room for all
+   */
+  int nodesIn(int zones, boolean isAnyConfined) {
+    int perZone = isAnyConfined ? nodes() : (int) Math.ceil((nodes() - 1.0) / (zones - 1));
+    return zones * perZone;
+  }
 
-Map<String, Object> host() {
+  Map<String, Object> host() {
     return Entries.of("cores", cores, "memory", gib + "GiB");
   }
 }

@@ -1,12 +1,12 @@
 package dev.skew.system.kubernetes.init;
 
-import dev.skew.rehearse.init.ZoneDemand;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Platform;
+import dev.skew.rehearse.init.ZoneDemand;
 import dev.skew.system.kubernetes.api.Scalable;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -180,11 +180,17 @@ public final class ManifestPlatform implements Platform {
   }
 
   @Override
-  public ZoneDemand zonesOf(Component component) { return new ZoneRules(sourceOf(component)).demand(component.replicas()); }
+  public ZoneDemand zonesOf(Component component) {
+    return new ZoneRules(sourceOf(component)).demand(component.replicas());
+  }
 
-@Override public Layout layOut(List<Hosted> workloads, String namespace, Notes notes) { return layOut(workloads, namespace, List.of(), notes); }
+  @Override
+  public Layout layOut(List<Hosted> workloads, String namespace, Notes notes) {
+    return layOut(workloads, namespace, List.of(), notes);
+  }
 
-@Override public Layout layOut(List<Hosted> workloads, String namespace, List<String> zones, Notes notes) {
+  @Override
+  public Layout layOut(List<Hosted> workloads, String namespace, List<String> zones, Notes notes) {
     Map<Source, Hosted> hosted = new LinkedHashMap<>();
     for (Hosted each : workloads) {
       hosted.put(sourceOf(each.component()), each);

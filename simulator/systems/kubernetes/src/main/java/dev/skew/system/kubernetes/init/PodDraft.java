@@ -57,9 +57,10 @@ final class PodDraft {
    *
    * @param program what the first container runs
    * @param addresses the variables of that container whose values can be copied
- * @param zones those of the cluster; empty for a single one
+   * @param zones those of the cluster; empty for a single one
    */
-  Map<String, Object> template(String program, Map<String, String> addresses, List<String> zones) { Map<String, Object> placement = new ZoneRules(workload).fields(zones);
+  Map<String, Object> template(String program, Map<String, String> addresses, List<String> zones) {
+    Map<String, Object> placement = new ZoneRules(workload).fields(zones);
     YamlValue pod = workload.template();
     for (String field : LEFT_OUT) {
       YamlValue value = pod.at("spec", field);
@@ -67,7 +68,11 @@ final class PodDraft {
           && !(value.textAt().isEmpty()
               && value.itemsAt().isEmpty()
               && value.peekEntries().isEmpty())) {
-        notes.omit(placement.isEmpty() ? "These fields of pods" : "These fields of pods, except for their own zones", field);
+        notes.omit(
+            placement.isEmpty()
+                ? "These fields of pods"
+                : "These fields of pods, except for their own zones",
+            field);
       }
     }
     List<Object> containers = new ArrayList<>();
@@ -92,7 +97,8 @@ final class PodDraft {
     if (workload.kind().equals("CronJob")) {
       spec.putAll(copy(pod.at("spec"), "restartPolicy"));
     }
-    spec.putAll(placement); spec.putAll(Entries.of("containers", containers, "volumes", volumes));
+    spec.putAll(placement);
+    spec.putAll(Entries.of("containers", containers, "volumes", volumes));
     return Entries.of("spec", spec);
   }
 

@@ -1,0 +1,104 @@
+package dev.skew.setup.project;
+
+import dev.skew.rehearse.assume.SettingEdits;
+import dev.skew.rehearse.assume.SettingValue;
+import dev.skew.rehearse.catalog.ScenarioBase;
+import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
+import dev.skew.setup.draft.Corrections;
+import dev.skew.setup.draft.Starter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Writes answers such as {@code api:postgres.timeout=none} into a project, without a new draft. */
+public final class ProjectAnswers {
+
+  private ProjectAnswers() {}
+
+  /** Other corrections, and the withdrawal of an answer, need the inputs of the draft. */
+  public static boolean areAll(List<String> corrections) {
+    return corrections.stream()
+        .allMatch(each -> SettingValue.isMeantBy(each) && !each.strip().endsWith("="));
+  }
+
+  /**
+   * Edits the scenario. A drafted project also keeps the answers for its next draft.
+   *
+   * @throws BadInputException if an answer does not fit, in which case nothing has been written
+   */
+  public static ProjectChanges write(Path directory, List<String> lines) {
+    List<SettingValue> answers = parse(lines);
+    Path system =
+        Project.require(directory, "--set found no project; name its directory, add --from")
+            .system();
+    String name =
+        directory
+            .toAbsolutePath()
+            .normalize()
+            .relativize(system.toAbsolutePath().normalize())
+            .toString();
+    ProjectWriter project = new ProjectWriter(directory);
+    project.put(name, answered(system, editsOf(system), answers));
+
+    String drafted = ProjectWriter.draftedCopyOf(Starter.SCENARIO_FILE);
+    if (name.equals(Starter.SCENARIO_FILE) && project.read(drafted).isPresent()) {
+      // Otherwise the next draft would take the answers for edits, which outlast their withdrawal.
+      SettingEdits edits = editsOf(project.path(drafted));
+      List<SettingValue> fitting = answers.stream().filter(each -> edits.has(each.name())).toList();
+      project.put(drafted, answered(project.path(drafted), edits, fitting));
+      StoredCorrections.update(project, fitting.stream().map(SettingValue::text).toList());
+    }
+    return project.write();
+  }
+
+  private static List<SettingValue> parse(List<String> lines) {
+    try {
+      return Corrections.parse(lines).answers();
+    } catch (InitException e) {
+      throw new BadInputException(e.problems());
+    }
+  }
+
+  private static SettingEdits editsOf(Path file) {
+    String text = InputFiles.anyText(file);
+    if (Files.isSymbolicLink(file) || ScenarioBase.isNamedIn(text)) {
+      throw new BadInputException(
+          file
+              + ": is a link or has a base, which other scenarios may share; edit the file yourself");
+    }
+    return new SettingEdits(text, read(file, text, "correct the scenario first:"));
+  }
+
+  private static String answered(Path file, SettingEdits edits, List<SettingValue> answers) {
+    try {
+      edits.state(answers);
+    } catch (IllegalArgumentException e) {
+      throw new BadInputException(file + ": " + e.getMessage());
+    }
+    String text =
+        edits
+            .textInPlace()
+            .orElseThrow(
+                () ->
+                    new BadInputException(
+                        file
+                            + ": the answers cannot be written without losing its comments or aliases; edit the file yourself"));
+    read(file, text, "the answers would make the scenario invalid; change them:");
+    return text;
+  }
+
+  private static Scenario read(Path file, String text, String remedy) {
+    try {
+      return ScenarioReader.read(file.toString(), text);
+    } catch (ScenarioException e) {
+      throw new BadInputException(
+          Stream.concat(Stream.of(remedy), String.valueOf(e.getMessage()).lines()).toList());
+    }
+  }
+}
