@@ -8,4 +8,4 @@
 - { name: nodejs_eventloop_lag_p90_seconds, signal: event_loop_lag, where: { statistic: p90 } }
 - { name: nodejs_eventloop_lag_p99_seconds, signal: event_loop_lag, where: { statistic: p99 } }
 - { name: nodejs_eventloop_lag_max_seconds, signal: event_loop_lag, where: { statistic: max } }
-- { name: nodejs_heap_size_used_bytes, signal: heap_used }
+- { name: nodejs_heap_size_used_bytes, signal: heap_used, where: { runtime: nodejs } }

@@ -34,7 +34,8 @@ public final class ExampleSignals {
           Signal.HEAP_MAX,
           Signal.EVENT_LOOP_LAG,
           Signal.CACHE_MEMORY_USED,
-          Signal.CACHE_MEMORY_MAX);
+          Signal.CACHE_MEMORY_MAX,
+          Signal.QUEUE_DEAD_LETTERS);
 
   private static final String CALLEE = "orders";
 

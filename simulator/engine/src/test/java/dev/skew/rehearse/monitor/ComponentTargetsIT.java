@@ -35,6 +35,7 @@ class ComponentTargetsIT {
         graph:
           - { name: ingress, ingress: { host: shop.example.com, certificateExpiresIn: 9d, routes: [{ path: /, to: web }] } }
           - name: web
+            heap: 256MiB
             endpoints:
               - { name: GET /, statuses: { 404: 1% }, calls: [{ to: mysql, cachedIn: cache }] }
               - { name: POST /orders, calls: [payments, emails, mysql] }
@@ -108,6 +109,16 @@ class ComponentTargetsIT {
     assertThat(run.series("up == 0", 40))
         .extracting(each -> each.get("job"))
         .containsExactlyInAnyOrder("emails", "mailer");
+  }
+
+  @Test
+  void aHeapHasOnlyTheNamesOfItsRuntime() {
+    assertThat(HEALTHY.series("jvm_memory_used_bytes", 40))
+        .extracting(each -> each.get("job"))
+        .containsExactly("web");
+    assertThat(HEALTHY.series("nodejs_heap_size_used_bytes", 40))
+        .extracting(each -> each.get("job"))
+        .containsExactly("mailer");
   }
 
   @Test

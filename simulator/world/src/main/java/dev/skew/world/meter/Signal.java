@@ -20,9 +20,10 @@ public enum Signal {
   WORKER_MAX(Type.GAUGE, List.of(), "The number of workers."),
   HEAP_USED(
       Type.GAUGE,
-      List.of(),
+      List.of("runtime"),
       "Bytes of live data in the heap, without garbage; absent without a heap."),
-  HEAP_MAX(Type.GAUGE, List.of(), "The limit of the heap in bytes; absent if it is unknown."),
+  HEAP_MAX(
+      Type.GAUGE, List.of("runtime"), "The limit of the heap in bytes; absent if it is unknown."),
   EVENT_LOOP_LAG(
       Type.GAUGE,
       List.of("statistic"),
@@ -104,7 +105,7 @@ public enum Signal {
   QUEUE_DEAD_LETTERED(
       Type.COUNTER, List.of("queue"), "Messages that were given up after too many deliveries."),
   QUEUE_DEAD_LETTERS(
-      Type.GAUGE, List.of("queue"), "The same as a gauge, for a queue that keeps such messages."),
+      Type.GAUGE, List.of("queue"), "Messages that were given up, for a queue that keeps them."),
   QUEUE_CONSUMERS(
       Type.GAUGE, List.of("queue"), "The consumer instances that answer the queue's heartbeats."),
   MESSAGE_DURATION(

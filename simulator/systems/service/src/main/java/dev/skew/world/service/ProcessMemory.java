@@ -83,9 +83,10 @@ final class ProcessMemory {
   void collect(SignalSink sink) {
     if (context.server.heap().isPresent()) {
       long shownBytes = Math.min(usedBytes(), context.heapLimitBytes.orElse(Long.MAX_VALUE));
-      sink.value(Signal.HEAP_USED, List.of(), (double) shownBytes);
+      List<String> runtime = List.of(context.server.runtime());
+      sink.value(Signal.HEAP_USED, runtime, (double) shownBytes);
       context.heapLimitBytes.ifPresent(
-          bytes -> sink.value(Signal.HEAP_MAX, List.of(), bytes.doubleValue()));
+          bytes -> sink.value(Signal.HEAP_MAX, runtime, bytes.doubleValue()));
     }
   }
 

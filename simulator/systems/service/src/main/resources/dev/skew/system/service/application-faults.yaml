@@ -506,7 +506,7 @@
     - { name: app-messages-rejected, what: all, share: 100%, settles: true }
   aims:
     - { signal: message_duration, part: count, selects: { result: failure }, rejects: { result: success } }
-    - { signal: queue_redelivered }
+    - { signal: queue_redelivered|queue_dead_letters }
 - name: app-queue-blocked
   on: queue
   mapped: true

@@ -53,7 +53,7 @@
     concurrency: 100000      # server.maxConnections is not set
     eventLoop: true
     countsAbandoned: as-499  # express-prom-bundle, if no headers were sent
-    requestMemory: 16KiB
+    requestMemory: 16KiB     # assumed; a request with an empty handler holds 8.4 KiB
     onHeapFull: exit
   # undici: headersTimeout and keepAliveTimeout.
   edge: { timeout: 300s, retry: { attempts: 0 }, idleTimeout: 4s }
