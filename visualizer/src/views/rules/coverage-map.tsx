@@ -12,8 +12,8 @@ import { Questions } from "./map-questions";
 export function CoverageMap(props: {
   map: Schema<"CoverageMap">;
   job: ApiResponse<"/api/tunings/{tuning}">;
- answers: readonly string[];
- onAnswer: (answers: string[]) => void;
+  answers: readonly string[];
+  onAnswer: (answers: string[]) => void;
 }) {
   const { map, job } = props;
   const [selected, select] = useState<string>();
@@ -33,9 +33,10 @@ export function CoverageMap(props: {
             <FindingMark finding="gap" text="gap" />: hurts users and does not always page
           </li>
           <li>
-<FindingMark finding="conditional" text="conditional" />: depends on a setting that Skew only assumes
-</li>
-<li>
+            <FindingMark finding="conditional" text="conditional" />: depends on a setting that Skew
+            only assumes
+          </li>
+          <li>
             <FindingMark finding="unnoticed-risk" text="unnoticed" />: other damage that notifies
             nobody
           </li>
@@ -72,8 +73,12 @@ export function CoverageMap(props: {
       ) : (
         <>
           {map.changes && <Changes changes={map.changes} />}
-          <Questions questions={map.questions ?? []} answers={props.answers} onAnswer={props.onAnswer} />
-{findingsOf(map).map(({ title, failures }) => (
+          <Questions
+            questions={map.questions ?? []}
+            answers={props.answers}
+            onAnswer={props.onAnswer}
+          />
+          {findingsOf(map).map(({ title, failures }) => (
             <Panel key={title} title={title} flush>
               <Failures failures={failures} job={job} limit={5} />
             </Panel>

@@ -11,6 +11,9 @@ it("sends a time budget only with a system", () => {
 it("keeps one answer for each setting", () => {
   const answers = ["api:db.timeout=3s", "api:db.retries=0"];
 
-  expect(withAnswer(answers, "api:db.timeout", "none")).toEqual(["api:db.retries=0", "api:db.timeout=none"]);
+  expect(withAnswer(answers, "api:db.timeout", "none")).toEqual([
+    "api:db.retries=0",
+    "api:db.timeout=none",
+  ]);
   expect(withAnswer(answers, "api:db.retries", "")).toEqual(["api:db.timeout=3s"]);
 });

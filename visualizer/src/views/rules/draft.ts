@@ -79,7 +79,12 @@ export function mapFields(draft: Pick<Draft, "system" | "exhaustive" | "timeBudg
   const timeBudget = draft.timeBudget.trim();
   return system === ""
     ? {}
-    : { system, ...(exhaustive && { exhaustive }), ...(timeBudget !== "" && { timeBudget }), ...(set.length > 0 && { set: [...set] }) };
+    : {
+        system,
+        ...(exhaustive && { exhaustive }),
+        ...(timeBudget !== "" && { timeBudget }),
+        ...(set.length > 0 && { set: [...set] }),
+      };
 }
 
 /** Replaces the answer for a setting. An empty value withdraws it. */

@@ -37,7 +37,7 @@ export function JobForm(props: {
     change({
       ...next,
       set: [],
-usesProjectRules: isOfProject(next.system),
+      usesProjectRules: isOfProject(next.system),
       ...(isDefault && { lastSeed: firstSeed + defaultSeeds(next) - 1 }),
     });
   };

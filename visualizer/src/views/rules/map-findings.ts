@@ -6,14 +6,21 @@ export type Finding = Schema<"MapComponent">["findings"][number]["finding"];
 const TITLES = [
   ["gap", "Failures that hurt users and page nobody"],
   ["conditional", "Failures that depend on an assumption"],
-["unnoticed-risk", "Other damage that notifies nobody"],
+  ["unnoticed-risk", "Other damage that notifies nobody"],
   ["page-without-harm", "Pages without harm to users"],
   ["many-pages", "Failures that send many pages at once"],
   ["goes-quiet", "Alerts that go quiet while the outage continues"],
 ] as const;
 
 /** From the worst to the best. */
-const ORDER: readonly Finding[] = ["gap", "conditional", "unnoticed-risk", "page-without-harm", "paged", "no-gap"];
+const ORDER: readonly Finding[] = [
+  "gap",
+  "conditional",
+  "unnoticed-risk",
+  "page-without-harm",
+  "paged",
+  "no-gap",
+];
 
 export function findingOf({ findings, harm }: Failure): Finding {
   const own = ORDER.find((each) => findings.some((finding) => finding === each));

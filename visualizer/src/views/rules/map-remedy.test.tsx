@@ -13,9 +13,14 @@ it("shows advice in place of a suggested rule", () => {
 
 it("suggests each rule that an alternative needs once", () => {
   const catcher = { alert: "RequestsSlow", expr: "up", for: "2m", missingMetric: null };
-  const failure = { findings: ["conditional"], alternatives: [{ catcher }, { catcher }] } as Schema<"MapFailure">;
+  const failure = {
+    findings: ["conditional"],
+    alternatives: [{ catcher }, { catcher }],
+  } as Schema<"MapFailure">;
 
-  expect(renderToStaticMarkup(<Remedy failure={failure} />).match(/with RequestsSlow/g)).toHaveLength(1);
+  expect(
+    renderToStaticMarkup(<Remedy failure={failure} />).match(/with RequestsSlow/g),
+  ).toHaveLength(1);
 });
 
 it("says so if a gap has no remedy", () => {

@@ -6,10 +6,14 @@ export function Remedy(props: { failure: Schema<"MapFailure">; isMapPartial?: bo
   const { failure, isMapPartial = false } = props;
   const { advice, alternatives = [] } = failure;
   const catchers = new Map(
-    [failure, ...alternatives].flatMap(({ catcher }) => (catcher ? [[catcher.alert, catcher] as const] : [])),
+    [failure, ...alternatives].flatMap(({ catcher }) =>
+      catcher ? [[catcher.alert, catcher] as const] : [],
+    ),
   );
   if (!advice && catchers.size === 0) {
-    const noRule = isMapPartial ? "A partial map suggests no rules." : "No suggested rule fires for it.";
+    const noRule = isMapPartial
+      ? "A partial map suggests no rules."
+      : "No suggested rule fires for it.";
     return ["gap", "conditional"].includes(findingOf(failure)) && <p className="dim">{noRule}</p>;
   }
   return (
@@ -18,7 +22,8 @@ export function Remedy(props: { failure: Schema<"MapFailure">; isMapPartial?: bo
       {[...catchers.values()].map((catcher, i) => (
         <details key={catcher.alert}>
           <summary>
-            {i === 0 && !advice ? "Catch it" : "Under other settings, catch it"} with {catcher.alert}
+            {i === 0 && !advice ? "Catch it" : "Under other settings, catch it"} with{" "}
+            {catcher.alert}
             {catcher.missingMetric && `, if you export ${catcher.missingMetric}`}
           </summary>
           <pre>{ruleText(catcher)}</pre>

@@ -26,11 +26,24 @@ export function MapOptions(props: { draft: Draft; change: (change: Partial<Draft
           change({ exhaustive: event.currentTarget.checked });
         }}
       />
-    {draft.set.map((answer) => (
-<Pill key={answer} mb={4} withRemoveButton removeButtonProps={{ "aria-label": `Withdraw ${answer}`, "aria-hidden": false, tabIndex: 0 }}
- onRemove={() => { change({ set: draft.set.filter((each) => each !== answer) }); }}>{answer}</Pill>
-))}
-</Group>
+      {draft.set.map((answer) => (
+        <Pill
+          key={answer}
+          mb={4}
+          withRemoveButton
+          removeButtonProps={{
+            "aria-label": `Withdraw ${answer}`,
+            "aria-hidden": false,
+            tabIndex: 0,
+          }}
+          onRemove={() => {
+            change({ set: draft.set.filter((each) => each !== answer) });
+          }}
+        >
+          {answer}
+        </Pill>
+      ))}
+    </Group>
   );
 }
 

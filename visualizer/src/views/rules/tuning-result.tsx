@@ -80,7 +80,16 @@ export function TuningResult(props: {
               {line}
             </p>
           ))}
-          {report.map && (<CoverageMap map={report.map} job={data} answers={props.draft.set} onAnswer={(set) => { props.change({ set }); }} />)}
+          {report.map && (
+            <CoverageMap
+              map={report.map}
+              job={data}
+              answers={props.draft.set}
+              onAnswer={(set) => {
+                props.change({ set });
+              }}
+            />
+          )}
           {report.history && (
             <>
               <HistoryRules history={report.history} rules={report.rules} />
