@@ -37,17 +37,17 @@ public enum Aspect implements Keyword {
       "a number from 1 to 1000, or unlimited",
       "the retry options of the job library, or the dead-letter policy of the queue"),
   HEALTH(
-      Scope.SERVICE,
+      Scope.SERVER,
       "health.calls",
       "databases or none",
       "the handler of the path that the load balancer or the readiness probe checks"),
   ABANDONED(
-      Scope.SERVICE,
+      Scope.SERVER,
       "countsAbandoned",
       "when-finished, as-499 or never",
       "its request metrics, after you cancel a slow request with curl --max-time"),
   WORKERS(
-      Scope.SERVICE,
+      Scope.SERVER,
       "concurrency",
       "a number from 1 to 100000, or unlimited",
       "the number of threads or processes in the options of its server");
@@ -60,7 +60,7 @@ public enum Aspect implements Keyword {
   /** What has the setting. */
   enum Scope {
     CALL,
-    SERVICE,
+    SERVER,
     CACHE,
     QUEUE
   }

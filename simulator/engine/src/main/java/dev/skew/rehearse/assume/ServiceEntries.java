@@ -67,7 +67,7 @@ final class ServiceEntries {
           kind instanceof Kind.Plain
               && canHaveEntry(name)
               && (name.aspect() != Aspect.WAIT || poolOf(name).isPresent());
-      case SERVICE -> kind instanceof Kind.Plain;
+      case SERVER -> kind instanceof Kind.Plain;
       case CACHE -> kind instanceof Kind.Cache;
       case QUEUE -> kind instanceof Kind.MessageQueue;
     };

@@ -36,7 +36,7 @@ public record SettingValue(SettingName name, String value) {
     Matcher parts = FORM.matcher(text.replaceAll("\\s", ""));
     if (!parts.matches()) {
       throw new IllegalArgumentException(
-          "expected NAME.SETTING=VALUE or CALLER:CALLEE.SETTING=VALUE, such as api:postgres.timeout=none");
+          "expected NAME.SETTING=VALUE or CALLER:CALLEE.SETTING=VALUE, such as api:db.timeout=none");
     }
     String callee = Objects.requireNonNullElse(parts.group(2), "");
     Aspect aspect = aspect(parts.group(3));

@@ -13,6 +13,7 @@ import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.meter.Signal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,14 +109,16 @@ final class FaultReruns {
     if (name.aspect() == Aspect.TTL || !hitsOneComponent || !pagesWith(alert -> true)) {
       return true;
     }
-    boolean isMilder =
+    boolean keepsResult =
         switch (name.aspect()) {
           case RETRIES -> alternative.assumed().is("0") && path.failsOutright(name);
           case OPTIONAL ->
               alternative.other().is("true") && path.failsQuickly(name) && fault.risk().isEmpty();
+          case ABANDONED ->
+              pagesWith(page -> signalsOf(page).noneMatch(Signal.REQUEST_DURATION::equals));
           default -> false;
         };
-    return !isMilder && !pagesForCrash();
+    return !keepsResult && !pagesForCrash();
   }
 
   /**
@@ -127,16 +130,18 @@ final class FaultReruns {
   }
 
   private boolean reportsOwnServer(Page page) {
-    boolean readsNoRequests =
-        planner.rules().testable().stream()
-            .filter(each -> each.rule().equals(page.rule))
-            .flatMap(each -> each.readings().stream())
-            .allMatch(each -> each.signal().isEmpty());
-    return readsNoRequests
+    return signalsOf(page).findAny().isEmpty()
         && planner
             .components()
             .namedIn(page.alert.labels().get("instance"))
             .contains(fault.component());
+  }
+
+  private Stream<Signal> signalsOf(Page page) {
+    return planner.rules().testable().stream()
+        .filter(each -> each.rule().equals(page.rule))
+        .flatMap(each -> each.readings().stream())
+        .flatMap(each -> each.signal().stream());
   }
 
   private record Page(Rule.Alerting rule, RaisedAlert alert) {}
@@ -182,6 +187,7 @@ final class FaultReruns {
       all.add(run(plus(limits.applied, lifted)).after(limits));
     }
     groupsOnPathOf(limits, Aspect.ABANDONED)
+        .filter(group -> flips(limits) || canMatter(group.get(0)))
         .forEach(group -> all.add(run(plus(plus(limits.applied, lifted), group)).after(limits)));
     return all;
   }
@@ -217,10 +223,16 @@ final class FaultReruns {
     return new FaultRun(method.run(varied, idle), planner.rules().presumed());
   }
 
-  /** The alternatives that came into play, with or without the change. */
+  /**
+   * The alternatives that came into play, with or without the change. A flip always has some, even
+   * if the strains do not show which.
+   */
   private List<Alternative> met(Tried tried) {
     FaultPath both = variants.pathOf(path.strains().plus(tried.strains()));
-    return tried.applied.stream().filter(each -> both.meets(each.name())).toList();
+    List<Alternative> met = tried.applied.stream().filter(each -> both.meets(each.name())).toList();
+    return met.isEmpty() && flips(tried)
+        ? tried.applied.stream().filter(both::mayMeet).toList()
+        : met;
   }
 
   private static boolean isUsable(Tried tried) {

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A condition on a signal of an application. Teams export signals under their own metric names,
@@ -50,17 +51,37 @@ record SignalCondition(Signal signal, Test test, double threshold, Optional<Stri
   }
 
   /** Empty if the binding has another signal, or lacks a series or a label that the test needs. */
-  Optional<String> expressionFor(Binding binding) {
+  Optional<String> expressionFor(Binding binding, List<Binding> all) {
     boolean hasWholeSignal =
         binding.signal() == signal
             && binding.flag() == Binding.Flag.NONE
             && !binding.where().containsKey(STATUS);
     return hasWholeSignal
-        ? grouping(binding).flatMap(labels -> expression(binding, labels))
+        ? grouping(binding).flatMap(labels -> expression(binding, labels, ownSeries(binding, all)))
         : Optional.empty();
   }
 
-  private Optional<String> expression(Binding binding, String grouping) {
+  /**
+   * Selects the constant labels of a binding if its metric also carries other signals; otherwise
+   * empty.
+   */
+  private static String ownSeries(Binding binding, List<Binding> all) {
+    if (all.stream()
+        .noneMatch(
+            each -> each.name().equals(binding.name()) && each.signal() != binding.signal())) {
+      return "";
+    }
+    Map<String, String> values = binding.labelsFor(Map.of()).orElse(Map.of());
+    return binding.labels().entrySet().stream()
+        .filter(label -> label.getValue().variables().isEmpty())
+        .map(
+            label ->
+                LabelMatcher.equal(label.getKey(), values.getOrDefault(label.getKey(), ""))
+                    .toString())
+        .collect(Collectors.joining(", ", "{", "}"));
+  }
+
+  private Optional<String> expression(Binding binding, String grouping, String ownSeries) {
     String metric = hasSumAndCount(binding) ? binding.name() + "_count" : binding.name();
     String limit = FloatText.plain(threshold);
     return switch (test) {
@@ -72,9 +93,10 @@ record SignalCondition(Signal signal, Test test, double threshold, Optional<Stri
       case P95_ABOVE -> percentileAbove(binding, grouping);
       case MEAN_ABOVE -> meanAbove(binding, grouping);
       case AGE_ABOVE -> Optional.of(metric + " > " + inUnitOf(binding, limit));
-      case SUM_ABOVE -> Optional.of(sum(metric, grouping) + " > " + limit);
+      case SUM_ABOVE -> Optional.of(sum(metric + ownSeries, grouping) + " > " + limit);
       case NO_EVENTS -> Optional.of(rate(metric, grouping) + " == 0");
-      case ANY_EVENT -> Optional.of(sum("increase(" + metric + "[10m])", grouping) + " > 0");
+      case ANY_EVENT ->
+          Optional.of(sum("increase(" + metric + ownSeries + "[10m])", grouping) + " > 0");
       case ANY_FAILURE ->
           failedSeries(metric, binding)
               .map(failed -> sum("increase(" + failed + "[15m])", grouping) + " > 0");

@@ -48,7 +48,7 @@ public record SymptomRule(
           continue;
         }
         for (Binding binding : metrics.bindings()) {
-          Optional<String> expression = condition.expressionFor(binding);
+          Optional<String> expression = condition.expressionFor(binding, metrics.bindings());
           if (expression.isPresent()) {
             Rule.Alerting rule = symptom.toRule(name, expression.get(), labels);
             rules.add(scoped(symptom, rule, scope, metrics.missingFor(binding)));

@@ -106,7 +106,9 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
           MapText.harm(each.harmAtStake()),
           each.name(),
           MapText.catcher(each),
-          ConditionText.of(each).orElseThrow());
+          each.isUnpaged() && !each.alerts().isEmpty()
+              ? MapText.response(each)
+              : ConditionText.of(each).orElseThrow());
     }
     addCatchers(cut(section, MAX_ROWS), failures, map.gaps());
     if (!map.isPartial()

@@ -99,6 +99,9 @@ final class Backlogs implements Onlooker {
     private final NodeHandle server;
     private final long atMillis;
 
+    /** The memory in use, whose limit a process reports next. */
+    private double usedBytes;
+
     Sampler(NodeHandle server, long atMillis) {
       this.server = server;
       this.atMillis = atMillis;
@@ -108,10 +111,18 @@ final class Backlogs implements Onlooker {
     public void value(Signal signal, List<String> attributes, double value) {
       if (WAITING.contains(signal)
           || (signal == Signal.QUEUE_DEPTH && hasLimit(attributes.get(0)))) {
-        sizes
-            .computeIfAbsent(new Key(server, signal, attributes), key -> new Samples())
-            .add(atMillis, value);
+        add(signal, attributes, value);
+      } else if (signal == Signal.HEAP_USED || signal == Signal.CACHE_MEMORY_USED) {
+        usedBytes = value;
+      } else if (signal == Signal.HEAP_MAX || signal == Signal.CACHE_MEMORY_MAX) {
+        add(signal, attributes, Math.floor(100 * usedBytes / value));
       }
+    }
+
+    private void add(Signal signal, List<String> attributes, double value) {
+      sizes
+          .computeIfAbsent(new Key(server, signal, attributes), key -> new Samples())
+          .add(atMillis, value);
     }
 
     @Override

@@ -72,6 +72,9 @@ final class TrialSimulation {
   }
 
   private Finished toEnd(SimulationRunner runner) {
+    if (part.variant().isPresent()) { // nothing reads the recovery of a rerun
+      listener.expectFaultUntil(part.scenario().duration().toMillis());
+    }
     return new Finished(
         asSimulated(runner.run(part.simulatedRequest(), listener).virtualNanos()),
         Optional.empty());

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.binding.Binding;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +29,22 @@ class SignalConditionTest {
     SignalCondition slow =
         new SignalCondition(binding.signal(), SignalCondition.Test.P95_ABOVE, 1, Optional.empty());
 
-    assertThat(slow.expressionFor(binding).orElse("> none")).endsWith("> " + limit);
+    assertThat(slow.expressionFor(binding, List.of()).orElse("> none")).endsWith("> " + limit);
+  }
+
+  @Test
+  void aMetricWithSeveralSignalsIsSelectedByItsConstantLabels() throws BadFileException {
+    List<Binding> all =
+        MonitoringProfile.read("profile", "metrics: [bullmq]")
+            .metrics()
+            .entries()
+            .get(0)
+            .bindings();
+    SignalCondition growing =
+        new SignalCondition(
+            all.get(0).signal(), SignalCondition.Test.SUM_ABOVE, 10, Optional.empty());
+
+    assertThat(growing.expressionFor(all.get(0), all))
+        .contains("sum by (job) (bullmq_job_count{state=\"waiting\"}) > 10");
   }
 }

@@ -14,7 +14,7 @@ class SymptomTest {
   private static Optional<String> expression(String alert, Binding binding) {
     Symptom symptom =
         Symptom.all().stream().filter(each -> each.alert().equals(alert)).findFirst().orElseThrow();
-    return ((SignalCondition) symptom.condition()).expressionFor(binding);
+    return ((SignalCondition) symptom.condition()).expressionFor(binding, List.of());
   }
 
   private static Binding unlabeled(Signal signal, Binding.Form form, Double... bucketMillis) {

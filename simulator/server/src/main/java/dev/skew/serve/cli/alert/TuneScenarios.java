@@ -57,7 +57,7 @@ final class TuneScenarios {
       names = "--set",
       paramLabel = "ANSWER",
       description =
-          "Answer a question of the coverage map, such as api:postgres.timeout=none, without changing the system's file. Repeatable.")
+          "Answer a question of the coverage map, such as api:db.timeout=none, without changing the system's file. Repeatable.")
   private List<String> answers = new ArrayList<>();
 
   @Option(

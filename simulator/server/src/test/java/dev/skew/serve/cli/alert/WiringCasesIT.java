@@ -75,6 +75,7 @@ class WiringCasesIT {
   @Test
   void anAlertThatPrometheusSendsNowhereIsNoPage() throws IOException {
     draft("job-on-wrong-service");
+    type("init", root.resolve("project").toString(), "--set", "frontend:backend.optional=false");
 
     assertThat(map("app-backends-down-backend"))
         .containsSubsequence(
