@@ -3,7 +3,7 @@ import express from "express";
 import promBundle from "express-prom-bundle";
 import pg from "pg";
 import { Counter, Gauge } from "prom-client";
-import { leak, work } from "./defect.js";
+import { block, leak, work } from "./defect.js";
 
 const paymentCalls = new Counter({
   name: "payment_calls_total",
@@ -54,6 +54,7 @@ function orders(app) {
     response.send("ok");
   });
   app.post("/orders", async (_, response) => {
+    block();
     await work(100);
     await pay();
     await leak(pool);

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 const leaked = [];
 const retained = [];
 let defect;
+let blocks = false;
 
 function read() {
   defect = JSON.parse(readFileSync(`${process.env.WORK}/defect.json`, "utf8"));
@@ -18,6 +19,18 @@ function read() {
 
 read();
 setInterval(read, 250);
+
+// Only this stack has an event loop, so a signal switches its defect.
+process.on("SIGUSR2", () => {
+  blocks = !blocks;
+});
+
+/** Stops the event loop as synchronous work does, but without using the CPU. */
+export function block() {
+  if (blocks) {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 700);
+  }
+}
 
 export async function work(millis) {
   if (defect.retain > 0) {

@@ -13,5 +13,6 @@ metrics:
     signal: request_duration
     labels: { method: "${method}", path: "${route}", status_code: "${status}" }
     buckets: [0.003, 0.03, 0.1, 0.3, 1.5, 10]
+  - { preset: prom-client, services: [orders, payments] }
   - { name: pg_pool_active_count, signal: pool_active }
   - { name: pg_pool_waiting_count, signal: pool_pending }

@@ -42,7 +42,21 @@ record Fault(String name, int seconds, Action begin, Action end, List<Entry> tim
               "service slow --service worker --factor 20",
               "worker"));
     }
+    if (stack == Stack.NODEJS) {
+      faults.add(
+          lasting(
+              "loop-blocked",
+              Fault::switchBlocking,
+              Fault::switchBlocking,
+              RELEASE + "--block 700ms --endpoint \"POST /orders\""));
+    }
     return faults;
+  }
+
+  private static void switchBlocking(ApplicationLab lab) throws IOException, InterruptedException {
+    for (String each : ORDERS) {
+      lab.processes().signalAll(each, "USR2");
+    }
   }
 
   /** Those whose name matches the regular expression {@code -Dfaults}, or else this one. */
