@@ -41,6 +41,7 @@ public final class Inventory {
   private final Map<String, List<Component>> byHost = new HashMap<>(); // never iterated
   private final Map<String, String> aliases = new HashMap<>(); // never iterated
   private final List<Route> routes = new ArrayList<>();
+  private boolean hasDockerRestarts;
 
   public void add(Component component) {
     components.add(component);
@@ -67,6 +68,15 @@ public final class Inventory {
           old.listener().hosts().forEach(host -> named(host).remove(old));
         });
     add(same.map(old -> old.with(component)).orElse(component));
+  }
+
+  /** Records that a Compose file gives a component a restart policy. */
+  public void addDockerRestart() {
+    hasDockerRestarts = true;
+  }
+
+  public boolean hasDockerRestarts() {
+    return hasDockerRestarts;
   }
 
   /** Makes a host name stand for another. */

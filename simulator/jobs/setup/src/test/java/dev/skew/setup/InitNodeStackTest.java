@@ -39,11 +39,16 @@ class InitNodeStackTest {
         .containsPattern("GET /bookings, share: 2\\S+, calls: \\[postgres]")
         .containsPattern("POST /bookings, share: 2\\S+, calls: \\[postgres, pricing, redis]")
         .contains("monitoringServers: { prometheus: [local], alertmanager: [local] }")
+        .contains("restart: { delay: 100ms }")
         .doesNotContain("ttl:", "health:", "timeout: 3s");
     assertThat(project.profile())
         .contains("up_metric: nginx_up", "up_metric: redis_up")
         .doesNotContain("redis_target_scrape");
     assertThat(project.query("count(pg_pool_waiting_count{job='api'})")).isEqualTo(2);
+    assertThat(project.query("count(nodejs_eventloop_lag_p99_seconds)")).isEqualTo(4);
+    assertThat(
+            project.query("count(bullmq_job_count{job='worker', queue='emails', state='waiting'})"))
+        .isEqualTo(1);
   }
 
   @Test

@@ -47,10 +47,20 @@ final class ScenarioText {
   }
 
   String write(
-      Optional<Platform.Layout> layout, List<String> zones, Map<String, Object> monitoringServers) {
+      Optional<Platform.Layout> layout,
+      List<String> zones,
+      Map<String, Object> monitoringServers,
+      boolean hasDockerRestarts) {
     yaml.put("name", "my-system").put("duration", "5m").blankLine();
     draft();
     topology(layout, zones);
+    if (hasDockerRestarts && layout.isEmpty()) {
+      Object host = Entries.of("restart", Entries.of("delay", "100ms"));
+      yaml.blankLine()
+          .comment(
+              "Docker restarts a failed container at once. Add the time that yours need to start.");
+      yaml.source(YamlText.compact(Entries.of("hosts", Entries.of("default", host))));
+    }
     if (!monitoringServers.isEmpty()) {
       yaml.blankLine().comment("The zone of each replica of the monitoring.");
       yaml.source(YamlText.compact(Entries.of("monitoringServers", monitoringServers)));

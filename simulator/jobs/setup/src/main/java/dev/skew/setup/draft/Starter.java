@@ -199,7 +199,8 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     Map<String, Object> places =
         new MonitoringPlaces(inventory, inputs.platform(), zones).settings(notes);
     return new Starter(
-        new ScenarioText(order, load, monitoring, notes).write(layout, zones, places),
+        new ScenarioText(order, load, monitoring, notes)
+            .write(layout, zones, places, inventory.hasDockerRestarts()),
         profile.text(),
         DraftGraph.of(order),
         true);

@@ -132,6 +132,9 @@ public final class ComposeProject {
     } else {
       inventory.merge(service.component());
       service.routes().forEach(inventory::add);
+      if (service.restarts()) {
+        inventory.addDockerRestart();
+      }
       if (service.hasLimitsOrChecks()) {
         notes.omit("Resource limits and health checks in Compose files");
       }
