@@ -63,7 +63,7 @@ record DistributedTargets(Scenario system, CallGraph graph) {
         .toList();
   }
 
-  /** Adds the variable {@code standard}, which puts the faults of a target on every map. */
+  /** Adds the variable that puts the faults of a target on every map. */
   static IncidentTarget standardIf(boolean isStandard, IncidentTarget target) {
     return isStandard ? target.withDefaults(Map.of("standard", "true")) : target;
   }
