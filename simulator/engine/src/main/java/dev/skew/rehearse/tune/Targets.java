@@ -35,12 +35,15 @@ import java.util.stream.Collectors;
  *
  * <ul>
  *   <li>{@code service}, {@code consumer}, {@code cache}, {@code queue}, {@code prober}: service,
- *       object, version, work in milliseconds, and requests unless it only consumes a queue
+ *       object, version, work in milliseconds, and requests unless it only consumes a queue. A
+ *       cache or queue can have freezable and noEviction
  *   <li>{@code site}, {@code tls} (an ingress): the same, and host
  *   <li>{@code endpoint}, {@code job}: those of the service, and endpoint or job
  *   <li>{@code call}, {@code pool} (an edge): those of the caller, dependency and prefix
  *   <li>{@code callee}, {@code external}, {@code database}: service, name, host, caller, and
  *       external for a provider
+ *   <li>{@code connection}, {@code lookup}: as {@code callee}, for a caller that keeps connections
+ *       open, or does not
  *   <li>{@code workload} (runs a server), {@code pods}, {@code cronjob}: workload, type, object,
  *       namespace; if known, replicas, redundant, memory, limit, headroom, cpu, cpuLimit, quota,
  *       used

@@ -72,7 +72,7 @@ final class MapRuns {
   MapRuns(TuningPlan plan, Tuning.Seeds seeds, List<TuningTrial> trials, TrialRunner runner) {
     this.planner = plan.systemPlanner().orElseThrow();
     this.order = new RunOrder(planner, plan.faults().toList());
-    this.variants = new SystemVariants(planner.builder());
+    this.variants = planner.variants();
     this.firstSeed = seeds.first();
     this.runsAll = !plan.named().isEmpty();
     this.remaining = new ArrayList<>(trials);

@@ -9,6 +9,8 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.binding.Binding;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.assume.Alternative;
+import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.ApplicableFaults;
@@ -35,6 +37,7 @@ record SystemPlanner(
     SystemFaults faults,
     SystemEvents events,
     SystemScenarios builder,
+    SystemVariants variants,
     Map<String, ApplicableFault> representatives)
     implements Planner {
 
@@ -58,13 +61,16 @@ record SystemPlanner(
         new SystemTiming(aims, rules::mayPage, SteadyLoad.of(system), system.model());
     String withQueueSettings = QueueProducts.plannedFor(system, adoption).writeInto(sections);
 
+    SystemScenarios builder = new SystemScenarios(system, withQueueSettings, timing);
+    SystemVariants variants = new SystemVariants(builder);
     return new SystemPlanner(
         rules,
         components,
         faults,
         new SystemEvents(system, bindings, components),
-        new SystemScenarios(system, withQueueSettings, timing),
-        chooseRepresentatives(faults, components, rules, adoption));
+        builder,
+        variants,
+        chooseRepresentatives(faults, components, rules, adoption, variants));
   }
 
   /** A fault that stops the monitoring lasts until a heartbeat can be missed. */
@@ -81,7 +87,11 @@ record SystemPlanner(
   }
 
   private static Map<String, ApplicableFault> chooseRepresentatives(
-      SystemFaults faults, Components components, TeamRules rules, Adoption adoption) {
+      SystemFaults faults,
+      Components components,
+      TeamRules rules,
+      Adoption adoption,
+      SystemVariants variants) {
     List<List<AdoptedAlert>> alertsByVersion = new ArrayList<>();
     for (RuleSet version : rules.versions().values()) {
       alertsByVersion.add(
@@ -95,7 +105,9 @@ record SystemPlanner(
             .filter(ApplicableFault::isTimely)
             .filter(each -> !components.isAdded(each.component()))
             .toList();
-    return new Equivalents(components, alertsByVersion, rules.current().routing(), runnable)
+    List<SettingName> assumed = variants.alternatives().stream().map(Alternative::name).toList();
+    return new Equivalents(
+            components, alertsByVersion, rules.current().routing(), runnable, assumed)
         .representatives();
   }
 

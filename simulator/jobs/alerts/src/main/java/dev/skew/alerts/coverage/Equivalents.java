@@ -2,6 +2,8 @@ package dev.skew.alerts.coverage;
 
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.adopt.AdoptedAlert;
+import dev.skew.rehearse.assume.Aspect;
+import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.world.application.Endpoint;
@@ -50,9 +52,13 @@ public final class Equivalents {
       Magnitude calls,
       Magnitude share,
       Set<IncomingCall> incoming,
+      Set<Assumption> assumptions,
       Set<WatchingRules.Shape> rules,
       Set<WatchingRules.Shape> callerRules)
       implements Traits {}
+
+  /** A setting of a component, or of the calls to it, that the scenario does not state. */
+  private record Assumption(Aspect aspect, boolean isOfCaller) {}
 
   private record EndpointTraits(String method, Magnitude share, List<Integer> alertIndexes)
       implements Traits {}
@@ -75,17 +81,22 @@ public final class Equivalents {
   private final Components components;
   private final WatchingRules rules;
   private final List<ApplicableFault> faults;
+  private final List<SettingName> assumed;
   private final Map<String, Traits> traitsByComponent = new HashMap<>(); // never iterated
 
-  /** Takes the testable alerts of each version of the rules. */
+  /**
+   * Takes the testable alerts of each version of the rules, and the settings that are only assumed.
+   */
   public Equivalents(
       Components components,
       List<List<AdoptedAlert>> versions,
       Routing routing,
-      List<ApplicableFault> faults) {
+      List<ApplicableFault> faults,
+      List<SettingName> assumed) {
     this.components = components;
     this.rules = new WatchingRules(components, versions, routing);
     this.faults = faults;
+    this.assumed = assumed;
   }
 
   /** By the name of each fault, the fault that runs in its place, which can be itself. */
@@ -140,8 +151,16 @@ public final class Equivalents {
         Magnitude.of(components.callsPerRequest(component)),
         Magnitude.of(components.share(component)),
         calls.stream().map(this::incoming).collect(Collectors.toSet()),
+        assumptionsAbout(component),
         rules.of(component),
         rules.ofCallersOf(component));
+  }
+
+  private Set<Assumption> assumptionsAbout(String component) {
+    return assumed.stream()
+        .filter(each -> each.component().equals(component) || each.callee().equals(component))
+        .map(each -> new Assumption(each.aspect(), each.callee().equals(component)))
+        .collect(Collectors.toSet());
   }
 
   private IncomingCall incoming(CallGraph.Call call) {

@@ -3,6 +3,8 @@ package dev.skew.alerts.coverage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.assume.Aspect;
+import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.tune.ApplicableFault;
@@ -66,10 +68,25 @@ class ComponentsTest {
 
   @Test
   void onlyServicesThatAreCalledAlikeShareARun() {
-    Equivalents equivalents = new Equivalents(components, List.of(), Routing.usual(), faults);
+    Equivalents equivalents =
+        new Equivalents(components, List.of(), Routing.usual(), faults, List.of());
 
     assertThat(equivalents.representatives().values())
         .extracting(ApplicableFault::component)
         .containsExactly("web", "cart", "cart", "emails");
+  }
+
+  @Test
+  void aStatedSettingDoesNotStandForAnAssumedOne() {
+    SettingName cart = new SettingName("web", "cart", Aspect.TIMEOUT);
+    SettingName stock = new SettingName("web", "stock", Aspect.TIMEOUT);
+
+    assertThat(runningIfAssumed(stock)).contains("stock");
+    assertThat(runningIfAssumed(cart, stock)).doesNotContain("stock");
+  }
+
+  private Stream<String> runningIfAssumed(SettingName... assumed) {
+    return new Equivalents(components, List.of(), Routing.usual(), faults, List.of(assumed))
+        .representatives().values().stream().map(ApplicableFault::component);
   }
 }

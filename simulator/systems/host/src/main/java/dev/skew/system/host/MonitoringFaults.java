@@ -22,7 +22,7 @@ final class MonitoringFaults {
   private static final Flag<Downtime.Server> SERVER =
       Flag.choice("server", Downtime.Server.values(), null, "the server to stop");
   private static final Flag<String> JOB =
-      Flag.name("job", "default name of the scrape job, such as node or service (default: all)");
+      Flag.name("job", "default name of the scrape job, such as node (default: all)");
   private static final Flag<String> SERVICE =
       Flag.name("service", "service whose targets are affected (default: all)");
   private static final Flag<String> ZONE =
