@@ -41,7 +41,7 @@ class ProductPresetsIT {
             graph:
               - name: web
                 endpoints: [{ name: GET /, calls: [{ to: origin, cachedIn: pages }, emails, events] }]
-              - { name: pages, cache: { keys: 100, hitRatio: 90% } }
+              - { name: pages, cache: { keys: 100, hitRatio: 90% }, maxMemory: 32MiB }
               - { name: emails, messageQueue: { consumer: mailer, maxDeliveries: 2 } }
               - { name: events, messageQueue: { consumer: mailer, partitions: 2 } }
               - { name: mailer }

@@ -109,6 +109,10 @@ record Blueprint(
       return new Edge(call, Optional.empty(), false, "", false, false, CallTable.ClientParts.NONE);
     }
 
+    Edge withClientOf(Edge other) {
+      return new Edge(call, pool, parallel, cachedIn, hasTimeout, hasRetry, other.client);
+    }
+
     String name() {
       return call.from() + ":" + call.to();
     }

@@ -10,7 +10,9 @@ import dev.skew.system.service.Blueprint.Edge;
 import dev.skew.system.service.PoolTable.PoolParts;
 import dev.skew.system.service.ServerTable.ServerParts;
 import dev.skew.world.application.Heap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -70,7 +72,22 @@ record ServiceRuntime(
             .field("heap", Shapes.optional(heap), ServiceRuntime::heap, "")
             .makeRecord();
     String file = "runtimes.yaml";
-    return Shapes.readBuiltIn(
-        file, BundledText.read(ServiceRuntime.class, file), Shapes.list(shape, 1, 100));
+    Map<String, ServiceRuntime> byName = new LinkedHashMap<>();
+    Shapes.readBuiltIn(
+            file, BundledText.read(ServiceRuntime.class, file), Shapes.list(shape, 1, 100))
+        .forEach(each -> byName.merge(each.name, each, ServiceRuntime::extendedBy));
+    return List.copyOf(byName.values());
+  }
+
+  /** A released entry keeps its settings, and its {@code edge} also applies to databases. */
+  private ServiceRuntime extendedBy(ServiceRuntime later) {
+    return new ServiceRuntime(
+        name,
+        server.or(later.server),
+        edge.withClientOf(later.edge),
+        edge.withClientOf(later.databaseEdge),
+        cacheEdge.withClientOf(later.cacheEdge),
+        pool,
+        later.heap);
   }
 }

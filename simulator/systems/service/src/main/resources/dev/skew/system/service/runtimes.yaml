@@ -9,16 +9,10 @@
     queue: 8192              # server.tomcat.max-connections
     scrapesNeedWorker: true  # management.server.port is not set
     timesQueue: false        # a servlet filter runs on the worker
-    onHeapFull: stall        # ExitOnOutOfMemoryError is off
-    idleHeap: 32MiB
     # DataSourceHealthIndicator borrows a connection. ServerHttpObservationFilter sees every request.
     health: { path: /actuator/health, calls: [databases], counted: true }
   # Neither HttpURLConnection nor JdbcTemplate has a timeout.
-  # Tomcat closes a connection after 100 requests, so calls to services keep resolving names.
   edge: { timeout: none, retry: { attempts: 0 } }
-  databaseEdge: &unlimited { timeout: none, retry: { attempts: 0 }, idleTimeout: none }
-  cacheEdge: &persistent { idleTimeout: none }
-  heap: { share: 25% }       # MaxRAMPercentage
   # HikariConfig: maximumPoolSize and connectionTimeout. HikariPool connects on a thread of its own.
   pool: { size: 10, wait: 30s, awaitsServer: true }
 
@@ -31,8 +25,6 @@
     scrapesNeedWorker: true  # the metrics are a route of the application
     timesQueue: false        # a request waits in the listening socket
   edge: { timeout: none, retry: { attempts: 0 } }
-  databaseEdge: *unlimited
-  cacheEdge: *persistent
   # QueuePool: pool_size 5 plus max_overflow 10, and timeout. A sync worker opens only one connection.
   pool: { size: 15, wait: 30s, idle: 1, perWorker: true }
 
@@ -41,13 +33,28 @@
   service:
     concurrency: 100000      # a goroutine for each connection
     cancelsWaits: true       # net/http cancels the context of a request whose connection closes
-  edge: { timeout: none, retry: { attempts: 0 }, idleTimeout: 90s }  # DefaultTransport
-  databaseEdge: *unlimited
-  cacheEdge: *persistent
+  edge: { timeout: none, retry: { attempts: 0 } }
   # sql.DB has no limit unless SetMaxOpenConns is called, and then waits until the context ends.
   pool: { wait: none, idle: 2 }  # defaultMaxIdleConns
 
-# Node.js 20 with Express 5, express-prom-bundle 8, fetch, node-postgres 8 and ioredis.
+# Frozen models pin the lines above. A second entry adds heaps and the lifetimes of connections.
+- name: spring-boot
+  service:
+    onHeapFull: stall        # ExitOnOutOfMemoryError is off
+    idleHeap: 32MiB          # assumed
+  heap: { share: 25% }       # MaxRAMPercentage
+  # Tomcat closes a connection after 100 requests, so calls to services keep resolving names.
+  databaseEdge: &persistent { idleTimeout: none }
+  cacheEdge: *persistent
+- name: gunicorn
+  databaseEdge: *persistent
+  cacheEdge: *persistent
+- name: go
+  edge: { idleTimeout: 90s }  # DefaultTransport
+  databaseEdge: *persistent
+  cacheEdge: *persistent
+
+# Node.js 20 with Express 5, express-prom-bundle 8, fetch, node-postgres 8 and ioredis 6.
 - name: nodejs
   service:
     concurrency: 100000      # server.maxConnections is not set

@@ -50,7 +50,7 @@ public final class SmallShop implements AutoCloseable {
           - { name: blackbox, probes: [{ url: "https://shop.example.com/products" }] }
         edges:
           - { from: web, to: orders, timeout: 3s, retry: { attempts: 0 } }
-          - { from: orders, to: mysql, pool: { size: 3, wait: 500ms } }
+          - { from: orders, to: mysql, pool: { size: 3, wait: 500ms }, idleTimeout: 0s }
       workloads:
         - { name: users, target: services, start: 2s, open: { rate: 6/s } }
       """;
