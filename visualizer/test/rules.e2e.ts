@@ -72,6 +72,29 @@ test("a system's gaps are drawn on its graph, and open in a sandbox", async ({ o
   await page.getByRole("heading", { name: "No active alerts" }).waitFor();
 });
 
+soakTest("an answer decides a conditional failure", async ({ open }) => {
+  const { id } = await callApi<{ id: string }>("/api/tunings", "", {
+    rules: `groups: [{name: own, rules: [{alert: Errors, expr: 'rate(http_requests_total{code="500"}[2m]) > 0'}]}]`,
+    system: {
+      name: "own",
+      duration: "10m",
+      topology: { nodes: ["orders", "stock"].map((service) => ({ role: "service", service })) },
+      services: { graph: [{ name: "orders" }, { name: "stock" }], edges: [{ from: "orders", to: "stock" }] },
+      workloads: [{ name: "users", target: "services", open: { rate: "1/s" } }],
+    },
+    faults: ["app-stalled-stock"],
+    baseline: "off",
+  });
+  const page = await open(`/rules?tuning=${id}`);
+
+  await page.getByRole("button", { name: "stock (service): 1 conditional" }).waitFor();
+  await page.getByRole("button", { name: "orders's calls to stock never time out" }).click();
+  expect(await a11yViolations(page)).toEqual([]);
+  await page.getByRole("button", { name: "Evaluate" }).click();
+  await page.getByText("app-stalled-stock 100 % fail, and a run paged nobody").waitFor();
+  await page.getByRole("button", { name: "Withdraw orders:stock.timeout=none" }).waitFor();
+});
+
 soakTest("a search finds blind spots in uploaded rules", async ({ open }) => {
   const page = await open("/rules");
   const file = page.getByLabel("Alert rule files");
