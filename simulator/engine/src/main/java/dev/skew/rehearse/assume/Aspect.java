@@ -24,6 +24,11 @@ public enum Aspect implements Keyword {
       "retry.attempts",
       "a number from 0 to 100",
       "the options of the client in the code, and any service mesh"),
+  KEEPALIVE(
+      Scope.CALL,
+      "idleTimeout",
+      "0s, a duration such as 30s, or none",
+      "the idle timeout of the client or its pool; it is 0s if each request connects anew"),
   OPTIONAL(
       Scope.CALL, "optional", "true or false", "the error handling around the call in the code"),
   TTL(
@@ -50,7 +55,12 @@ public enum Aspect implements Keyword {
       Scope.SERVER,
       "concurrency",
       "a number from 1 to 100000, or unlimited",
-      "the number of threads or processes in the options of its server");
+      "the number of threads or processes in the options of its server"),
+  SCRAPES(
+      Scope.SERVER,
+      "scrapesNeedWorker",
+      "workers or separate",
+      "the port of its metrics; a route of the application needs a worker");
 
   public static final String NONE = "none";
   public static final String UNLIMITED = "unlimited";
@@ -98,6 +108,8 @@ public enum Aspect implements Keyword {
           value.equals(NONE) || isDuration(value, Duration.ofMillis(1), Duration.ofHours(1));
       case TTL ->
           value.equals(NONE) || isDuration(value, Duration.ofSeconds(1), Duration.ofDays(1));
+      case KEEPALIVE -> value.equals(NONE) || isDuration(value, Duration.ZERO, Duration.ofHours(1));
+      case SCRAPES -> value.matches("workers|separate");
       case RETRIES -> isCount(value, 0, 100);
       case DELIVERIES -> value.equals(UNLIMITED) || isCount(value, 1, 1_000);
       case WORKERS -> value.equals(UNLIMITED) || isCount(value, 1, MAX_WORKERS);
@@ -125,7 +137,8 @@ public enum Aspect implements Keyword {
   /** An accepted value as a scenario has it. */
   Object written(String value) {
     return switch (this) {
-      case TIMEOUT, WAIT, TTL, ABANDONED -> value;
+      case TIMEOUT, WAIT, KEEPALIVE, TTL, ABANDONED -> value;
+      case SCRAPES -> value.equals("workers");
       case RETRIES -> Integer.valueOf(value);
       case DELIVERIES -> value.equals(UNLIMITED) ? 0 : Integer.parseInt(value);
       case WORKERS -> value.equals(UNLIMITED) ? MAX_WORKERS : Integer.parseInt(value);

@@ -1,24 +1,36 @@
 package dev.skew.rehearse.assume;
 
+import dev.skew.rehearse.cluster.LinkProfiles;
+import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.application.Kind;
 import dev.skew.world.application.Server;
 import dev.skew.world.fault.Quantities;
+import dev.skew.world.network.Latency;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds the settings of an application that only a default or a draft gives. */
 public final class AssumedSettings {
   private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(3);
   private static final String WHEN_FINISHED = "when-finished";
 
+  /** Servers with a process for each request usually have about two for each core. */
+  private static final int FEW_WORKERS = 16;
+
+  private static final int HEADROOM = 4;
+
   private final ServiceEntries services;
   private final DraftedValues drafted;
 
   /** How long the least patient user waits. */
   private final Duration patience;
+
+  /** A small number of workers that still carries the healthy load. */
+  private final long fewWorkers;
 
   private AssumedSettings(ServiceEntries services) {
     this.services = services;
@@ -28,6 +40,21 @@ public final class AssumedSettings {
             .map(each -> each.requests().timeout())
             .min(Comparator.naturalOrder())
             .orElse(USUAL_TIMEOUT);
+    double busy =
+        services.requestsPerSecond()
+            * services.graph.services().stream().mapToDouble(this::slowWorkSeconds).sum();
+    this.fewWorkers = Math.max(FEW_WORKERS, Math.round(HEADROOM * busy));
+  }
+
+  /** The 90th percentile of the work of its slowest endpoint. */
+  private double slowWorkSeconds(CallGraph.Service service) {
+    Stream<Latency> ofEndpoints =
+        services.graph.application().endpointsOf(service.name()).stream()
+            .flatMap(each -> each.work().stream());
+    return Stream.concat(Stream.of(LinkProfiles.latency(service.work())), ofEndpoints)
+        .mapToDouble(each -> each.sampleNanos(0.9) / 1e9)
+        .max()
+        .orElseThrow();
   }
 
   /**
@@ -85,7 +112,7 @@ public final class AssumedSettings {
       // Where a server can notice a closed connection, its middleware decides what is counted.
       case ABANDONED ->
           isUnknown || (drafted.isDraft() && !services.valueOf(name).is(WHEN_FINISHED));
-      case WORKERS -> isUnknown;
+      case KEEPALIVE, WORKERS, SCRAPES -> isUnknown;
     };
   }
 
@@ -126,7 +153,12 @@ public final class AssumedSettings {
       case DELIVERIES -> List.of(assumed.is("1") ? Aspect.UNLIMITED : "1");
       case HEALTH -> List.of("databases");
       case ABANDONED -> List.of(WHEN_FINISHED, "as-499", "never");
-      case WORKERS -> List.of(Aspect.UNLIMITED);
+      case KEEPALIVE -> List.of("0s", Aspect.NONE);
+      case WORKERS ->
+          fewWorkers < Integer.parseInt(assumed.value())
+              ? List.of(Aspect.UNLIMITED, Long.toString(fewWorkers))
+              : List.of(Aspect.UNLIMITED);
+      case SCRAPES -> List.of("workers");
     };
   }
 

@@ -5,6 +5,7 @@ import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.application.Component;
 import dev.skew.world.application.Kind;
 import dev.skew.world.application.Pool;
@@ -94,6 +95,13 @@ final class ServiceEntries {
           case TIMEOUT -> limit(callOf(name).timeout());
           case WAIT -> limit(poolOf(name).orElseThrow().maxWait());
           case RETRIES -> Integer.toString(callOf(name).retry().attempts());
+          case KEEPALIVE ->
+              limit(
+                  graph
+                      .application()
+                      .clientOf(name.component() + ":" + name.callee())
+                      .idleTimeout());
+          case SCRAPES -> serverOf(name).scrapesNeedWorker() ? "workers" : "separate";
           case OPTIONAL -> Boolean.toString(callOf(name).optional());
           case TTL -> ((Kind.Cache) kind).ttl().map(Quantities::duration).orElse(Aspect.NONE);
           case DELIVERIES -> deliveries((Kind.MessageQueue) kind);
@@ -133,6 +141,15 @@ final class ServiceEntries {
     return Optional.ofNullable(
             root.at("services", aspect.scope == Aspect.Scope.CALL ? "defaultEdge" : "default"))
         .map(entry -> entry.at(aspect.path().toArray(String[]::new)));
+  }
+
+  /** Each session of a closed workload counts as one request per second. */
+  double requestsPerSecond() {
+    return scenario.workloads().stream()
+        .map(Workload::arrival)
+        .mapToDouble(
+            each -> each instanceof Workload.Arrival.Open open ? open.perSecond() : each.sessions())
+        .sum();
   }
 
   Kind kindOf(String component) {

@@ -6,7 +6,6 @@ import dev.skew.kernel.text.YamlPatch;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.application.Kind;
 import dev.skew.world.fault.Quantities;
 import java.util.Comparator;
@@ -127,14 +126,10 @@ public final class SettingEdits {
     if (ttl.is(Aspect.NONE) || services.inEntry(ttl.name(), keys).isPresent()) {
       return;
     }
-    double perSecond =
-        services.scenario.workloads().stream()
-            .map(Workload::arrival)
-            .mapToDouble(
-                each ->
-                    each instanceof Workload.Arrival.Open open ? open.perSecond() : each.sessions())
-            .sum();
-    double refilled = perSecond * Quantities.duration(ttl.value()).toSeconds() / REQUESTS_PER_ENTRY;
+    double refilled =
+        services.requestsPerSecond()
+            * Quantities.duration(ttl.value()).toSeconds()
+            / REQUESTS_PER_ENTRY;
     if (refilled < ((Kind.Cache) services.kindOf(ttl.name().component())).keys()) {
       entry.putAt(keys, Math.max(1, Math.round(refilled)));
     }

@@ -25,12 +25,14 @@ public record SettingName(String component, String callee, Aspect aspect) {
           case TIMEOUT -> "Do %s's calls to %s time out?";
           case WAIT -> "Does %s stop waiting for a free connection to %s?";
           case RETRIES -> "Does %s retry failed calls to %s?";
+          case KEEPALIVE -> "Does %s keep its connections to %s open?";
           case OPTIONAL -> "Do %s's requests succeed without %s?";
           case TTL -> "Do the entries of %s expire?";
           case DELIVERIES -> "How often does %s deliver a message that fails?";
           case HEALTH -> "Does %s's health check call its databases?";
           case ABANDONED -> "How does %s count a request whose caller has given up?";
           case WORKERS -> "How many requests can an instance of %s work on at once?";
+          case SCRAPES -> "Do the workers of %s also serve its metrics?";
         };
     return form.formatted(component, callee);
   }

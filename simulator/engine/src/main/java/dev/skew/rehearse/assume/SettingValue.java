@@ -82,6 +82,8 @@ public record SettingValue(SettingName name, String value) {
                   ? "%s waits without limit for a connection to %s"
                   : "%s stops waiting for a connection to %s (%s)";
           case RETRIES -> is("0") ? "%s does not retry calls to %s" : "%s retries calls to %s";
+          case KEEPALIVE ->
+              is("0s") ? "%s connects to %s for each call" : "%s keeps its connections to %s open";
           case OPTIONAL ->
               is("true") ? "%s's requests succeed without %s" : "%s's requests fail without %s";
           case TTL ->
@@ -101,9 +103,9 @@ public record SettingValue(SettingName name, String value) {
                 default -> "%s counts abandoned requests when they finish";
               };
           case WORKERS ->
-              is(Aspect.UNLIMITED)
-                  ? "%s never runs out of workers"
-                  : "%1$s can run out of workers (%3$s)";
+              is(Aspect.UNLIMITED) ? "%s never runs out of workers" : "%1$s has %3$s workers";
+          case SCRAPES ->
+              is("workers") ? "scrapes of %s wait for a worker" : "scrapes of %s need no worker";
         };
     return form.formatted(name.component(), name.callee(), value);
   }

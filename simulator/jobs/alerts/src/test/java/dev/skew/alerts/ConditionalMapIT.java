@@ -14,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ConditionalMapIT {
   private static final String STALLED = "app-stalled-db";
+  private static final String KNOWN_SERVER =
+      "countsAbandoned: when-finished, concurrency: 200, scrapesNeedWorker: false";
   private static final String CHAIN =
       "graph: [{ name: web, runtime: %s, endpoints: [{ name: GET /, calls: [api] }] },"
           + " { name: api, endpoints: [{ name: GET /, calls: [db] }] }, { name: db, runtime: none }]";
@@ -32,7 +34,7 @@ class ConditionalMapIT {
   @Test
   void aPageThatRestsOnADefaultTimeoutIsConditionalUntilItIsAnswered() throws IOException {
     site.services(
-        CHAIN.formatted("go").replace("name: api,", "name: api, countsAbandoned: when-finished,"),
+        CHAIN.formatted("go").replace("name: api,", "name: api, " + KNOWN_SERVER + ","),
         "web",
         "api",
         "db");
@@ -54,7 +56,7 @@ class ConditionalMapIT {
   @Test
   void oneAssumedTimeoutDoesNotVouchForAnother() throws IOException {
     site.services(
-        "default: { countsAbandoned: when-finished }, " + CHAIN.replace("runtime: %s, ", ""),
+        "default: { " + KNOWN_SERVER + " }, " + CHAIN.replace("runtime: %s, ", ""),
         "web",
         "api",
         "db");
@@ -62,6 +64,28 @@ class ConditionalMapIT {
     assertThat(site.failure(STALLED).get("condition").asText())
         .isEqualTo(
             "pages only if web's calls to api time out (1s) or api's calls to db time out (1s)");
+  }
+
+  @Test
+  void aPageOnLatencyNeedsScrapesThatGetThrough() throws IOException {
+    site.services("graph: [{ name: web, countsAbandoned: when-finished }]", "web");
+    site.rules(
+        "alert: Slow, expr: 'sum(rate(http_request_duration_seconds_sum[2m])) > 2', for: 2m, labels: {severity: critical}");
+
+    assertThat(site.failure("app-stalled-web").get("condition").asText())
+        .isEqualTo("pages only if web has 200 workers or scrapes of web need no worker");
+  }
+
+  @Test
+  void anAssumedOpenConnectionDoesNotMakeALostNameHarmless() throws IOException {
+    site.services(
+        "graph: [{ name: web }, { name: db }], edges: [{ from: web, to: db, pool: 5 }]",
+        "web",
+        "db");
+    site.rules("alert: Down, expr: up == 0, labels: {severity: critical}");
+
+    assertThat(site.failure("app-traffic-stopped-db").get("condition").asText())
+        .isEqualTo("spares users only if web keeps its connections to db open");
   }
 
   @Test

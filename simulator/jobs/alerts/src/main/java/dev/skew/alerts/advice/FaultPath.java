@@ -6,17 +6,28 @@ import dev.skew.rehearse.assume.Alternative;
 import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.scenario.CallGraph;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Tells which assumed settings lie on the path of a fault, from what it strained in a run. */
-record FaultPath(CallGraph graph, Strains strains) {
+/**
+ * Tells which assumed settings lie on the path of a fault, from what it strained in a run.
+ *
+ * @param unresolved the component whose name the fault breaks, which strains no open connection
+ */
+record FaultPath(CallGraph graph, Strains strains, Optional<String> unresolved) {
+
+  FaultPath with(Strains others) {
+    return new FaultPath(graph, others, unresolved);
+  }
 
   /** Whether the run could have gone otherwise with an alternative. */
   boolean mayMeet(Alternative alternative) {
     SettingName name = alternative.name();
     boolean addsTimeout = name.aspect() == Aspect.TIMEOUT && !alternative.other().is(Aspect.NONE);
     // A call that never ends leaves no trace of its peer.
-    return addsTimeout ? strains.has(Sign.WAITED, name.component(), "") : meets(name);
+    return addsTimeout || SystemVariants.lowersWorkers(alternative)
+        ? strains.has(Sign.WAITED, name.component(), "")
+        : meets(name);
   }
 
   /** Whether a setting came into play. */
@@ -41,7 +52,8 @@ record FaultPath(CallGraph graph, Strains strains) {
           strains.has(Sign.WAITED, component, "")
               && (strains.has(Sign.ABANDONED, "", "")
                   || strains.with(Sign.TIMED_OUT).anyMatch(each -> each.peer().equals(component)));
-      case WORKERS -> strains.has(Sign.SATURATED, component, "");
+      case KEEPALIVE -> unresolved.equals(Optional.of(graph.application().hostOf(name.callee())));
+      case WORKERS, SCRAPES -> strains.has(Sign.SATURATED, component, "");
     };
   }
 

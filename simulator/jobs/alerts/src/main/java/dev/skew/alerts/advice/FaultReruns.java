@@ -17,6 +17,7 @@ import dev.skew.world.meter.Signal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -70,7 +71,12 @@ final class FaultReruns {
     this.trial = trial;
     this.first = new FaultRun(outcome, planner.rules().presumed());
     this.fault = planner.faults().named(trial.label());
-    this.path = variants.pathOf(outcome.strains());
+    boolean breaksName = trial.fault().orElseThrow().kind().equals(FaultClass.DNS);
+    this.path =
+        new FaultPath(
+            variants.graph(),
+            outcome.strains(),
+            Optional.of(fault.component()).filter(any -> breaksName));
   }
 
   List<TrialOutcome.Rerun> run() {
@@ -169,7 +175,7 @@ final class FaultReruns {
   }
 
   /**
-   * First lifts the other limits that waiting requests now reach, and then varies how abandoned
+   * First varies the other limits that waiting requests now reach, and then varies how abandoned
    * requests are counted. That matters even if the result has already flipped, because it decides
    * which rule would page.
    */
@@ -182,9 +188,14 @@ final class FaultReruns {
         Stream.of(Aspect.WAIT, Aspect.WORKERS)
             .flatMap(aspect -> groupsOnPathOf(limits, aspect))
             .flatMap(List::stream)
+            .filter(each -> !SystemVariants.limitsServer(each))
             .toList();
     if (!lifted.isEmpty() && !flips(limits)) {
       all.add(run(plus(limits.applied, lifted)).after(limits));
+    }
+    if (!flips(limits)) {
+      groupsOnPathOf(limits, Aspect.SCRAPES)
+          .forEach(group -> all.add(run(plus(limits.applied, group)).after(limits)));
     }
     groupsOnPathOf(limits, Aspect.ABANDONED)
         .filter(group -> flips(limits) || canMatter(group.get(0)))
@@ -193,11 +204,11 @@ final class FaultReruns {
   }
 
   private Stream<List<Alternative>> groupsOnPathOf(Tried tried, Aspect aspect) {
-    FaultPath changed = variants.pathOf(tried.strains);
+    FaultPath changed = path.with(tried.strains);
     return variants.groups().stream()
         .filter(
             group ->
-                group.get(0).name().aspect() == aspect
+                group.stream().anyMatch(each -> each.name().aspect() == aspect)
                     && group.stream().anyMatch(changed::mayMeet));
   }
 
@@ -228,7 +239,7 @@ final class FaultReruns {
    * if the strains do not show which.
    */
   private List<Alternative> met(Tried tried) {
-    FaultPath both = variants.pathOf(path.strains().plus(tried.strains()));
+    FaultPath both = path.with(path.strains().plus(tried.strains()));
     List<Alternative> met = tried.applied.stream().filter(each -> both.meets(each.name())).toList();
     return met.isEmpty() && flips(tried)
         ? tried.applied.stream().filter(both::mayMeet).toList()

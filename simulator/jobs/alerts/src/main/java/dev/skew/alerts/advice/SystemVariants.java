@@ -1,11 +1,12 @@
 package dev.skew.alerts.advice;
 
-import dev.skew.alerts.trial.Strains;
 import dev.skew.alerts.trial.Variant;
 import dev.skew.rehearse.assume.Alternative;
+import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.assume.AssumedSettings;
 import dev.skew.rehearse.assume.SettingEdits;
 import dev.skew.rehearse.assume.SettingValue;
+import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import java.util.Collection;
@@ -47,15 +48,30 @@ final class SystemVariants {
   Collection<List<Alternative>> groups() {
     return alternatives.stream()
         .collect(
-            Collectors.groupingBy(
-                each -> Map.entry(each.name().aspect(), each.other().value()),
-                LinkedHashMap::new,
-                Collectors.toList()))
+            Collectors.groupingBy(SystemVariants::groupOf, LinkedHashMap::new, Collectors.toList()))
         .values();
   }
 
-  FaultPath pathOf(Strains strains) {
-    return new FaultPath(original.machinery().services(), strains);
+  /**
+   * Scrapes wait for a worker only once all are busy, so that is tried together with few workers.
+   */
+  private static Map.Entry<Aspect, String> groupOf(Alternative alternative) {
+    return limitsServer(alternative)
+        ? Map.entry(Aspect.SCRAPES, "")
+        : Map.entry(alternative.name().aspect(), alternative.other().value());
+  }
+
+  static boolean limitsServer(Alternative alternative) {
+    return lowersWorkers(alternative) || alternative.name().aspect() == Aspect.SCRAPES;
+  }
+
+  static boolean lowersWorkers(Alternative alternative) {
+    return alternative.name().aspect() == Aspect.WORKERS
+        && !alternative.other().is(Aspect.UNLIMITED);
+  }
+
+  CallGraph graph() {
+    return original.machinery().services();
   }
 
   /** Empty unless all values are those of alternatives. */

@@ -21,10 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The map of a Node.js application, against what the real one did: see wiring/node-stack/results.
+ * Maps against what real applications did: see the results in wiring/node-stack and
+ * wiring/php-stack.
  */
 @Tag("soak")
-class NodeStackMapIT {
+class RealStackMapIT {
   private static final Path LAB = Checkout.testResource("wiring").resolve("node-stack");
   private static final String LEAK = "app-pool-leak-api";
   private static final String FROZEN = "app-database-frozen-postgres";
@@ -77,7 +78,7 @@ class NodeStackMapIT {
         "--from",
         LAB.resolve("team").toString(),
         LAB.resolve("healthy.om").toString());
-    List<Recorded> real = recordings();
+    List<Recorded> real = recordings(LAB);
     String faults = real.stream().map(Recorded::fault).collect(Collectors.joining(","));
 
     JsonNode first = map(project, faults);
@@ -103,6 +104,23 @@ class NodeStackMapIT {
                     == (MapReports.failure(answered, each.fault).get("pagedRuns").asInt() > 0))
         .filteredOn(each -> !each.outcome().equals(outcome(answered, each.fault)))
         .hasSizeLessThanOrEqualTo(real.size() / 10);
+  }
+
+  @Test
+  void onAnUnknownRuntimeEachResultIsRightOrConditional() throws IOException {
+    Path php = LAB.resolveSibling("php-stack");
+    List<Recorded> real = recordings(php);
+
+    JsonNode report =
+        map(
+            php.resolve("draft"),
+            real.stream().map(Recorded::fault).collect(Collectors.joining(",")));
+
+    assertThat(real)
+        .hasSize(10)
+        .filteredOn(each -> !outcome(report, each.fault).equals("conditional"))
+        .hasSizeGreaterThanOrEqualTo(5)
+        .allMatch(each -> each.outcome().equals(outcome(report, each.fault)));
   }
 
   @Test
@@ -167,10 +185,10 @@ class NodeStackMapIT {
                 assertThat(each.get("advice").asText()).startsWith("HighLatency already fires"));
   }
 
-  private static List<Recorded> recordings() throws IOException {
-    String rules = Files.readString(LAB.resolve("team/rules.yml"));
+  private static List<Recorded> recordings(Path lab) throws IOException {
+    String rules = Files.readString(lab.resolve("team/rules.yml"));
     List<Recorded> all = new ArrayList<>();
-    try (Stream<Path> files = Files.list(LAB.resolve("results"))) {
+    try (Stream<Path> files = Files.list(lab.resolve("results"))) {
       for (Path file : files.sorted().toList()) {
         JsonNode result = JsonText.parse(Files.readString(file));
         String name = result.get("fault").asText();

@@ -1,0 +1,10 @@
+route:
+  receiver: chat
+  group_by: [alertname]
+  group_wait: 10s
+  group_interval: 1m
+  routes:
+    - { matchers: ['severity="critical"'], receiver: pager }
+receivers:
+  - { name: chat, webhook_configs: [{ url: "http://hooks.example/chat" }] }
+  - { name: pager, webhook_configs: [{ url: "http://hooks.example/pager" }] }
