@@ -79,7 +79,10 @@ soakTest("an answer decides a conditional failure", async ({ open }) => {
       name: "own",
       duration: "10m",
       topology: { nodes: ["orders", "stock"].map((service) => ({ role: "service", service })) },
-      services: { graph: [{ name: "orders" }, { name: "stock" }], edges: [{ from: "orders", to: "stock" }] },
+      services: {
+        graph: [{ name: "orders" }, { name: "stock" }],
+        edges: [{ from: "orders", to: "stock" }],
+      },
       workloads: [{ name: "users", target: "services", open: { rate: "1/s" } }],
     },
     faults: ["app-stalled-stock"],

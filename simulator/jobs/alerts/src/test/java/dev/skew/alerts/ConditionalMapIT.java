@@ -9,6 +9,7 @@ import dev.skew.alerts.trial.RunCache;
 import dev.skew.rehearse.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class ConditionalMapIT {
   }
 
   @Test
+  @Tag("soak")
   void oneAssumedTimeoutDoesNotVouchForAnother() throws IOException {
     site.services(
         "default: { " + KNOWN_SERVER + " }, " + CHAIN.replace("runtime: %s, ", ""),
@@ -94,6 +96,7 @@ class ConditionalMapIT {
   }
 
   @Test
+  @Tag("soak")
   void aCrashThatItsOwnScrapesReportIsNotRerun() throws IOException {
     assertThat(site.failure("app-backends-down-db").get("alternatives")).isNotEmpty();
     site.rules("alert: Down, expr: up == 0, labels: {severity: critical}");
@@ -102,6 +105,7 @@ class ConditionalMapIT {
   }
 
   @Test
+  @Tag("soak")
   void anotherProcessCanDoTheReruns() throws IOException {
     TuneCase request = site.map("app-outage-db");
     RemoteRuns worker = request.job().worker(new Simulation(), RunCache.NONE);

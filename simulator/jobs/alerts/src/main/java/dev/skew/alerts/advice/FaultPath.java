@@ -25,7 +25,7 @@ record FaultPath(CallGraph graph, Strains strains, Optional<String> unresolved) 
     SettingName name = alternative.name();
     boolean addsTimeout = name.aspect() == Aspect.TIMEOUT && !alternative.other().is(Aspect.NONE);
     // A call that never ends leaves no trace of its peer.
-    return addsTimeout || SystemVariants.lowersWorkers(alternative)
+    return (addsTimeout || SystemVariants.lowersWorkers(alternative))
         ? strains.has(Sign.WAITED, name.component(), "")
         : meets(name);
   }

@@ -3,6 +3,7 @@ package dev.skew.alerts.advice;
 import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.FailureReader;
 import dev.skew.alerts.coverage.FaultRun;
+import dev.skew.alerts.coverage.Harm;
 import dev.skew.alerts.trial.RaisedAlert;
 import dev.skew.alerts.trial.Strains;
 import dev.skew.alerts.trial.TrialOutcome;
@@ -111,8 +112,9 @@ final class FaultReruns {
   private boolean canMatter(Alternative alternative) {
     SettingName name = alternative.name();
     boolean hitsOneComponent = planner.components().kinds().containsKey(fault.component());
-    // The expiry of a cache decides the size of the harm, which the map also reports.
-    if (name.aspect() == Aspect.TTL || !hitsOneComponent || !pagesWith(alert -> true)) {
+    // The map also reports the size of the harm, and calls a page without any needless.
+    boolean mayAddHarm = name.aspect() == Aspect.TTL || first.harm().level() == Harm.Level.NONE;
+    if (mayAddHarm || !hitsOneComponent || !pagesWith(alert -> true)) {
       return true;
     }
     boolean keepsResult =

@@ -255,9 +255,7 @@ public record Failure(
   }
 
   public boolean pagesWithoutHarm() {
-    return pagedRuns > 0
-        && cases().allMatch(each -> each.harm.level() == Harm.Level.NONE)
-        && risk().isEmpty();
+    return pagedRuns > 0 && harm.level() == Harm.Level.NONE && risk().isEmpty();
   }
 
   public boolean sendsManyPages() {

@@ -70,11 +70,9 @@ final class ConditionText {
   }
 
   private static Optional<String> greaterHarm(Failure failure) {
+    double least = failure.hurts() ? failure.harm().share() + NOTABLE_SHARE : 0;
     return failure.variations().stream()
-        .filter(
-            each ->
-                each.failure().hurts()
-                    && each.failure().harm().share() >= failure.harm().share() + NOTABLE_SHARE)
+        .filter(each -> each.failure().hurts() && each.failure().harm().share() >= least)
         .max(Comparator.comparingLong(each -> Math.round(10 * each.failure().harm().share())))
         .map(
             each ->

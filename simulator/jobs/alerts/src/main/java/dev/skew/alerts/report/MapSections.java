@@ -60,7 +60,7 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
       section.row(
           MapText.harm(each.harm()),
           each.name(),
-          MapText.catcher(each),
+          MapText.catcher(each, isDetailed),
           description(each)
               + (each.alerts().isEmpty()
                   ? ConditionText.remark(each)
@@ -105,7 +105,7 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
       section.row(
           MapText.harm(each.harmAtStake()),
           each.name(),
-          MapText.catcher(each),
+          MapText.catcher(each, isDetailed),
           each.isUnpaged() && !each.alerts().isEmpty()
               ? MapText.response(each)
               : ConditionText.of(each).orElseThrow());
@@ -193,7 +193,7 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
         each ->
             section.row(
                 each.name(),
-                MapText.catcher(each),
+                MapText.catcher(each, isDetailed),
                 description(each) + ", so " + each.risk().orElseThrow()));
     addCatchers(
         cut(section, MAX_OTHER_ROWS),

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The wording of a coverage map, which all formats share. */
 public final class MapText {
@@ -25,6 +24,7 @@ public final class MapText {
   private static final double NOTABLE_BAD_SHARE = 0.05;
 
   private static final int MAX_LISTED = 4;
+  private static final String NO_CATCHER = "-";
 
   private MapText() {}
 
@@ -94,7 +94,9 @@ public final class MapText {
             + (hurting == 1 ? " that hurts users" : " that hurt users");
     int paged = map.results(Outcome.PAGES).size();
     if (gaps == 0 && paged < hurting) {
-      return "%,d of %s %s known to page.".formatted(paged, all, paged == 1 ? "is" : "are");
+      return paged == 0
+          ? "No %s that hurts users is known to page.".formatted(failure)
+          : "%,d of %s %s known to page.".formatted(paged, all, paged == 1 ? "is" : "are");
     }
     if (gaps == 0) {
       return hurting == 1
@@ -233,13 +235,17 @@ public final class MapText {
     return failure.pages().stream().anyMatch(Failure.Alert::namesComponent);
   }
 
-  static String catcher(Failure failure) {
-    return failure
-        .cases()
-        .filter(each -> each.standing() != Failure.Standing.FINE)
-        .map(MapText::catcherAsAssumed)
-        .distinct()
-        .collect(Collectors.joining(" + "));
+  /** What catches a failure under each alternative. A brief text only counts all but the first. */
+  static String catcher(Failure failure, boolean isDetailed) {
+    List<String> all =
+        failure
+            .cases()
+            .filter(each -> each.standing() != Failure.Standing.FINE)
+            .map(MapText::catcherAsAssumed)
+            .distinct()
+            .toList();
+    boolean isWhole = isDetailed || all.size() < 2 || all.contains(NO_CATCHER);
+    return isWhole ? String.join(" + ", all) : all.get(0) + " +" + (all.size() - 1);
   }
 
   private static String catcherAsAssumed(Failure failure) {
@@ -247,7 +253,7 @@ public final class MapText {
         .catcher()
         .map(each -> each.rule().name())
         .or(() -> failure.ownAlert().map(name -> "your " + name))
-        .orElse("-");
+        .orElse(NO_CATCHER);
   }
 
   /** What to do instead of adding a rule, if one of the team's alerts already fires. */

@@ -35,6 +35,8 @@ public record Strains(Set<Strain> all) {
   }
 
   /**
+   * One sign, and where it showed.
+   *
    * @param component empty for the users
    * @param peer empty unless it is about the calls to one
    */

@@ -47,6 +47,15 @@ class ConditionTextTest {
   }
 
   @Test
+  void aNeedlessPageSaysWhenItWouldBeNeeded() {
+    Failure mild = Maps.failure(new Harm(Harm.Level.LASTING, 0.1, false), 60);
+
+    assertThat(
+            ConditionText.remark(Maps.varied(Maps.failure(Maps.NONE, 60), with(mild, NO_TIMEOUT))))
+        .isEqualTo("; 10 % fail if a's calls to b never time out");
+  }
+
+  @Test
   void asksFirstForTheSettingWithTheMostHarmAndNeverForOneWithoutEffect() {
     Failure mild = Maps.failure(new Harm(Harm.Level.LASTING, 0.1, false), Maps.NEVER);
     FaultResult other =

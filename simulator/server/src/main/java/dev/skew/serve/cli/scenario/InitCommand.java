@@ -52,7 +52,7 @@ public final class InitCommand extends CliCommand {
           "Correct the draft, now and in later runs: NAME=KIND (application, entry, external, none"
               + " or a product), CALLER:CALLEE=USE (required, optional, none or a percentage),"
               + " users=RATE, zones=COUNT, or an answer that skew tune asks for, such as"
-              + " api:postgres.timeout=none. Answers need no --from. Repeatable.")
+              + " api:db.timeout=none. Answers need no --from. Repeatable.")
   private List<String> corrections = new ArrayList<>();
 
   @Mixin private TextOrJson format = new TextOrJson();

@@ -18,7 +18,7 @@ class SystemOptionsIT {
       name: site
       duration: 5m
       topology: { nodes: [{ role: service, service: web }] }
-      services: { graph: [{ name: web }] }
+      services: { graph: [{ name: web, runtime: none }] }
       workloads: [{ name: users, target: services, open: { rate: 1/s } }]
       """;
 
