@@ -1,5 +1,6 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.observe.binding.Binding;
 import dev.skew.observe.binding.BoundExporter;
 import dev.skew.observe.binding.PossibleSignals;
@@ -53,7 +54,11 @@ final class BoundSeries {
   private static List<Binding> bindingsOf(Scenario scenario, DiscoveredTarget target) {
     MetricSettings metrics = scenario.monitoring().metrics();
     List<Binding> all = new ArrayList<>(metrics.bindingsOf(target.service(), scenario.model()));
-    for (String role : scenario.machinery().services().application().rolesOf(target.service())) {
+    List<String> roles =
+        ScrapeJob.ofServices().contains(target.job())
+            ? scenario.machinery().services().application().rolesOf(target.service())
+            : List.of();
+    for (String role : roles) {
       List<Binding> further = new ArrayList<>(metrics.bindingsOf(role, scenario.model()));
       further.removeIf(each -> all.stream().anyMatch(known -> known.name().equals(each.name())));
       all.addAll(further);

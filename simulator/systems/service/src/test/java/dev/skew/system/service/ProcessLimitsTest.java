@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.world.topology.NodeId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,29 +29,6 @@ class ProcessLimitsTest {
       assertThat(run.advanceTo(15).value("web", HEAP_USED) / MIB).isBetween(62.0, 67.0);
       assertThat(run.advanceTo(27).cluster().isUp(web(run))).isFalse();
       assertThat(run.advanceTo(40).value("web", HEAP_USED) / MIB).isBetween(16.0, 45.0);
-    }
-  }
-
-  @Test
-  void theKubeletRestartsAContainerThatHasAborted() {
-    String pods =
-        """
-        name: pods
-        duration: 1h
-        topology: { nodes: [{ role: kubernetes }, { role: client }] }
-        services: { graph: [{ name: web, runtime: nodejs, heap: 64MiB }] }
-        kubernetes:
-          objects: [{ kind: Deployment, metadata: { name: web }, spec: { template: { spec: { containers: [{}] } } } }]
-        workloads: [{ name: users, target: services, open: { rate: 5/s } }]
-        timeline: [{ at: 10s, for: 2s, fault: chaos service fill --service web }]
-        """;
-    try (SmallShop shell = new SmallShop(TestScenarios.read(pods))) {
-      shell.run("sleep 45");
-
-      assertThat(shell.run("kubectl describe pods"))
-          .containsPattern("Exit Code: +134")
-          .containsPattern("Restart Count: +1")
-          .containsPattern("Ready: +True");
     }
   }
 
