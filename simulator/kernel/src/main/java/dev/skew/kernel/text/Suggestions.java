@@ -7,7 +7,7 @@ import java.util.Optional;
 public final class Suggestions {
 
   /** The number of keys in the largest section of a scenario. */
-  private static final int MAX_LISTED = 29;
+  private static final int MAX_LISTED = 33;
 
   private Suggestions() {}
 
