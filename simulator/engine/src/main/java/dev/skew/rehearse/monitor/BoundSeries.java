@@ -1,6 +1,5 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.observe.binding.Binding;
 import dev.skew.observe.binding.BoundExporter;
 import dev.skew.observe.binding.PossibleSignals;
@@ -14,6 +13,7 @@ import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.MetricSettings;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.world.meter.Durations;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;

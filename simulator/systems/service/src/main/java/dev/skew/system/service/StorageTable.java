@@ -1,11 +1,11 @@
 package dev.skew.system.service;
 
-import dev.skew.world.application.Storage;
 import dev.skew.rehearse.scenario.Field;
 import dev.skew.rehearse.scenario.Located;
 import dev.skew.rehearse.scenario.Scalars;
 import dev.skew.rehearse.scenario.Shapes;
 import dev.skew.rehearse.scenario.Values;
+import dev.skew.world.application.Storage;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
