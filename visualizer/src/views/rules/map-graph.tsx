@@ -37,7 +37,11 @@ export function MapGraph(props: {
       finding: findings[0]?.finding,
       isDashed: !hasRun,
       marks: findings.map(({ finding, count, text }, i) => (
-        <FindingMark key={finding} finding={finding} text={i === 0 ? text : `${count}`} />
+        <FindingMark
+          key={finding}
+          finding={finding}
+          text={i === 0 ? text : `${count}${finding === "conditional" ? "?" : ""}`}
+        />
       )),
     };
   });
