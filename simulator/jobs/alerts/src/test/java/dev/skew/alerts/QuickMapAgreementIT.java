@@ -61,9 +61,7 @@ class QuickMapAgreementIT {
                     files.directory().getFileName(), name, describe(found), describe(expected));
         System.out.println(text);
         disagreements.add(text);
-        if (outcome(found).equals("pages")
-            && outcome(expected).equals("gap")
-            && neverPages(name, files)) {
+        if (outcome(found).equals("pages") && isUncovered(expected, files)) {
           hiddenGaps.add(text);
         }
       }
@@ -73,6 +71,12 @@ class QuickMapAgreementIT {
             + quick.get("rules").findValuesAsText("verdict")
             + " and "
             + whole.get("rules").findValuesAsText("verdict"));
+  }
+
+  /** Whether a fault pages nobody in any seed, or under some assumed setting. */
+  private static boolean isUncovered(JsonNode fault, CaseFiles files) throws IOException {
+    return outcome(fault).equals("conditional")
+        || (outcome(fault).equals("gap") && neverPages(fault.get("name").asText(), files));
   }
 
   private static boolean neverPages(String fault, CaseFiles files) throws IOException {

@@ -53,6 +53,24 @@ public final class Maps {
         List.of());
   }
 
+  /** An outage that pages in one of two runs. */
+  public static Failure sometimesPaged() {
+    Failure paged = failure(OUTAGE, 60);
+    return new Failure(
+        paged.fault(),
+        OUTAGE,
+        600_000,
+        600_000,
+        2,
+        1,
+        paged.alerts(),
+        0,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of());
+  }
+
   public static Failure varied(Failure failure, Variation... variations) {
     return failure.with(List.of(), List.of(variations));
   }

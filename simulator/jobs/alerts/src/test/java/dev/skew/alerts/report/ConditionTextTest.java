@@ -47,6 +47,13 @@ class ConditionTextTest {
   }
 
   @Test
+  void aPageThatComesByChanceIsNotCreditedToASetting() {
+    assertThat(Maps.varied(Maps.sometimesPaged(), with(PAGED, NO_TIMEOUT)).isGap()).isTrue();
+    assertThat(Maps.varied(Maps.sometimesPaged(), with(HARMLESS, OPTIONAL)).isGap()).isFalse();
+    assertThat(Maps.varied(SILENT, with(PAGED, NO_TIMEOUT)).isGap()).isFalse();
+  }
+
+  @Test
   void aNeedlessPageSaysWhenItWouldBeNeeded() {
     Failure mild = Maps.failure(new Harm(Harm.Level.LASTING, 0.1, false), 60);
 

@@ -1,0 +1,37 @@
+package dev.skew.alerts;
+
+import dev.skew.alerts.context.OptionStyle;
+import dev.skew.runs.input.ScenarioFile;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.runs.input.BadInputException;
+import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+class AnswersTest {
+  private static final String SYSTEM =
+      """
+      name: site
+      duration: 1m
+      topology: { nodes: [{ role: service, service: web }, { role: service, service: api }] }
+      services:
+        graph: [{ name: web, endpoints: [{ name: GET /, calls: [api] }] }, { name: api }]
+      """;
+
+  @Test
+  void onlyAnEarlierVersionOfASystemMayLackTheSettingOfAnAnswer() {
+    ScenarioFile system =
+        new ScenarioFile(
+            Path.of("site.yaml"), SYSTEM, ScenarioFile.parse("site.yaml", SYSTEM, Model.DEFAULT));
+    Answers answers =
+        Answers.parse(List.of("web:api.timeout=7s", "mail.workers=2"), OptionStyle.FLAGS);
+
+    assertThat(answers.applyToEarlier(system).text())
+        .contains("timeout: 7s")
+        .doesNotContain("mail");
+    assertThatThrownBy(() -> answers.applyTo(system))
+        .isInstanceOf(BadInputException.class)
+        .hasMessageContaining("mail");
+  }
+}
