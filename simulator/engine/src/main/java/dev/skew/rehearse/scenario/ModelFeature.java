@@ -128,6 +128,9 @@ public enum ModelFeature {
   /** Coverage maps plan failures of zones, of load and of monitoring. */
   DISTRIBUTED_FAULTS(Model.V5),
 
+  /** A runbook step that opens another is done only with it, and its alternatives are not next. */
+  RUNBOOK_BRANCHES(Model.V5),
+
   /** A call over an open connection needs no name lookup. */
   OPEN_CONNECTIONS(Model.V5),
 
