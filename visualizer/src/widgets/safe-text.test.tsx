@@ -1,9 +1,21 @@
+import { MantineProvider } from "@mantine/core";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { PasteCommand, SafeText } from "./safe-text";
 
 const html = (text: string, mode?: string) =>
   renderToStaticMarkup(<SafeText text={text} mode={mode} />).replace(/^<div[^>]*>|<\/div>$/g, "");
+
+test("explains each term once, and not in code or links", () => {
+  const text = "A **quorum**, `leader`, [replica](https://example.com)\n\n- quorum and p99";
+  const result = renderToStaticMarkup(
+    <MantineProvider>
+      <SafeText text={text} explainsTerms />
+    </MantineProvider>,
+  );
+
+  expect(result.match(/\w+(?=<\/button>)/g)).toEqual(["quorum", "p99"]);
+});
 
 test("renders Markdown", () => {
   expect(html("# Disk\n- **full** `a<b`\n\n[runbook](https://example.com/a)")).toBe(

@@ -1,6 +1,13 @@
 import { lexer, type MarkedToken, type Token } from "marked";
 import { createContext, createElement, Fragment, type ReactNode, useContext, useMemo } from "react";
+import type { TermName } from "../base/glossary";
 import styles from "./safe-text.module.css";
+import { withTerms } from "./term";
+
+/** Renders a run of plain text. */
+type Prose = (text: string) => ReactNode;
+
+const PLAIN: Prose = (text) => text;
 
 /** Longer text is shown as it is, because parsing Markdown can take quadratic time. */
 const MAX_MARKUP_LENGTH = 20_000;
@@ -21,17 +28,24 @@ export const PasteCommand = createContext<((line: string) => void) | undefined>(
  * Text from a dashboard or a runbook. Markdown becomes a fixed set of elements, and HTML is reduced
  * to its text, so that a file can neither run a script nor load a resource.
  */
-export function SafeText({ text, mode = "markdown" }: { text: string; mode?: string | undefined }) {
+export function SafeText(props: {
+  text: string;
+  mode?: string | undefined;
+  /** Whether the terms of the glossary explain themselves in Markdown. */
+  explainsTerms?: boolean;
+}) {
+  const { text, mode = "markdown", explainsTerms = false } = props;
   const content = useMemo(() => {
     if (mode === "code" || text.length > MAX_MARKUP_LENGTH) {
       return <pre>{text}</pre>;
     }
+    const seen = new Set<TermName>();
     return mode === "markdown" ? (
-      render(lexer(text))
+      render(lexer(text), explainsTerms ? (part) => withTerms(part, seen) : PLAIN)
     ) : (
       <p>{mode === "html" ? withoutTags(text) : text}</p>
     );
-  }, [text, mode]);
+  }, [text, mode, explainsTerms]);
   return <div className={styles.text}>{content}</div>;
 }
 
@@ -60,25 +74,27 @@ function withoutTags(html: string): string {
   return decode(html.replace(/<(script|style)\b.*?<\/\1>|<!--.*?-->|<\/?[a-z][^<>]*>/gis, " "));
 }
 
-function render(tokens: readonly Token[] = []): ReactNode {
-  return tokens.map((token, i) => <Fragment key={i}>{element(token as MarkedToken)}</Fragment>);
+function render(tokens: readonly Token[] = [], prose = PLAIN): ReactNode {
+  return tokens.map((token, i) => (
+    <Fragment key={i}>{element(token as MarkedToken, prose)}</Fragment>
+  ));
 }
 
-function element(token: MarkedToken): ReactNode {
+function element(token: MarkedToken, prose: Prose): ReactNode {
   switch (token.type) {
     case "heading":
-      return <h4>{render(token.tokens)}</h4>;
+      return <h4>{render(token.tokens, prose)}</h4>;
     case "paragraph":
-      return <p>{render(token.tokens)}</p>;
+      return <p>{render(token.tokens, prose)}</p>;
     case "strong":
     case "em":
     case "del":
     case "blockquote":
-      return createElement(token.type, {}, render(token.tokens));
+      return createElement(token.type, {}, render(token.tokens, prose));
     case "list":
-      return createElement(token.ordered ? "ol" : "ul", {}, render(token.items));
+      return createElement(token.ordered ? "ol" : "ul", {}, render(token.items, prose));
     case "list_item":
-      return <li>{render(token.tokens)}</li>;
+      return <li>{render(token.tokens, prose)}</li>;
     case "code":
       return <CodeBlock text={token.text} language={token.lang ?? ""} />;
     case "codespan":
@@ -89,7 +105,7 @@ function element(token: MarkedToken): ReactNode {
           {render(token.tokens)}
         </a>
       ) : (
-        render(token.tokens)
+        render(token.tokens, prose)
       );
     case "table":
       return (
@@ -98,7 +114,7 @@ function element(token: MarkedToken): ReactNode {
             {[token.header, ...token.rows].map((row, i) => (
               <tr key={i}>
                 {row.map((cell, key) =>
-                  createElement(i === 0 ? "th" : "td", { key }, render(cell.tokens)),
+                  createElement(i === 0 ? "th" : "td", { key }, render(cell.tokens, prose)),
                 )}
               </tr>
             ))}
@@ -111,7 +127,7 @@ function element(token: MarkedToken): ReactNode {
     case "html":
       return withoutTags(token.text);
     case "text":
-      return token.tokens ? render(token.tokens) : decode(token.text);
+      return token.tokens ? render(token.tokens, prose) : prose(decode(token.text));
     case "image":
     case "escape":
       return token.text;
