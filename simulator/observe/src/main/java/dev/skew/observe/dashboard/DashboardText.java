@@ -1,6 +1,7 @@
 package dev.skew.observe.dashboard;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -40,6 +41,44 @@ public final class DashboardText {
    */
   public static String of(DashboardView view, String when, Styler styler) {
     return new DashboardText(styler).text(view, when);
+  }
+
+  /**
+   * The rows that exceed a threshold, for the end of the output. The worst come last, where a short
+   * terminal still shows them. Empty if there are none.
+   */
+  public static String findings(DashboardView view) {
+    List<Finding> findings =
+        view.panels().stream()
+            .flatMap(panel -> panel.rows().stream().map(row -> new Finding(panel, row)))
+            .filter(each -> isUnhealthy(each.row().severity()))
+            .sorted(Comparator.comparing(each -> each.row().severity()))
+            .toList();
+    if (findings.isEmpty()) {
+      return "";
+    }
+    List<List<String>> table = findings.stream().map(Finding::cells).toList();
+    int[] widths = widths(table);
+    StringBuilder text = new StringBuilder("\nNeeds attention (worst last)\n");
+    table.forEach(cells -> text.append("  ").append(aligned(cells, widths)).append('\n'));
+    return text.toString();
+  }
+
+  private static boolean isUnhealthy(Severity severity) {
+    return severity.compareTo(Severity.OK) > 0;
+  }
+
+  private record Finding(Panel panel, Row row) {
+
+    /** The row's name, its worst figure and its severity. */
+    List<String> cells() {
+      int worst = row.figures().stream().map(Figure::severity).toList().lastIndexOf(row.severity());
+      return List.of(
+          panel.title() + ": " + row.label(),
+          panel.columns().isEmpty() ? "" : panel.columns().get(worst),
+          text(row.figures().get(worst)),
+          row.severity().name().toLowerCase(Locale.ROOT));
+    }
   }
 
   private String text(DashboardView view, String when) {

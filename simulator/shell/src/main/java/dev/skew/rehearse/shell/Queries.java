@@ -5,6 +5,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.dashboard.DashboardText;
+import dev.skew.observe.dashboard.DashboardView;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.RuleLint;
@@ -167,12 +168,12 @@ public final class Queries {
               + Suggestions.hint(name, List.copyOf(titles.keySet())));
     }
     long nowMillis = monitoring.millisAt(site.premises().nowNanos());
+    DashboardView view =
+        new Dashboards(engine(), monitoring.builtInQueries()::adapt)
+            .view(name, monitoring.series(), nowMillis);
     String text =
-        DashboardText.of(
-            new Dashboards(engine(), monitoring.builtInQueries()::adapt)
-                .view(name, monitoring.series(), nowMillis),
-            Dates.iso(nowMillis),
-            DashboardText.Styler.NONE);
+        DashboardText.of(view, Dates.iso(nowMillis), DashboardText.Styler.NONE)
+            + DashboardText.findings(view);
     String hints =
         monitoring.dashboardWarning(name, nowMillis).map(each -> "hint: " + each + "\n").orElse("");
     return Turn.done(ShellAnswer.of(text).withHints(hints));
