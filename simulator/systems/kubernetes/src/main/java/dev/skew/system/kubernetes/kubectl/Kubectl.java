@@ -18,10 +18,11 @@ import java.util.stream.Stream;
 final class Kubectl implements Tool {
 
   private static final List<String> QUERIES =
-      List.of("get events describe top logs exec wait".split(" "));
+      List.of("get events describe explain top logs exec wait".split(" "));
   private static final List<String> ACCESS = List.of("version", "config", "auth", "api-resources");
   private static final String UNSIMULATED =
-      "create|expose|run|explain|edit|autoscale|certificate|taint|attach|port-forward|proxy|cp|debug|diff|apply|replace|kustomize|label|annotate|completion|api-versions|plugin";
+      "create|expose|run|edit|autoscale|certificate|taint|attach|port-forward|proxy|cp|debug|diff|apply|replace|kustomize|label|annotate|completion|api-versions|plugin";
+  private static final String HELP = "-h --help";
   private static final Options EXEC =
       Request.GLOBAL.values("-c --container").flags("-i --stdin", "-t --tty", "-q --quiet");
 
@@ -33,12 +34,13 @@ final class Kubectl implements Tool {
 
   @Override
   public Turn run(Call call) {
-    return Request.GLOBAL.stopAtOperand().run(call, global -> dispatch(call, global));
+    return Request.GLOBAL.flags(HELP).stopAtOperand().run(call, global -> dispatch(call, global));
   }
 
   private Turn dispatch(Call call, Arguments global) throws OptionException {
-    String command = global.operand(0);
-    if (command.matches("|help")) {
+    boolean isHelpCommand = global.operand(0).equals("help");
+    String command = global.operand(isHelpCommand ? 1 : 0);
+    if (command.matches("|-h|--help")) {
       return Turn.print(KubectlTools.USAGE);
     }
     if (command.equals("cluster-info")) {
@@ -55,9 +57,16 @@ final class Kubectl implements Tool {
               : "unknown command \"%s\" for \"kubectl\"%s"
                   .formatted(command, Suggestions.hint(command, commands(view))));
     }
+    if (isHelpCommand) {
+      return Turn.print(HelpPage.of(command, global.operand(2)).text());
+    }
     Options.Handler handler =
-        args -> KubectlException.guard(() -> run(command, new Request(session, view, call, args)));
-    return options(view, command).run(call, handler);
+        args ->
+            args.has("--help")
+                ? Turn.print(HelpPage.of(command, args.operand(1)).text())
+                : KubectlException.guard(
+                    () -> run(command, new Request(session, view, call, args)));
+    return options(view, command).flags(HELP).run(call, handler);
   }
 
   static View view(ToolSpec.Session session) {
@@ -84,6 +93,7 @@ final class Kubectl implements Tool {
     return switch (command) {
       case "get", "events" -> Get.OPTIONS;
       case "top" -> Top.OPTIONS;
+      case "explain" -> Explain.OPTIONS;
       case "logs" -> Logs.OPTIONS;
       case "exec" -> EXEC;
       case "wait" -> Wait.OPTIONS;
@@ -106,6 +116,7 @@ final class Kubectl implements Tool {
       case "get" -> new Get(request).get(words);
       case "config" -> Access.config(request, words);
       case "auth" -> Access.auth(words);
+      case "explain" -> Explain.run(request, words);
       case "api-resources" -> Access.resources(view);
       case "events" -> new Get(request).events();
       case "describe" -> new Describe(request).run(words);

@@ -26,7 +26,7 @@ public final class KubectlTools implements Toolbox, WorkloadOverview {
       On a cluster of nodes named kubernetes-N (its manifests are in ~/manifests):
       kubectl get all|jobs|cronjobs|hpa|pdb|quota|cm|secrets|ns [-n NAMESPACE] [-A]
       kubectl logs deployment/NAME|job/NAME [-c CONTAINER]
-      kubectl exec POD -- env|printenv|df|hostname|cat /etc/resolv.conf
+      kubectl exec POD -- env|printenv|date|df|hostname|cat /etc/resolv.conf
       kubectl exec POD -- curl|wget|nc|nslookup|dig|host|getent ARGUMENTS    also in sh -c 'SCRIPT'
       kubectl run NAME --rm -it --image=busybox -- COMMAND    the same network tools
       kubectl debug POD -it --image=busybox -- COMMAND
@@ -67,6 +67,10 @@ public final class KubectlTools implements Toolbox, WorkloadOverview {
           FREEZE_WRITES[_TARGET]=all|non-critical|off    on api-server
       kubectl scale deployment api-server --replicas=0     freeze client writes
       kubectl patch deployment api-server -p '{"spec":{"replicas":0}}'
+
+      To learn more:
+      kubectl COMMAND --help                  its purpose and examples
+      kubectl explain TYPE[.FIELD]            what an object or a field means
       """;
 
   @Override

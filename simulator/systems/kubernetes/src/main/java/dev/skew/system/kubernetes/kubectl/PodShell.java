@@ -2,6 +2,7 @@ package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.kernel.text.YamlNodes;
 import dev.skew.rehearse.shell.Arguments;
+import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Columns;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.OptionException;
@@ -35,6 +36,11 @@ record PodShell(KubernetesCluster cluster, Pod pod, Kubelet kubelet, ContainerPr
   private static final Options DF =
       Options.gnu("df").flags("-h --human-readable", "-i --inodes", "-k", "-P --portability");
 
+  private static final Options DATE =
+      Options.gnu("date")
+          .flags("-u --utc --universal", "-R --rfc-email")
+          .values("-d --date", "-s --set", "--rfc-3339")
+          .optionalValues("-I --iso-8601");
   private static final String CGROUP = "/sys/fs/cgroup/";
   private static final String CGROUP_FILES = "cpu.stat, cpu.max, memory.current and memory.max";
 
@@ -43,7 +49,7 @@ record PodShell(KubernetesCluster cluster, Pod pod, Kubelet kubelet, ContainerPr
       "h?top|ps|free|vmstat|iostat|ss|netstat|lsof|ip|ifconfig|ping|traceroute|telnet|tcpdump|strace";
 
   private static final String HINT =
-      "a container runs only env, printenv, df, hostname, %s; cat also reads %s in %s; filter their output outside the pod, and use kubectl logs, top or delete pod"
+      "a container runs only env, printenv, date, df, hostname, %s; cat also reads %s in %s; filter their output outside the pod, and use kubectl logs, top or delete pod"
           .formatted(PodNetwork.TOOLS, CGROUP_FILES, CGROUP);
 
   /** The kubelet that can start a program in a pod. */
@@ -83,7 +89,7 @@ record PodShell(KubernetesCluster cluster, Pod pod, Kubelet kubelet, ContainerPr
     return command.size() == 3
             && command.get(0).matches("(.*/)?(ba)?sh")
             && command.get(1).equals("-c")
-            && command.get(2).matches("(env|printenv|hostname|df|cat)\\b[\\w ./-]*")
+            && command.get(2).matches("(env|printenv|hostname|date|df|cat)\\b[\\w ./-]*")
         ? List.of(command.get(2).strip().split(" +"))
         : command;
   }
@@ -97,6 +103,9 @@ record PodShell(KubernetesCluster cluster, Pod pod, Kubelet kubelet, ContainerPr
     }
     if (program.equals("hostname") && words.isEmpty()) {
       return Turn.print(pod.name());
+    }
+    if (program.equals("date")) {
+      return DATE.run(request.call().withWords(words), args -> date(request, words, args));
     }
     if (program.equals("df")) {
       return DF.run(request.call().withWords(words), this::df);
@@ -124,6 +133,16 @@ record PodShell(KubernetesCluster cluster, Pod pod, Kubelet kubelet, ContainerPr
     return PodNetwork.of(request, pod, kubelet)
         .start(command, variables())
         .orElseThrow(() -> unsupported(command));
+  }
+
+  /** A container reads the clock of its node, and lacks the privilege to set it. */
+  private Turn date(Request request, List<String> words, Arguments args) throws OptionException {
+    if (args.has("--set")) {
+      throw args.error("cannot set date: Operation not permitted");
+    }
+    List<String> command = Stream.concat(Stream.of("date"), words.stream()).toList();
+    Call call = request.call();
+    return request.session().run(call, kubelet.machine().id(), command, call.stdin());
   }
 
   private static KubectlException unsupported(List<String> command) {

@@ -38,6 +38,11 @@ record Discovery(ObjectView view) {
           StatusReason.NotFound,
           "Skew does not simulate the health of the control plane, which always answers; use kubectl get nodes");
     }
+    for (ApiVersion api : resources().keySet()) {
+      if (path.equals("openapi/v3/" + api.root())) {
+        return Formats.json(200, OpenApi.version3(view, api));
+      }
+    }
     Object document = documents().get(path);
     if (document == null) {
       throw StatusException.unknownPath("/" + path);
@@ -70,7 +75,7 @@ record Discovery(ObjectView view) {
     for (Map.Entry<ApiVersion, List<Document>> entry : resources().entrySet()) {
       ApiVersion api = entry.getKey();
       byPath.put(api.root(), resourceList(api, entry.getValue()));
-      byPath.put("openapi/v3/" + api.root(), OpenApi.version3(view, api));
+
       openApiIndex.put(api.root(), map("serverRelativeURL", "/openapi/v3/" + api.root()));
       if (!api.isCore()) {
         groups.add(group(api));

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import dev.skew.kernel.text.InvalidDataException;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlData;
+import dev.skew.system.kubernetes.api.ProtobufTypes;
 import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.system.kubernetes.rest.WriteOptions.Operation;
 import dev.skew.system.kubernetes.rest.WriteOptions.Validation;

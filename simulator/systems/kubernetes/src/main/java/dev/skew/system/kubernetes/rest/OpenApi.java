@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** OpenAPI documents without schemas, which make kubectl leave validation to the server. */
+/** OpenAPI documents, which describe the kinds and make kubectl leave validation to the server. */
 final class OpenApi {
 
   private static final String PROTOBUF =
@@ -26,29 +26,34 @@ final class OpenApi {
   }
 
   /**
-   * The document of one API version. Without schemas, kubectl computes patches from its built-in
-   * types.
+   * The document of one API version. It offers no strategic merge patch, so kubectl computes
+   * patches from its built-in types.
    */
   static Map<String, Object> version3(ObjectView view, ApiVersion api) {
     Map<String, Object> paths = new TreeMap<>();
+    OpenApiSchemas schemas = new OpenApiSchemas();
     for (Kind kind : view.kinds()) {
       if (ApiVersion.parse(kind.apiVersion()).equals(api)) {
+        Object type =
+            Trees.map("group", api.group(), "version", api.version(), "kind", kind.title());
+        schemas.add(kind, type);
         String scope = kind.isNamespaced() ? "/namespaces/{namespace}/" : "/";
         paths.put(
             "/" + api.root() + scope + kind.plural() + "/{name}",
-            Map.of("patch", patchOperation(kind, api)));
+            Map.of("patch", patchOperation(type)));
       }
     }
     return new Document()
         .put("openapi", "3.0.0")
         .put("info", Trees.map("title", "Kubernetes", "version", view.version()))
         .put("paths", paths)
+        .put("components", Map.of("schemas", schemas.toMap()))
         .toMap();
   }
 
   /** The parameter {@code fieldValidation} tells kubectl that the server validates fields. */
-  private static Map<String, Object> patchOperation(Kind kind, ApiVersion api) {
-    Object type = Trees.map("group", api.group(), "version", api.version(), "kind", kind.title());
+  private static Map<String, Object> patchOperation(Object type) {
+
     Object anyObject = Map.of("schema", Map.of("type", "object"));
     return new Document()
         .put("x-kubernetes-group-version-kind", type)

@@ -10,6 +10,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.skew.kernel.text.YamlData;
 import dev.skew.rehearse.shell.RemoteApi.Request;
+import dev.skew.system.kubernetes.api.ProtobufTypes;
 import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.api.Trees;
 import io.kubernetes.client.proto.Runtime.Unknown;
@@ -81,7 +82,7 @@ final class RequestBody {
     String apiVersion = String.valueOf(Trees.get(field(envelope, "typeMeta"), "apiVersion"));
     String kind = String.valueOf(Trees.get(field(envelope, "typeMeta"), "kind"));
     ByteString raw = (ByteString) envelope.getField(wrapper.findFieldByName("raw"));
-    Descriptor type = ProtobufTypes.of(apiVersion, kind);
+    Descriptor type = typeOf(apiVersion, kind);
     Map<String, Object> tree = Trees.copy(tree(DynamicMessage.parseFrom(type, raw)));
     tree.putAll(map("apiVersion", apiVersion, "kind", kind));
     return tree;
@@ -135,5 +136,14 @@ final class RequestBody {
     entries.forEach(
         each -> map.put(field((Message) each, "key").toString(), field((Message) each, "value")));
     return map;
+  }
+
+  static Descriptor typeOf(String apiVersion, String kind) {
+    return ProtobufTypes.find(apiVersion, kind)
+        .orElseThrow(
+            () ->
+                StatusException.of(
+                    StatusReason.UnsupportedMediaType,
+                    "the kind %s of %s is not simulated".formatted(kind, apiVersion)));
   }
 }

@@ -151,7 +151,7 @@ final class Writes {
     if (!kind.title().equals(object.get("kind"))) {
       throw otherObject();
     }
-    Object known = fields.check(ProtobufTypes.of(kind.apiVersion(), kind.title()), object, live);
+    Object known = fields.check(RequestBody.typeOf(kind.apiVersion(), kind.title()), object, live);
     Manifest.requireSimulated(kind, known);
     return known;
   }
@@ -247,7 +247,7 @@ final class Writes {
     Object scale = Scales.of(live);
     Object desired =
         fields.check(
-            ProtobufTypes.of("autoscaling/v1", "Scale"),
+            RequestBody.typeOf("autoscaling/v1", "Scale"),
             options.operation().isPatch() ? patched(scale, body) : body,
             scale);
     requireUnchanged(live, Trees.get(desired, "metadata"));
@@ -260,7 +260,7 @@ final class Writes {
   }
 
   private Answer evict(Object body) {
-    Object eviction = fields.check(ProtobufTypes.of("policy/v1", "Eviction"), body, null);
+    Object eviction = fields.check(RequestBody.typeOf("policy/v1", "Eviction"), body, null);
     DeleteOptions deletion =
         new DeleteOptions(Trees.copy(Trees.get(eviction, "deleteOptions")), request);
     checkDelete(cache.get(target), deletion);

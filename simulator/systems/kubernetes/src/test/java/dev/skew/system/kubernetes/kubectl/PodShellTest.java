@@ -5,6 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class PodShellTest extends ClusterShell {
+
+  @Test
+  void aContainerReadsTheClockOfItsNodeAndCannotSetIt() {
+    run("ssh " + field("pod/queue-0", ".spec.nodeName") + " sudo date -s @1900000000");
+
+    assertThat(run("kubectl exec queue-0 -c proxy -- date +%Y")).isEqualTo("2030\n");
+    assertThat(fail("kubectl exec queue-0 -- date -us tomorrow")).contains("not permitted");
+  }
+
   private static final String EXEC = "kubectl exec deploy/web -- ";
   private static final String CAT = EXEC + "cat /sys/fs/cgroup/";
 
