@@ -1746,13 +1746,14 @@ paths:
       security: [{ server: [] }, { trainee: [] }]
       responses:
         "200":
-          description: The levels that have drills, in course order.
+          description: The lessons, and the levels that have drills, in course order.
           content:
             application/json:
               schema:
                 type: object
-                required: [title, levels]
+                required: [title, lessons, levels]
                 properties:
+                  lessons: { type: array, items: { $ref: "#/components/schemas/Lesson" } }
                   name: { type: string, description: Absent for the built-in course. }
                   title: { type: string }
                   levels:
@@ -1811,12 +1812,99 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "409": { $ref: "#/components/responses/Conflict" }
 
+  /api/course/lessons:
+    post:
+      tags: [Drills]
+      operationId: startLesson
+      summary: Start or continue a lesson
+      description: |
+        Returns a paused sandbox in which the trainee has the trainer's role, without a sandbox token. Shell commands that
+        wait move its clock. A trainee returns to their unfinished sandbox of this lesson; any other lesson sandbox of theirs is deleted.
+      security: [{ server: [] }, { trainee: [] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [lesson]
+              properties:
+                lesson: { type: string }
+                trainee: { type: string, description: "Whose progress to use. Defaults to the calling person; without one, the result is not recorded." }
+            examples:
+              election: { summary: The lesson on elections, value: { lesson: election, trainee: runbook-bot } }
+      responses:
+        "200":
+          description: The sandbox of the lesson.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id]
+                properties:
+                  id: { $ref: "#/components/schemas/Id" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "409": { $ref: "#/components/responses/Conflict" }
+
+  /api/sandboxes/{id}/lesson:
+    parameters: [{ $ref: "#/components/parameters/id" }]
+    get:
+      tags: [Drills]
+      operationId: getLessonStep
+      summary: Get the current step of a lesson
+      security: [{ trainer: [] }]
+      responses:
+        "200":
+          description: The step, checked against the present state of the sandbox.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/LessonStatus" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+    post:
+      tags: [Drills]
+      operationId: moveInLesson
+      summary: Answer, continue or go back in a lesson
+      description: |
+        `next` on the last step finishes the lesson. `back` rewinds the sandbox to the start of a step, pauses it, and
+        discards its shell sessions and silences. A wrong answer or an early `next` changes nothing, and gets `feedback`.
+      security: [{ trainer: [] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [action, step]
+              properties:
+                action: { type: string, enum: [answer, next, back] }
+                step: { type: integer, description: "The current step or, for `back`, the one to return to." }
+                answer: { type: string, maxLength: 4000, description: "A text, or the letter of a choice." }
+            examples:
+              answer: { summary: Answer the first step, value: { action: answer, step: 1, answer: etcd-0 } }
+      responses:
+        "200":
+          description: The step after the move.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/LessonStatus" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
+
   /api/course/trainees:
     get:
       tags: [Drills]
       operationId: listTrainees
       summary: List trainees
-      description: Everyone who has finished a course drill, sorted by name. A trainee gets only their own entry.
+      description: Everyone who has finished a lesson or a course drill, sorted by name. A trainee gets only their own entry.
       security: [{ server: [] }, { trainee: [] }]
       responses:
         "200":
@@ -6608,10 +6696,55 @@ components:
         at: { $ref: "#/components/schemas/Seconds" }
         who: { type: string }
         line: { type: string }
+    Lesson:
+      type: object
+      required: [name, title, summary]
+      properties:
+        name: { type: string }
+        title: { type: string }
+        summary: { type: string }
+        drill: { type: string, description: The drill that practices it. }
+    LessonStatus:
+      type: object
+      required: [lesson, steps, step, stage, page, feedback, rewinds]
+      properties:
+        lesson: { $ref: "#/components/schemas/Lesson" }
+        steps: { type: array, items: { type: string }, description: The titles of all steps. }
+        step: { type: integer, description: "The current one, from 1." }
+        stage: { type: string, enum: [act, wait, answer, passed, finished, stuck], description: What the step needs next. }
+        feedback: { type: string, description: Why a move was refused or the step is stuck; otherwise empty. }
+        rewinds: { type: integer, description: How often the learner has gone back. }
+        page:
+          type: object
+          description: The texts of the step in Markdown. A part that it lacks, or does not show yet, is empty.
+          required: [text, view, run, explain, ask, choices, conclusion]
+          properties:
+            text: { type: string }
+            view: { type: string }
+            run: { type: string }
+            explain: { type: string }
+            ask: { type: string }
+            conclusion: { type: string }
+            choices:
+              type: array
+              items:
+                type: object
+                required: [letter, text]
+                properties:
+                  letter: { type: string }
+                  text: { type: string }
+    FinishedLesson:
+      type: object
+      required: [trainee, lesson]
+      properties:
+        trainee: { type: string }
+        course: { type: string, description: Absent for the built-in course. }
+        lesson: { type: string }
     TraineeProgress:
       type: object
-      required: [trainee, passed, next, results]
+      required: [trainee, passed, next, results, lessons]
       properties:
+        lessons: { type: array, items: { $ref: "#/components/schemas/FinishedLesson" } }
         trainee: { type: string }
         passed: { type: integer, description: Number of drills with a medal. }
         next: { type: string, description: The first drill without a medal or else the one with the weakest result. }
@@ -6672,6 +6805,7 @@ components:
         name: { type: string }
         account: { $ref: "#/components/schemas/Person" }
         attempts: { type: array, items: { $ref: "#/components/schemas/Attempt" } }
+        lessons: { type: array, items: { $ref: "#/components/schemas/FinishedLesson" } }
         sandboxes:
           type: object
           description: The records of the person by sandbox ID, such as `actions` and the `score` of their own drills.
@@ -6736,6 +6870,7 @@ components:
         model: { type: integer, description: Version of the simulation model. }
         drill: { type: boolean }
         application: { type: boolean, description: "Whether the services have endpoints, kinds or runtimes." }
+        lesson: { type: string, description: "The name of the lesson, if the sandbox is one." }
         restricted: { type: boolean, description: Whether the dashboards of consistency and clocks are withheld from the caller until the drill ends. }
         historySeconds: { type: number, description: How far the metrics reach back before the start of the run. }
         limit: { type: string, description: The memory limit that caused the server to pause the sandbox. }

@@ -20,7 +20,7 @@ public sealed interface Condition {
   record Performed(String action) implements Condition {
 
     /** Whether an audit log line, which may have more flags, matches the action. */
-    boolean matches(String line) {
+    public boolean matches(String line) {
       String[] parts = action.split(" (?=--)");
       String padded = line + " ";
       return padded.startsWith(parts[0] + " ")

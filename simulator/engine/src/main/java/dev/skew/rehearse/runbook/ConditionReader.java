@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the {@code done} conditions of a step. */
-final class ConditionReader {
+public final class ConditionReader {
 
   private final PromqlEngine promql = new PromqlEngine(PromqlOptions.of(Mode.V3));
 
@@ -42,7 +42,7 @@ final class ConditionReader {
     return switch (kind) {
       case "did" -> performed(value, text);
       case "typed" -> new Condition.Typed(text);
-      case "promql" -> promql(value);
+      case "promql" -> Optional.ofNullable(query(value)).map(Condition.Promql::new).orElse(null);
       case "sql" -> new Condition.Sql(text);
       default -> new Condition.Resolved(text);
     };
@@ -98,13 +98,16 @@ final class ConditionReader {
     }
   }
 
-  private @Nullable Condition promql(YamlValue value) {
+  /**
+   * A query that must return an instant vector; null if it has a syntax error, which is reported.
+   */
+  public @Nullable Expr query(YamlValue value) {
     try {
       Expr expression = promql.parse(value.text());
       if (PromqlEngine.typeOf(expression) != ValueType.VECTOR) {
         value.reject("must return an instant vector, like an alert expression");
       }
-      return new Condition.Promql(expression);
+      return expression;
     } catch (PromqlParseException e) {
       value.reject(e.offset(), "is not valid PromQL: " + e.reason());
       return null;

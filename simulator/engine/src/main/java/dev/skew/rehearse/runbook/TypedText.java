@@ -9,7 +9,8 @@ import java.util.Locale;
  */
 public record TypedText(String text, long atNanos) {
 
-  static String normalize(String line) {
+  /** The form in which typed texts are compared. */
+  public static String normalize(String line) {
     return line.strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
   }
 }

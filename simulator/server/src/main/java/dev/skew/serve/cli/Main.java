@@ -27,6 +27,7 @@ import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.drill.ConnectCommand;
 import dev.skew.serve.cli.drill.DrillCommand;
+import dev.skew.serve.cli.drill.LearnCommand;
 import dev.skew.serve.cli.drill.McpCommand;
 import dev.skew.serve.cli.drill.ScoreCommand;
 import dev.skew.serve.cli.drill.ShellCommand;
@@ -104,6 +105,7 @@ public final class Main {
     commands.put("check", CheckCommand::new);
     commands.put("replay", ReplayCommand::new);
     commands.put("fork", ForkCommand::new);
+    commands.put("learn", LearnCommand::new);
     commands.put("train", TrainCommand::new);
     commands.put("connect", ConnectCommand::new);
     commands.put("drill", DrillCommand::new);

@@ -34,7 +34,8 @@ final class SkewCommand implements Runnable {
       List.of(
           new Job("Describe your system", List.of("init", "check", "list", "show")),
           new Job("Validate alerts", List.of("audit", "tune", "backtest", "search", "test-rules")),
-          new Job("Train on-call engineers", List.of("train", "connect", "drill", "shell")),
+          new Job(
+              "Train on-call engineers", List.of("learn", "train", "connect", "drill", "shell")),
           new Job("Score scripts and agents", List.of("score", "mcp")),
           new Job("Replay incidents and run scenarios", List.of("import", "run", "replay", "fork")),
           new Job("Inspect a run", List.of("query", "sql", "dashboard")),

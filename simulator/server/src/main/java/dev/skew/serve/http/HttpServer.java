@@ -37,6 +37,7 @@ import dev.skew.serve.http.sandbox.DrillPacer;
 import dev.skew.serve.http.sandbox.FinalScores;
 import dev.skew.serve.http.sandbox.ForkEndpoints;
 import dev.skew.serve.http.sandbox.HistoryEndpoints;
+import dev.skew.serve.http.sandbox.LessonEndpoints;
 import dev.skew.serve.http.sandbox.RunArchiver;
 import dev.skew.serve.http.sandbox.RunbookEndpoints;
 import dev.skew.serve.http.sandbox.SandboxEndpoints;
@@ -142,6 +143,7 @@ public final class HttpServer {
                 new SandboxEndpoints(sandboxes, archiver, scenarios, factory, rate()).all(pacer),
                 new ApplicableFaultEndpoints(sandboxes, blocking).all(),
                 new CourseEndpoints(archiver, factory, course).all(),
+                new LessonEndpoints(archiver, factory, course).all(),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
                 new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all(),
                 new AuditEndpoints(settings.historySources(), blocking).all(),

@@ -9,6 +9,7 @@ import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.serve.team.Team;
 import dev.skew.training.progress.Attempt;
+import dev.skew.training.progress.Progress;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,8 @@ public record PersonalData(
   public CompletionStage<JsonObject.Fields> export(String name) {
     CompletableFuture<Optional<Person>> account = people.get(name).toCompletableFuture();
     CompletableFuture<List<Attempt>> attempts = team.attempts(name).toCompletableFuture();
-    return CompletableFuture.allOf(account, attempts)
+    CompletableFuture<Progress> progress = team.progress(name).toCompletableFuture();
+    return CompletableFuture.allOf(account, attempts, progress)
         .thenCompose(read -> inEachSandbox(entry -> records(entry.id(), name)))
         .thenApply(
             records ->
@@ -51,6 +53,8 @@ public record PersonalData(
                   json.put("name", name);
                   account.join().ifPresent(person -> person.writeTo(json.putObject("account")));
                   json.putObjects("attempts", attempts.join(), (out, each) -> each.writeTo(out));
+                  json.putObjects(
+                      "lessons", progress.join().lessons(), (out, each) -> each.writeTo(out));
                   JsonObject byId = json.putObject("sandboxes");
                   records.stream()
                       .filter(each -> !each.getValue().isEmpty())
@@ -94,7 +98,9 @@ public record PersonalData(
         .thenCompose(
             summary -> {
               SelfPacedSettings training = summary.training();
-              if (entry.isOwnedBy(name) || (training != null && training.trainee().equals(name))) {
+              if (entry.isOwnedBy(name)
+                  || summary.isLessonOf(name)
+                  || (training != null && training.trainee().equals(name))) {
                 return delete(entry.id(), summary, name).thenApply(id -> Change.DELETED);
               }
               return sandboxes

@@ -11,6 +11,7 @@ import dev.skew.serve.sandbox.SandboxProtocol.RecordLine;
 import dev.skew.serve.sandbox.SandboxProtocol.SaveShell;
 import dev.skew.serve.sandbox.SandboxProtocol.Silence;
 import dev.skew.serve.sandbox.SandboxProtocol.TickStep;
+import dev.skew.training.lesson.LessonState;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.pattern.StatusReply;
@@ -62,6 +63,29 @@ record ActivityRecorder(RunLoader loader, SandboxEffects effects, ActorSystem<?>
             .reduce(entry.atNanos(), Math::max);
     ClaimOrHint inOrder = new ClaimOrHint(entry.who(), atNanos, entry.claim());
     return store(state, new SandboxEvent.Said(inOrder), request.replyTo());
+  }
+
+  /** After a rewind, the next request replays the run from the commands that remain. */
+  Effect<SandboxEvent, SandboxState> onChangeLesson(
+      SandboxState state, SandboxProtocol.ChangeLesson request) {
+    if (state.plan() == null) {
+      return effects.rejectAsFailedOrUnknown(request.replyTo());
+    }
+    LessonState stored = state.handling().lesson();
+    if (stored != null && !stored.equals(request.before())) {
+      return effects.reject(
+          request.replyTo(), Kind.CONFLICT, "another request has changed the lesson; try again");
+    }
+    if (!request.after().rewindsFrom(request.before())) {
+      return store(
+          state,
+          new SandboxEvent.LessonChanged(request.atNanos(), request.after()),
+          request.replyTo());
+    }
+    return effects
+        .store(new SandboxEvent.LessonRewound(request.after()), request.replyTo())
+        .thenRun(loader::unload)
+        .thenReply(request.replyTo(), rewound -> StatusReply.success(rewound.handling()));
   }
 
   private Effect<SandboxEvent, SandboxState> store(

@@ -54,7 +54,9 @@ record PersonalRecords(String name, SandboxState state) {
 
   private boolean belongsToPerson(SandboxDefinition plan) {
     SelfPacedSettings training = plan.training();
-    return plan.owner().equals(name) || (training != null && training.trainee().equals(name));
+    return plan.owner().equals(name)
+        || plan.isLessonOf(name)
+        || (training != null && training.trainee().equals(name));
   }
 
   /** In a self-paced drill, an on-call session without a person is that of the trainee. */
@@ -128,7 +130,8 @@ record PersonalRecords(String name, SandboxState state) {
         activity.shells().without(this::owns),
         activity.remarks().stream()
             .map(it -> new Remark(it.kind(), hide(it.who()), it.atNanos(), it.text(), it.refusal()))
-            .toList());
+            .toList(),
+        activity.lesson());
   }
 
   private StoredSilence anonymized(StoredSilence it) {

@@ -9,12 +9,14 @@ import dev.skew.rehearse.drill.DrillSyntaxException;
 import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.runbook.Tick;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.training.lesson.LessonState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored activity of a sandbox's responders.
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
  * @param lines the command lines of a drill; snapshots of the first release have none
  * @param shells absent from snapshots before journal version 4
  * @param remarks absent from snapshots before journal version 5
+ * @param lesson null unless a learner has made progress in a lesson
  */
 public record ResponderActivity(
     List<StoredSilence> silences,
@@ -34,7 +37,8 @@ public record ResponderActivity(
     List<Tick> ticks,
     List<Line> lines,
     StoredShells shells,
-    List<Remark> remarks) {
+    List<Remark> remarks,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LessonState lesson) {
 
   /** With {@link #MAX_LINE_LENGTH}, keeps the lines well below a megabyte. */
   private static final int MAX_LINES = 500;
@@ -43,7 +47,7 @@ public record ResponderActivity(
 
   static final ResponderActivity NONE =
       new ResponderActivity(
-          List.of(), Map.of(), List.of(), List.of(), List.of(), StoredShells.NONE, List.of());
+          List.of(), Map.of(), List.of(), List.of(), List.of(), StoredShells.NONE, List.of(), null);
 
   public ResponderActivity {
     silences = List.copyOf(silences);
@@ -157,7 +161,7 @@ public record ResponderActivity(
     if (!all.contains(silence)) {
       all.add(silence);
     }
-    return new ResponderActivity(all, acknowledged, sayings, ticks, lines, shells, remarks);
+    return new ResponderActivity(all, acknowledged, sayings, ticks, lines, shells, remarks, lesson);
   }
 
   ResponderActivity withSilenceEnded(String id, long atNanos) {
@@ -181,37 +185,44 @@ public record ResponderActivity(
         ticks,
         lines,
         shells,
-        remarks);
+        remarks,
+        lesson);
   }
 
   ResponderActivity with(String fingerprint, Acknowledgement acknowledgement) {
     Map<String, Acknowledgement> all = new TreeMap<>(acknowledged);
     all.putIfAbsent(fingerprint, acknowledgement);
-    return new ResponderActivity(silences, all, sayings, ticks, lines, shells, remarks);
+    return new ResponderActivity(silences, all, sayings, ticks, lines, shells, remarks, lesson);
   }
 
   ResponderActivity with(ClaimOrHint entry) {
     return new ResponderActivity(
-        silences, acknowledged, append(sayings, entry), ticks, lines, shells, remarks);
+        silences, acknowledged, append(sayings, entry), ticks, lines, shells, remarks, lesson);
   }
 
   ResponderActivity with(Remark remark) {
     return new ResponderActivity(
-        silences, acknowledged, sayings, ticks, lines, shells, append(remarks, remark));
+        silences, acknowledged, sayings, ticks, lines, shells, append(remarks, remark), lesson);
   }
 
   ResponderActivity with(Tick tick) {
     return new ResponderActivity(
-        silences, acknowledged, sayings, append(ticks, tick), lines, shells, remarks);
+        silences, acknowledged, sayings, append(ticks, tick), lines, shells, remarks, lesson);
   }
 
   ResponderActivity with(Line line) {
     return new ResponderActivity(
-        silences, acknowledged, sayings, ticks, append(lines, line), shells, remarks);
+        silences, acknowledged, sayings, ticks, append(lines, line), shells, remarks, lesson);
   }
 
   ResponderActivity with(StoredShells changed) {
-    return new ResponderActivity(silences, acknowledged, sayings, ticks, lines, changed, remarks);
+    return new ResponderActivity(
+        silences, acknowledged, sayings, ticks, lines, changed, remarks, lesson);
+  }
+
+  ResponderActivity with(LessonState changed) {
+    return new ResponderActivity(
+        silences, acknowledged, sayings, ticks, lines, shells, remarks, changed);
   }
 
   private static <T> List<T> append(List<T> list, T last) {

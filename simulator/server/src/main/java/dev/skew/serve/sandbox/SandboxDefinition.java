@@ -1,5 +1,6 @@
 package dev.skew.serve.sandbox;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.skew.rehearse.scenario.BuiltInQueries;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param monitoring the files given at its creation
  * @param training null unless it is a self-paced drill
  * @param owner the person who created it; empty if there was none
+ * @param lesson null unless it is a lesson
  */
 public record SandboxDefinition(
     String scenarioFile,
@@ -38,7 +40,8 @@ public record SandboxDefinition(
     List<RuleText> builtInRules,
     MonitoringFiles monitoring,
     @Nullable SelfPacedSettings training,
-    String owner)
+    String owner,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LessonSettings lesson)
     implements PeerMessage {
 
   /**
@@ -63,6 +66,11 @@ public record SandboxDefinition(
         && training != null
         && !training.drill().isEmpty()
         && (training.trainee().isEmpty() || training.trainee().equals(owner));
+  }
+
+  /** Whether it is a lesson that this person takes. */
+  public boolean isLessonOf(String person) {
+    return lesson != null && lesson.isOf(person);
   }
 
   /** A rule file. Its name appears in the Prometheus API. */

@@ -159,6 +159,7 @@ public final class SandboxEntity
         .onCommand(AddRemark.class, activity::onAddRemark)
         .onCommand(AddClaimOrHint.class, activity::onAddClaimOrHint)
         .onCommand(TickStep.class, activity::onTickStep)
+        .onCommand(SandboxProtocol.ChangeLesson.class, activity::onChangeLesson)
         .onCommand(Finish.class, activity::onFinish)
         .onCommand(ForgetPerson.class, activity::onForgetPerson)
         .build();

@@ -6,6 +6,7 @@ import dev.skew.rehearse.runbook.TypedText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.journal.Stored;
+import dev.skew.training.lesson.LessonState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,16 @@ sealed interface SandboxEvent extends Stored {
    */
   record ShellChanged(long atNanos, StoredShells.@Nullable Change change, List<TypedText> typed)
       implements SandboxEvent {}
+
+  /**
+   * A learner made progress in a lesson.
+   *
+   * @param atNanos a recovery runs at least to this time, so that no step starts in the future
+   */
+  record LessonChanged(long atNanos, LessonState state) implements SandboxEvent {}
+
+  /** A learner went back, which discards everything since the start of that step. */
+  record LessonRewound(LessonState state) implements SandboxEvent {}
 
   /** The whole state was stored again, without the data of a person. */
   record Replaced(SandboxState state) implements SandboxEvent {}

@@ -2,6 +2,7 @@ package dev.skew.serve.sandbox;
 
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.SandboxProtocol.Summary;
+import dev.skew.training.lesson.LessonState;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.pekko.pattern.StatusReply;
@@ -41,7 +42,19 @@ record SandboxLookups(String server, SandboxStatus status, Supplier<List<String>
         failure == null ? "" : String.valueOf(failure.getMessage()),
         state.score() != null,
         plan == null ? 0 : plan.seed(),
-        plan == null ? null : plan.training());
+        plan == null ? null : plan.training(),
+        plan == null ? null : summary(plan.lesson(), state.handling().lesson()));
+  }
+
+  private static SandboxProtocol.@Nullable LessonSummary summary(
+      @Nullable LessonSettings lesson, @Nullable LessonState progress) {
+    return lesson == null
+        ? null
+        : new SandboxProtocol.LessonSummary(
+            lesson.course(),
+            lesson.name(),
+            lesson.trainee(),
+            progress != null && progress.isFinished());
   }
 
   private Description description(SandboxDefinition plan, SandboxState state) {

@@ -5,6 +5,7 @@ import dev.skew.rehearse.runbook.Tick;
 import dev.skew.rehearse.runbook.TypedText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.training.lesson.LessonState;
 import dev.skew.training.progress.Attempt;
 import java.util.List;
 import java.util.Optional;
@@ -143,6 +144,18 @@ public final class SandboxProtocol {
   public record TickStep(Tick tick, ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
+  /**
+   * Stores a learner's new place in a lesson, and rewinds the run if the learner went back.
+   *
+   * @param before the state from which it was derived; it is rejected if that is out of date
+   */
+  public record ChangeLesson(
+      LessonState before,
+      LessonState after,
+      long atNanos,
+      ActorRef<StatusReply<ResponderActivity>> replyTo)
+      implements Command {}
+
   public record Delete(ActorRef<StatusReply<String>> replyTo) implements RemoteCommand {}
 
   public record Inspect(ActorRef<StatusReply<Summary>> replyTo)
@@ -155,8 +168,17 @@ public final class SandboxProtocol {
    * @param training null unless it is a self-paced drill
    */
   public record Summary(
-      String problem, boolean isScored, long seed, @Nullable SelfPacedSettings training)
+      String problem,
+      boolean isScored,
+      long seed,
+      @Nullable SelfPacedSettings training,
+      @Nullable LessonSummary lesson)
       implements PeerMessage {
+
+    /** Whether it is a lesson that this person takes. */
+    public boolean isLessonOf(String person) {
+      return lesson != null && !person.isEmpty() && lesson.trainee().equals(person);
+    }
 
     /** The result of giving up. Empty if it has a score, or counts toward nobody's progress. */
     public Optional<Attempt> abandonment(String id) {
@@ -165,6 +187,9 @@ public final class SandboxProtocol {
           .map(it -> Attempt.abandoned(id, it.trainee(), it.course(), it.drill(), seed));
     }
   }
+
+  /** Who takes which lesson in a sandbox. The trainee may be empty. */
+  public record LessonSummary(String course, String name, String trainee, boolean isFinished) {}
 
   /** Asks whether the run has ended, which loads it. */
   public record IsOver(ActorRef<StatusReply<Boolean>> replyTo) implements RemoteCommand {}

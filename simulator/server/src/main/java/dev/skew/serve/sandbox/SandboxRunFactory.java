@@ -14,6 +14,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.whatif.Fork;
 import dev.skew.rehearse.whatif.ForkException;
+import dev.skew.training.lesson.Lesson;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.time.Clock;
@@ -109,7 +110,7 @@ public final class SandboxRunFactory {
           if (run.isOver()) {
             alertSink.onReleased(id);
           }
-          if (run.isOver() && state.score() == null) {
+          if (run.isOver() && state.score() == null && plan.lesson() == null) {
             onRunEnded.accept(id);
           }
         };
@@ -164,6 +165,9 @@ public final class SandboxRunFactory {
     List<TimedCommand> commands = state.commands().stream().map(StoredCommand::command).toList();
     RunRequest request =
         new RunRequest(scenario(plan), plan.seed(), commands, OptionalLong.empty());
+    if (plan.lesson() != null) {
+      return Lesson.extend(request);
+    }
     return plan.isDrill() ? Drills.request(request) : request;
   }
 

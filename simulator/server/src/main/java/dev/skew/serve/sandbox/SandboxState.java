@@ -3,6 +3,7 @@ package dev.skew.serve.sandbox;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.journal.Stored;
+import dev.skew.training.lesson.LessonState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -136,7 +137,28 @@ record SandboxState(
       return with(handling.with(handling.shells().with(changed)))
           .with(new SandboxEvent.Reached(Math.max(reachedNanos, changed.atNanos()), null));
     }
+    if (event instanceof SandboxEvent.LessonChanged changed) {
+      return with(handling.with(changed.state()))
+          .with(new SandboxEvent.Reached(Math.max(reachedNanos, changed.atNanos()), null));
+    }
+    if (event instanceof SandboxEvent.LessonRewound rewound) {
+      return rewoundTo(rewound.state());
+    }
     throw new IllegalArgumentException("unhandled event " + event);
+  }
+
+  /** A checkpoint at the start itself may include the effect of a discarded command. */
+  private SandboxState rewoundTo(LessonState lesson) {
+    LessonState.Start start = lesson.start();
+    return new SandboxState(
+        plan,
+        pace.paused(),
+        List.copyOf(commands.subList(0, start.commands())),
+        start.atNanos(),
+        ResponderActivity.NONE.with(lesson),
+        Checkpoints.until(checkpoints, start.atNanos() - 1),
+        null,
+        damage);
   }
 
   /** The index of a command, or -1 if the ID is unknown. */

@@ -33,6 +33,7 @@ public final class ShellSessionState {
   private ShellAnswer notes = ShellAnswer.NOTHING;
 
   private String omitted = "";
+  private String line = "";
   private boolean isPauseReported;
   private int sentChars;
   private int sentNotices;
@@ -115,13 +116,21 @@ public final class ShellSessionState {
   }
 
   /** Prepares for a new line. A command that its client has abandoned is interrupted. */
-  public void reset() {
+  public void begin(String typed) {
+    line = typed;
     if (shell.isBusy()) {
       shell.cancel();
     }
     suspended = null;
     sentChars = 0;
     isPauseReported = false;
+  }
+
+  /** The line that has just ended; empty if an earlier call has returned it. */
+  public String takeLine() {
+    String taken = line;
+    line = "";
+    return taken;
   }
 
   /** Keeps a waiting command until the client requests more output. */

@@ -26,6 +26,11 @@ public final class ShellSessions {
     activity = current;
   }
 
+  /** The activity as of the latest request to a shell. */
+  public ResponderActivity activity() {
+    return activity;
+  }
+
   /**
    * A session, created on first use.
    *

@@ -75,12 +75,14 @@ final class StorageLimits {
             List.copyOf(stored.acknowledged().values()), added, each -> each.by().length());
   }
 
-  /** A trainer's experiment may have any number of commands. */
+  /** A trainer's experiment may have any number of commands, but a lesson may not. */
   static @Nullable SandboxException refusal(SandboxState state, SandboxProtocol.Execute command) {
     if (command.id().length() > MAX_FIELD_LENGTH) {
       return tooLong("id");
     }
-    if (!command.isOnCall()) {
+    SandboxDefinition plan = state.plan();
+    boolean isLesson = plan != null && plan.lesson() != null;
+    if (!command.isOnCall() && !isLesson) {
       return null;
     }
     if (command.id().startsWith(SandboxState.INHERITED_ID_PREFIX)) { // It would not be counted.
@@ -91,7 +93,7 @@ final class StorageLimits {
     }
     List<Integer> sizes =
         state.commands().stream()
-            .filter(SandboxState::isByResponder)
+            .filter(each -> isLesson || SandboxState.isByResponder(each))
             .map(each -> each.id().length() + each.command().line().length())
             .toList();
     return COMMANDS.refusal(

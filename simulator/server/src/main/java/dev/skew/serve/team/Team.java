@@ -3,6 +3,7 @@ package dev.skew.serve.team;
 import dev.skew.training.maturity.Answers;
 import dev.skew.training.maturity.PastRun;
 import dev.skew.training.progress.Attempt;
+import dev.skew.training.progress.FinishedLesson;
 import dev.skew.training.progress.Progress;
 import java.time.Duration;
 import java.util.List;
@@ -44,6 +45,11 @@ public record Team(
   /** Adds an attempt to its trainee's progress, once, and returns its ID. */
   public CompletionStage<String> add(Attempt attempt) {
     return askTraining(replyTo -> new TrainingLog.Add(attempt, replyTo));
+  }
+
+  /** Adds a lesson to its trainee's progress, once, and returns its name. */
+  public CompletionStage<String> add(FinishedLesson lesson) {
+    return askTraining(replyTo -> new TrainingLog.AddLesson(lesson, replyTo));
   }
 
   /** Has no results if the trainee is unknown. */

@@ -3,6 +3,7 @@ package dev.skew.serve.team;
 import dev.skew.serve.journal.Stored;
 import dev.skew.serve.sandbox.PeerMessage;
 import dev.skew.training.progress.Attempt;
+import dev.skew.training.progress.FinishedLesson;
 import dev.skew.training.progress.Progress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,8 +24,8 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /**
- * The finished course drills of all trainees. There is one small event per drill played, so the log
- * takes no snapshots.
+ * The finished lessons and course drills of all trainees. There is one small event per drill
+ * played, so the log takes no snapshots.
  */
 public final class TrainingLog
     extends EventSourcedBehavior<TrainingLog.Command, Object, TrainingLog.State> {
@@ -33,6 +34,10 @@ public final class TrainingLog
 
   /** Stores an attempt, unless its ID is known. */
   record Add(Attempt attempt, ActorRef<StatusReply<String>> replyTo) implements Command {}
+
+  /** Stores a finished lesson, unless it is known. */
+  record AddLesson(FinishedLesson lesson, ActorRef<StatusReply<String>> replyTo)
+      implements Command {}
 
   record ListTrainees(ActorRef<StatusReply<Trainees>> replyTo) implements Command {}
 
@@ -52,7 +57,11 @@ public final class TrainingLog
 
   record Added(Attempt attempt) implements Stored {}
 
-  /** Discards all attempts. Those that remain are added again in the same transaction. */
+  record LessonAdded(FinishedLesson lesson) implements Stored {}
+
+  /**
+   * Discards all attempts and lessons. Those that remain are added again in the same transaction.
+   */
   record Cleared() implements Stored {}
 
   /** Mutable, and confined to the actor. */
@@ -67,6 +76,10 @@ public final class TrainingLog
         String name = added.attempt().trainee();
         attempts.put(added.attempt().id(), added.attempt());
         trainees.put(name, of(name).with(added.attempt()));
+      }
+      if (entry instanceof LessonAdded added) {
+        String name = added.lesson().trainee();
+        trainees.put(name, of(name).with(added.lesson()));
       }
       return entry instanceof Cleared ? new State() : this;
     }
@@ -105,6 +118,7 @@ public final class TrainingLog
     return newCommandHandlerBuilder()
         .forAnyState()
         .onCommand(Add.class, this::onAdd)
+        .onCommand(AddLesson.class, this::onAddLesson)
         .onCommand(Forget.class, this::onForget)
         .onCommand(
             ListAttempts.class,
@@ -127,15 +141,28 @@ public final class TrainingLog
             .thenReply(add.replyTo(), stored -> StatusReply.success(id));
   }
 
+  private Effect<Object, State> onAddLesson(State state, AddLesson add) {
+    FinishedLesson finished = add.lesson();
+    return state.of(finished.trainee()).lessons().contains(finished)
+        ? reply(add.replyTo(), finished.lesson())
+        : Effect()
+            .persist(new LessonAdded(finished))
+            .thenReply(add.replyTo(), stored -> StatusReply.success(finished.lesson()));
+  }
+
   private Effect<Object, State> onForget(State state, Forget forget) {
     int removed = state.attemptsOf(forget.trainee()).size();
-    if (removed == 0) {
+    if (!state.trainees.containsKey(forget.trainee())) {
       return reply(forget.replyTo(), 0);
     }
     List<Object> events = new ArrayList<>(List.of(new Cleared()));
     state.attempts.values().stream()
         .filter(each -> !each.trainee().equals(forget.trainee()))
         .forEach(each -> events.add(new Added(each)));
+    state.trainees.values().stream()
+        .filter(each -> !each.trainee().equals(forget.trainee()))
+        .flatMap(each -> each.lessons().stream())
+        .forEach(each -> events.add(new LessonAdded(each)));
     return Effect()
         .persist(events)
         .thenReply(forget.replyTo(), stored -> StatusReply.success(removed));

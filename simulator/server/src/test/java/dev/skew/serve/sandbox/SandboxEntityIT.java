@@ -71,7 +71,8 @@ class SandboxEntityIT {
         List.of(),
         MonitoringFiles.NONE,
         null,
-        "");
+        "",
+        null);
   }
 
   private ActorTestKit kit;

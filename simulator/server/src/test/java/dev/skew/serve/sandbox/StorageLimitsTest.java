@@ -34,7 +34,8 @@ class StorageLimitsTest {
         nCopies(count, TICK),
         List.of(),
         StoredShells.NONE,
-        List.of());
+        List.of(),
+        null);
   }
 
   private static SandboxState state(int count, String id, boolean byTrainer) {

@@ -30,6 +30,7 @@ public enum FileKind {
   /** A decision for the truth debt ledger to price. */
   DECISION,
   RUNBOOK,
+  LESSON,
   /** The manifest of a project, which only its name identifies. */
   PROJECT;
 
@@ -107,6 +108,9 @@ public enum FileKind {
     }
     if (keys.contains("decision")) {
       return DECISION;
+    }
+    if (keys.contains("lesson") && keys.contains("steps")) {
+      return LESSON;
     }
     if (keys.contains("runbook")) {
       return RUNBOOK;

@@ -18,12 +18,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Recovery drills in the order in which a trainee takes them.
+ * Lessons and recovery drills, in the order in which a trainee takes them.
  *
  * @param name identifies it in the progress of trainees; empty for the built-in course
  * @param drills at least one, easiest level first
  */
-public record Course(String name, String title, List<CourseDrill> drills) {
+public record Course(
+    String name, String title, List<CourseDrill> drills, List<CourseLesson> lessons) {
 
   /** The files of a model are read on first use. */
   private static final Map<Model, Course> BUILT_IN = new ConcurrentHashMap<>();
@@ -33,6 +34,12 @@ public record Course(String name, String title, List<CourseDrill> drills) {
       throw new IllegalArgumentException("a course must have at least one drill");
     }
     drills = drills.stream().sorted(Comparator.comparing(CourseDrill::level)).toList();
+    lessons = List.copyOf(lessons);
+  }
+
+  /** A course without lessons. */
+  public Course(String name, String title, List<CourseDrill> drills) {
+    this(name, title, drills, List.of());
   }
 
   /** The built-in course. */
@@ -58,6 +65,10 @@ public record Course(String name, String title, List<CourseDrill> drills) {
     return drills.stream().filter(drill -> drill.name().equals(drillName)).findFirst();
   }
 
+  public Optional<CourseLesson> findLesson(String lessonName) {
+    return lessons.stream().filter(lesson -> lesson.name().equals(lessonName)).findFirst();
+  }
+
   /** The first drill whose name is not among those passed; empty once the course is complete. */
   public Optional<CourseDrill> next(Set<String> passed) {
     return drills.stream().filter(drill -> !passed.contains(drill.name())).findFirst();
@@ -81,7 +92,8 @@ public record Course(String name, String title, List<CourseDrill> drills) {
         "On-call course",
         Catalog.onClassPath(model.trainingDirectory()).list(EntryKind.RESPONDER).stream()
             .map(responder -> read(model, responder))
-            .toList());
+            .toList(),
+        model == Model.DEFAULT ? CourseLesson.builtIn() : List.of());
   }
 
   private static CourseDrill read(Model model, Catalog.Entry responder) {

@@ -24,6 +24,7 @@ import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.input.ScenarioRules;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
+import dev.skew.training.course.CourseLesson;
 import dev.skew.training.course.DrillFiles;
 import dev.skew.training.course.GrafanaDashboard;
 import dev.skew.training.course.Responder;
@@ -31,6 +32,7 @@ import dev.skew.training.input.CourseLayout.Part;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -77,10 +79,9 @@ public final class CourseReader {
   /** The course in a directory, or a course of the one drill in a file. */
   public static Course course(Path path, @Nullable Model model, InputMessages messages) {
     CourseReader reader = at(path, messages);
-    return new Course(
-        reader.layout.name(),
-        reader.layout.title(),
-        List.copyOf(reader.drills(path, model).values()));
+    List<CourseDrill> drills = List.copyOf(reader.drills(path, model).values());
+    List<CourseLesson> lessons = List.copyOf(reader.readLessons(path, model, drills).values());
+    return new Course(reader.layout.name(), reader.layout.title(), drills, lessons);
   }
 
   /** The same drills by their files, without notes on rules and routing. */
@@ -89,6 +90,14 @@ public final class CourseReader {
     CourseReader reader = at(path, messages);
     reader.printsNotes = false;
     return reader.drills(path, model);
+  }
+
+  /** The lessons of the course with these drills by their files, without notes. */
+  public static Map<Path, CourseLesson> lessons(
+      Path path, @Nullable Model model, Collection<CourseDrill> drills, InputMessages messages) {
+    CourseReader reader = at(path, messages);
+    reader.printsNotes = false;
+    return reader.readLessons(path, model, drills);
   }
 
   private static CourseReader at(Path path, InputMessages messages) {
@@ -215,6 +224,26 @@ public final class CourseReader {
     return drills;
   }
 
+  private Map<Path, CourseLesson> readLessons(
+      Path source, @Nullable Model model, Collection<CourseDrill> drills) {
+    List<String> drillNames = drills.stream().map(CourseDrill::name).toList();
+    Map<Path, CourseLesson> lessons = new LinkedHashMap<>();
+    for (Path file : LessonFiles.in(source)) {
+      attempt(() -> lessons.put(file, LessonFiles.read(file, model, drillNames, this::files)));
+    }
+    Set<String> names = new HashSet<>();
+    lessons.forEach(
+        (file, lesson) -> {
+          if (!names.add(lesson.name())) {
+            problems.add(
+                "%s: lesson: another lesson is also named %s; rename one"
+                    .formatted(file, lesson.name()));
+          }
+        });
+    throwIfAny();
+    return lessons;
+  }
+
   private void noteUnused(Path path) {
     String text = InputFiles.anyText(path);
     String remedy =
@@ -222,6 +251,7 @@ public final class CourseReader {
           case RULES -> text.isBlank() ? "it is empty" : "move it to rules/";
           case ROUTING -> "name it alertmanager.yml";
           case PROFILE -> "name it profile.yml";
+          case LESSON -> "move it to lessons/";
           case RUNBOOK -> "move it to runbooks/";
           case SCENARIO -> text.contains("timeline") ? "it has no drill section" : "";
           case RULE_TESTS, DECISION, PROJECT -> "";

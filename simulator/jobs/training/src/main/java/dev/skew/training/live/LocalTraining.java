@@ -14,6 +14,7 @@ import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
+import dev.skew.training.progress.FinishedLesson;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.ProgressFile;
 import dev.skew.training.progress.Syllabus;
@@ -93,6 +94,22 @@ public final class LocalTraining implements Training {
     return new Started(request, assign(request));
   }
 
+  @Override
+  public OpenLesson startLesson(String trainee, String lesson) {
+    requireWritable();
+    return new LocalLesson(
+        course.findLesson(lesson).orElseThrow(),
+        () -> recordLesson(new FinishedLesson(trainee, course.name(), lesson)));
+  }
+
+  private void recordLesson(FinishedLesson lesson) {
+    try {
+      file.add(lesson);
+    } catch (IOException e) {
+      messages.warn(problem(file, "write", e));
+    }
+  }
+
   /** Chooses the incident of an attempt, and checks that its result can be recorded. */
   public Assignment assign(AttemptRequest request) {
     // Repeating a known incident works without a readable progress file.
@@ -110,10 +127,14 @@ public final class LocalTraining implements Training {
   }
 
   private void requireRecordable(AttemptRequest request) {
+    if (request.countsTowardProgress()) {
+      requireWritable();
+    }
+  }
+
+  private void requireWritable() {
     try {
-      if (request.countsTowardProgress()) {
-        file.requireWritable();
-      }
+      file.requireWritable();
     } catch (IOException e) {
       throw new BadInputException(problem(file, "write", e));
     }

@@ -10,6 +10,9 @@ import java.util.function.Consumer;
 /** An open on-call shell. {@link #poll} is called from a second thread. */
 public interface Session {
 
+  /** The only control sequence that the shell's output may contain. */
+  String CLEAR = "\u001b[H\u001b[2J";
+
   String prompt();
 
   /** Whether the user has exited the shell. */

@@ -3,6 +3,8 @@ package dev.skew.training.live;
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Score;
+import dev.skew.training.lesson.LessonMove;
+import dev.skew.training.lesson.LessonStatus;
 import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
@@ -10,7 +12,7 @@ import dev.skew.training.progress.Syllabus;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs course drills and stores progress, in this process or on a server. */
+/** Runs the lessons and drills of a course and stores progress, in this process or on a server. */
 public interface Training {
 
   /** A drill that has started. */
@@ -30,6 +32,20 @@ public interface Training {
     void close();
   }
 
+  /** A lesson that has started. Finishing it records it in the trainee's progress. */
+  interface OpenLesson extends AutoCloseable {
+
+    /** The shell, which is a new one after going back. */
+    Session shell();
+
+    LessonStatus status();
+
+    LessonStatus move(LessonMove move);
+
+    @Override
+    void close();
+  }
+
   /** The name under which the user is signed in. */
   default Optional<String> person() {
     return Optional.empty();
@@ -42,6 +58,9 @@ public interface Training {
   List<Progress> trainees();
 
   Drill start(AttemptRequest request);
+
+  /** Starts a lesson of the syllabus. */
+  OpenLesson startLesson(String trainee, String lesson);
 
   /**
    * The result of a course drill.

@@ -6,6 +6,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSeeds;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
+import dev.skew.training.lesson.Outline;
 import dev.skew.world.fault.nemesis.PlannedEntry;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param results one for each attempted drill, ordered by latest attempt
  */
-public record Progress(String trainee, List<Result> results) {
+public record Progress(String trainee, List<Result> results, List<FinishedLesson> lessons) {
 
   /** Few enough for a server to keep their history in its cache. */
   private static final int SYSTEMS_PER_DAY = 4;
@@ -48,10 +49,11 @@ public record Progress(String trainee, List<Result> results) {
 
   public Progress {
     results = List.copyOf(results);
+    lessons = List.copyOf(lessons);
   }
 
   public static Progress none(String trainee) {
-    return new Progress(trainee, List.of());
+    return new Progress(trainee, List.of(), List.of());
   }
 
   /** Reads what {@link #writeTo} writes, which omits the causes. */
@@ -67,7 +69,8 @@ public record Progress(String trainee, List<Result> results) {
                         Attempt.read(each.path("best")),
                         Attempt.read(each.path("last")),
                         List.of()))
-            .toList());
+            .toList(),
+        json.path("lessons").valueStream().map(FinishedLesson::read).toList());
   }
 
   public Progress with(Attempt attempt) {
@@ -78,20 +81,36 @@ public record Progress(String trainee, List<Result> results) {
         before
             .map(each -> each.with(attempt))
             .orElse(new Result(1, attempt, attempt, List.of(attempt.cause()))));
-    return new Progress(trainee, all);
+    return new Progress(trainee, all, lessons);
+  }
+
+  public Progress with(FinishedLesson lesson) {
+    return new Progress(
+        trainee, results, Stream.concat(lessons.stream(), Stream.of(lesson)).distinct().toList());
+  }
+
+  public boolean hasFinished(Outline lesson) {
+    return lessons.stream().anyMatch(each -> each.lesson().equals(lesson.name()));
+  }
+
+  /** The first lesson that the trainee has not finished. */
+  public Optional<Outline> nextLesson(Syllabus course) {
+    return course.lessons().stream().filter(each -> !hasFinished(each)).findFirst();
   }
 
   /** The part that belongs to the course of this name. */
   public Progress in(String course) {
     return new Progress(
-        trainee, results.stream().filter(each -> each.best().course().equals(course)).toList());
+        trainee,
+        results.stream().filter(each -> each.best().course().equals(course)).toList(),
+        lessons.stream().filter(each -> each.course().equals(course)).toList());
   }
 
   /** The part that belongs to a course, of each trainee who has one. */
   public static List<Progress> in(String course, Collection<Progress> trainees) {
     return trainees.stream()
         .map(each -> each.in(course))
-        .filter(each -> !each.results().isEmpty())
+        .filter(each -> !each.results().isEmpty() || !each.lessons().isEmpty())
         .toList();
   }
 
@@ -163,6 +182,7 @@ public record Progress(String trainee, List<Result> results) {
     json.put("trainee", trainee);
     json.put("passed", course.names().stream().filter(passed()::contains).count());
     json.put("next", next(course)).putObjects("results", results, Progress::write);
+    json.putObjects("lessons", lessons, (out, each) -> each.writeTo(out));
   }
 
   private static void write(JsonObject json, Result result) {

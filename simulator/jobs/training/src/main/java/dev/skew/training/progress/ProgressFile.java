@@ -3,6 +3,8 @@ package dev.skew.training.progress;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,8 +21,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Attempts in a JSON Lines file that several processes can share. Lines are only appended, under a
- * file lock, so a crash can damage at most the line being written.
+ * Attempts and finished lessons in a JSON Lines file that several processes can share. Lines are
+ * only appended, under a file lock, so a crash can damage at most the line being written.
  */
 public record ProgressFile(Path file) {
 
@@ -35,11 +37,18 @@ public record ProgressFile(Path file) {
   }
 
   public void add(Attempt attempt) throws IOException {
+    append(attempt::writeTo);
+  }
+
+  public void add(FinishedLesson lesson) throws IOException {
+    append(lesson::writeTo);
+  }
+
+  private void append(JsonObject.Fields entry) throws IOException {
     synchronized (THREADS) {
       try (FileChannel channel = openForWriting()) {
         channel.lock(); // released with the channel
-        String line =
-            (endsWithPartialLine(channel) ? "\n" : "") + JsonText.object(attempt::writeTo);
+        String line = (endsWithPartialLine(channel) ? "\n" : "") + JsonText.object(entry);
         ByteBuffer bytes = UTF_8.encode(line + "\n");
         channel.position(channel.size());
         while (bytes.hasRemaining()) {
@@ -93,9 +102,14 @@ public record ProgressFile(Path file) {
   private static boolean addTo(SortedMap<String, Progress> all, String line) {
     try {
       if (!line.isBlank()) {
-        Attempt attempt = Attempt.read(JsonText.mapper().readTree(line));
-        String name = attempt.trainee();
-        all.put(name, all.getOrDefault(name, Progress.none(name)).with(attempt));
+        JsonNode json = JsonText.mapper().readTree(line);
+        String name = json.path("trainee").asText().strip();
+        Progress before = all.getOrDefault(name, Progress.none(name));
+        all.put(
+            name,
+            json.has("lesson")
+                ? before.with(FinishedLesson.read(json))
+                : before.with(Attempt.read(json)));
       }
       return true;
     } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.Level;
+import dev.skew.training.lesson.Outline;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,17 +14,19 @@ import java.util.stream.Stream;
  * @param name empty for the built-in course
  * @param drills at least one, in the order of the course
  */
-public record Syllabus(String name, String title, List<Briefing> drills) {
+public record Syllabus(String name, String title, List<Briefing> drills, List<Outline> lessons) {
 
   public Syllabus {
     drills = List.copyOf(drills);
+    lessons = List.copyOf(lessons);
   }
 
   public static Syllabus of(Course course) {
     return new Syllabus(
         course.name(),
         course.title(),
-        course.drills().stream().map(drill -> Briefing.of(drill, false)).toList());
+        course.drills().stream().map(drill -> Briefing.of(drill, false)).toList(),
+        course.lessons().stream().map(each -> Outline.of(each.lesson())).toList());
   }
 
   /** Reads what {@link #writeTo} writes. */
@@ -35,7 +38,8 @@ public record Syllabus(String name, String title, List<Briefing> drills) {
             .valueStream()
             .flatMap(level -> level.path("drills").valueStream())
             .map(Briefing::read)
-            .toList());
+            .toList(),
+        json.path("lessons").valueStream().map(Outline::read).toList());
   }
 
   public List<String> names() {
@@ -53,6 +57,7 @@ public record Syllabus(String name, String title, List<Briefing> drills) {
 
   public void writeTo(JsonObject json) {
     json.putUnlessEmpty("name", name).put("title", title);
+    json.putObjects("lessons", lessons, (out, lesson) -> lesson.writeTo(out));
     json.putObjects(
         "levels",
         levels(),

@@ -94,7 +94,7 @@ record CourseText(Console console, Syllabus course) {
     table.printf(row, "TRAINEE", "LEVEL 1", "LEVEL 2", "LEVEL 3", "GOLD", "ATTEMPTS", "LAST DRILL");
     for (Progress each : trainees) {
       List<Progress.Result> results = each.results();
-      Attempt last = results.get(results.size() - 1).last();
+
       table.printf(
           row,
           Console.printable(each.trainee()),
@@ -103,8 +103,17 @@ record CourseText(Console console, Syllabus course) {
           fraction(each, Level.ADVANCED),
           results.stream().filter(result -> result.best().medal().equals("gold")).count(),
           results.stream().mapToInt(Progress.Result::attempts).sum(),
-          LocalDate.ofInstant(last.ended(), ZoneId.systemDefault()));
+          lastDrill(results));
     }
+  }
+
+  /** A trainee may have finished only lessons. */
+  private static String lastDrill(List<Progress.Result> results) {
+    return results.isEmpty()
+        ? "none"
+        : LocalDate.ofInstant(
+                results.get(results.size() - 1).last().ended(), ZoneId.systemDefault())
+            .toString();
   }
 
   private String fraction(Progress progress, Level level) {

@@ -78,6 +78,13 @@ record RemoteTraining(RemoteSandbox server, boolean mayAbandon, @Nullable String
     return new Hosted(sandbox, shell, briefing, isOwn ? remedy(started) : "");
   }
 
+  @Override
+  public OpenLesson startLesson(String trainee, String lesson) {
+    JsonNode started =
+        server.post("/api/course/lessons", Map.of("lesson", lesson, "trainee", trainee));
+    return new RemoteLesson(server.forSandbox(started.path("id").asText()));
+  }
+
   private void requireNoUnfinishedAttempt(String person) {
     for (JsonNode each : server.get("/api/sandboxes").path("sandboxes")) {
       if (each.path("attempt").asBoolean()

@@ -23,6 +23,7 @@ import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RunSource;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.terminal.LineEditor;
+import dev.skew.training.live.LocalShellSession;
 import dev.skew.training.live.Session;
 import dev.skew.training.progress.NoticeWatch;
 import dev.skew.world.fault.Quantities;

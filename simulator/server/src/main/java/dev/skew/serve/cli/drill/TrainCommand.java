@@ -3,12 +3,10 @@ package dev.skew.serve.cli.drill;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
-import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.server.RemoteOptions;
-import dev.skew.serve.cli.terminal.LineEditor;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
@@ -273,19 +271,10 @@ public final class TrainCommand extends CliCommand {
   }
 
   private void play(SoloSession session) throws IOException {
-    if (LineEditor.isAvailable(console)) {
-      LineEditor.run(session, console);
-      return;
-    }
-    CommandLineReader lines = new CommandLineReader(console.in());
-    while (!session.hasExited()) {
-      String command = lines.nextCommand(session.prompt(), () -> {});
-      if (command == null) {
-        session.finish(console::print, () -> false);
-      } else {
-        session.run(command, console::print, () -> false);
-      }
-      session.poll().forEach(each -> console.println(Console.printable(each.line())));
+    SessionInput.run(session, console);
+    if (!session.hasExited()) {
+      session.finish(console::print, () -> false);
+      SessionInput.printNotices(session, console);
     }
   }
 

@@ -16,6 +16,7 @@ import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.setup.project.Project;
+import dev.skew.training.lesson.Lesson;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,7 @@ record CheckedFile(
                 .forEach(warning -> notes.add(name + ": " + warning));
         case PROJECT -> Project.read(file);
         case DECISION -> Decision.read(name, text);
+        case LESSON -> Lesson.read(name, text);
         case RUNBOOK -> Runbook.check(name, text, Shell::validate);
         case SCENARIO ->
             ProfileWarnings.of(ScenarioFile.parse(name, text, model))

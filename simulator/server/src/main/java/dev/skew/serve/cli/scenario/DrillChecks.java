@@ -10,8 +10,10 @@ import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.training.check.CauseCheck;
+import dev.skew.training.check.LessonCheck;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.CourseDrill;
+import dev.skew.training.course.CourseLesson;
 import dev.skew.training.input.CourseReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,18 +31,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Plays the course drills among the arguments of {@code skew check}. */
+/** Plays the course drills and lessons among the arguments of {@code skew check}. */
 final class DrillChecks {
 
   /**
-   * The plays of one drill.
+   * The plays of one drill or lesson.
    *
    * @param omissions what was not checked, and why
+   * @param failedStep the step at which a lesson cannot be finished
    */
-  record Result(List<CauseCheck> causes, List<String> omissions) {
+  record Result(List<CauseCheck> causes, List<String> omissions, Optional<String> failedStep) {
+
+    Result(List<CauseCheck> causes, List<String> omissions) {
+      this(causes, omissions, Optional.empty());
+    }
 
     boolean fails() {
-      return causes.stream().anyMatch(each -> !each.failures().isEmpty());
+      return failedStep.isPresent() || causes.stream().anyMatch(each -> !each.failures().isEmpty());
     }
 
     List<String> lines(Path file, String program) {
@@ -63,17 +70,20 @@ final class DrillChecks {
                   .formatted(program, DisplayText.quoted(file.toString()), each.seed()));
         }
       }
+      failedStep.ifPresent(each -> lines.add("failed: " + file + ": " + each));
       omissions.forEach(each -> lines.add("note: " + file + ": not checked: " + each));
       return lines.stream().map(Console::printable).toList();
     }
 
     void writeTo(JsonObject json) {
       json.putObjects("causes", causes, (out, each) -> each.writeTo(out))
-          .put("notChecked", omissions);
+          .put("notChecked", omissions)
+          .putIfPresent("failedStep", failedStep);
     }
   }
 
   private final Map<Path, CourseDrill> drills = new LinkedHashMap<>();
+  private final Map<Path, CourseLesson> lessons = new LinkedHashMap<>();
   private final Map<Path, Result> results = new HashMap<>();
   private final Set<Path> directories = new HashSet<>();
 
@@ -89,8 +99,10 @@ final class DrillChecks {
       try {
         if (CourseReader.isCourse(argument, model)) {
           directories.add(key(argument.resolve("dashboards")));
-          CourseReader.drills(argument, model, console)
-              .forEach((file, drill) -> drills.putIfAbsent(key(file), drill));
+          Map<Path, CourseDrill> own = CourseReader.drills(argument, model, console);
+          own.forEach((file, drill) -> drills.putIfAbsent(key(file), drill));
+          CourseReader.lessons(argument, model, own.values(), console)
+              .forEach((file, lesson) -> lessons.putIfAbsent(key(file), lesson));
         }
       } catch (BadInputException e) {
         e.problems().forEach(problem -> problems.putIfAbsent(problem, argument));
@@ -117,6 +129,13 @@ final class DrillChecks {
   /** Accounts for the course drills that are deeper in a directory than those of its course. */
   void skipNested(List<CheckInputs.Input> inputs, @Nullable Model model) {
     for (CheckInputs.Input input : inputs) {
+      if (input.kind() == FileKind.LESSON && !lessons.containsKey(key(input.file()))) {
+        results.put(
+            key(input.file()),
+            new Result(
+                List.of(),
+                List.of("its system and how it plays; name the directory of its course")));
+      }
       if (problems.isEmpty()
           && input.kind() == FileKind.SCENARIO
           && !drills.containsKey(key(input.file()))
@@ -171,7 +190,14 @@ final class DrillChecks {
                           .map(why -> List.of("how it plays, because " + why))
                           .orElseGet(() -> omissions(drill)))));
     }
+    lessons.forEach((file, lesson) -> results.put(file, playLesson(lesson, excuse)));
     console.clearLive();
+  }
+
+  private static Result playLesson(CourseLesson lesson, String excuse) {
+    return excuse.isEmpty()
+        ? new Result(List.of(), List.of(), LessonCheck.failureOf(lesson, output -> {}))
+        : new Result(List.of(), List.of("how it plays, because " + excuse));
   }
 
   private static CauseCheck check(Assignment assignment, BatchProgress progress) {

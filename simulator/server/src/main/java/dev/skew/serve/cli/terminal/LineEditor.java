@@ -23,11 +23,8 @@ import org.jline.terminal.TerminalBuilder;
 /** Reads commands with history and completion, and prints notices above the line being edited. */
 public final class LineEditor {
 
-  /** The only control sequence that the shell's output may contain. */
-  public static final String CLEAR = "\u001b[H\u001b[2J";
-
   private static final Pattern CONTROL =
-      Pattern.compile("(" + Pattern.quote(CLEAR) + ")|[\\p{Cc}&&[^\n\t]]");
+      Pattern.compile("(" + Pattern.quote(Session.CLEAR) + ")|[\\p{Cc}&&[^\n\t]]");
 
   private static final long POLL_MILLIS = 250;
 
@@ -134,7 +131,7 @@ public final class LineEditor {
     if (!text.isEmpty()) {
       terminal.writer().print(text);
       terminal.flush();
-      isAtLineStart = text.endsWith("\n") || text.endsWith(CLEAR);
+      isAtLineStart = text.endsWith("\n") || text.endsWith(Session.CLEAR);
     }
   }
 

@@ -89,7 +89,10 @@ public record Authenticator(HttpSettings settings, People people) {
     identity.require(role);
   }
 
-  /** A token of the sandbox decides. Otherwise a person is on call in their own attempt. */
+  /**
+   * A token of the sandbox decides. Otherwise a person is on call in their own attempt, and the
+   * trainer of their own lesson.
+   */
   CallerRole roleIn(SandboxDefinition sandbox, Identity identity, HttpRequest request) {
     Optional<String> token =
         request.getHeader(SANDBOX_TOKEN).map(HttpHeader::value).or(() -> bearer(request));
@@ -108,7 +111,8 @@ public record Authenticator(HttpSettings settings, People people) {
     if (sandbox.ownerIsOnCall() && sandbox.owner().equals(identity.name())) {
       return CallerRole.ON_CALL;
     }
-    if (!identity.has(PersonRole.TRAINER)) {
+    boolean isLearner = identity.has(PersonRole.TRAINEE) && sandbox.isLessonOf(identity.name());
+    if (!identity.has(PersonRole.TRAINER) && !isLearner) {
       throw new HttpProblem(
           StatusCodes.FORBIDDEN,
           "this is not one of your attempts; ask a trainer for an invitation link");

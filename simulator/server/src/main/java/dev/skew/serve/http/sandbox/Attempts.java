@@ -4,6 +4,7 @@ import dev.skew.serve.http.routing.HttpSettings;
 import dev.skew.serve.sandbox.Directory.Entry;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxException.Kind;
+import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxProtocol.Summary;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.SelfPacedSettings;
@@ -16,7 +17,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes the sandboxes of course attempts, always after recording a result. */
+/** Removes the sandboxes of lessons and course attempts, always after recording a result. */
 public final class Attempts {
 
   private static final Logger LOG = LoggerFactory.getLogger(Attempts.class);
@@ -102,35 +103,69 @@ public final class Attempts {
         .thenCompose(sandboxes::delete);
   }
 
-  /** At the limit of the person or the server, deletes the oldest finished course drill. */
+  /** Deletes the other lessons of a trainee, and returns the sandbox of this one if it has one. */
+  CompletionStage<Optional<String>> keepOnlyLesson(SandboxProtocol.LessonSummary wanted) {
+    return entries(entry -> !entry.isDrill() && !wanted.trainee().isEmpty())
+        .thenCompose(all -> Sandboxes.inTurn(all, entry -> keepIfWanted(entry.id(), wanted)))
+        .thenApply(kept -> kept.stream().flatMap(Optional::stream).findFirst());
+  }
+
+  private CompletionStage<Optional<String>> keepIfWanted(
+      String id, SandboxProtocol.LessonSummary wanted) {
+    return sandboxes
+        .summary(id)
+        .thenCompose(
+            summary -> {
+              if (!summary.isLessonOf(wanted.trainee())) {
+                return CompletableFuture.completedStage(Optional.empty());
+              }
+              return wanted.equals(summary.lesson()) && summary.problem().isEmpty()
+                  ? CompletableFuture.completedStage(Optional.of(id))
+                  : sandboxes.delete(id).thenApply(deleted -> Optional.empty());
+            });
+  }
+
+  /**
+   * At the limit of the person or the server, deletes the oldest finished course drill, or lesson
+   * that is finished or has expired.
+   */
   CompletionStage<?> makeRoomFor(String person) {
     return evictIfFull(entry -> entry.isOwnedBy(person), limits.sandboxesPerPerson())
         .thenCompose(evicted -> evictIfFull(entry -> true, limits.sandboxes()));
   }
 
   private CompletionStage<Boolean> evictIfFull(Predicate<Entry> counts, int limit) {
-    return entries(counts)
-        .thenCompose(
-            all ->
-                deleteFinished(
-                    all.stream().filter(Entry::isDrill).toList(), all.size() - limit + 1));
+    return entries(counts).thenCompose(all -> deleteFinished(all, all.size() - limit + 1));
   }
 
-  private CompletionStage<Boolean> deleteFinished(List<Entry> drills, int count) {
-    if (count <= 0 || drills.isEmpty()) {
+  private CompletionStage<Boolean> deleteFinished(List<Entry> candidates, int count) {
+    if (count <= 0 || candidates.isEmpty()) {
       return CompletableFuture.completedStage(count <= 0);
     }
-    String id = drills.get(0).id();
+    String id = candidates.get(0).id();
     return sandboxes
         .summaryIfPrompt(id)
         .thenCompose(
             summary ->
-                summary.filter(Attempts::isFinishedCourseDrill).isPresent()
+                summary
+                        .filter(
+                            each ->
+                                isFinishedCourseDrill(each)
+                                    || isSpentLesson(each, candidates.get(0)))
+                        .isPresent()
                     ? sandboxes
                         .delete(id)
                         .handle((deleted, failure) -> failure == null ? count - 1 : count)
                     : CompletableFuture.completedStage(count))
-        .thenCompose(remaining -> deleteFinished(drills.subList(1, drills.size()), remaining));
+        .thenCompose(
+            remaining -> deleteFinished(candidates.subList(1, candidates.size()), remaining));
+  }
+
+  private boolean isSpentLesson(Summary sandbox, Entry entry) {
+    SandboxProtocol.LessonSummary lesson = sandbox.lesson();
+    return lesson != null
+        && (lesson.isFinished()
+            || entry.created().isBefore(Instant.now().minus(limits.attemptTime())));
   }
 
   private static boolean isFinishedCourseDrill(Summary sandbox) {

@@ -22,6 +22,7 @@ import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
+import dev.skew.training.course.CourseLesson;
 import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
@@ -72,7 +73,7 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
   }
 
   /** Only a trainer may name another person. */
-  private static String name(Call call, String given) {
+  static String name(Call call, String given) {
     String name = Identity.name("trainee", given);
     call.identity().requireSelfOr(PersonRole.TRAINER, name);
     return name;
@@ -150,19 +151,30 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
   }
 
   /**
-   * Checks that each drill fits in a message between servers, like any other sandbox.
+   * Checks that each drill and lesson fits in a message between servers, like any other sandbox.
    *
    * @throws ConfigException if one does not
    */
   public static void requireWithinLimit(Course course, HttpSettings.Limits limits) {
     for (CourseDrill drill : course.drills()) {
-      long bytes = JsonText.utf8(List.of(drill.text(), drill.files(), drill.responder())).length;
-      if (bytes > limits.bodyBytes()) {
-        throw new ConfigException.BadValue(
-            "skew.limits.body",
-            "the files of the drill %s have %d bytes, but the limit is %d; raise it, or remove dashboards or runbooks"
-                .formatted(drill.name(), bytes, limits.bodyBytes()));
-      }
+      requireWithinLimit(
+          "drill " + drill.name(), List.of(drill.text(), drill.files(), drill.responder()), limits);
+    }
+    for (CourseLesson lesson : course.lessons()) {
+      requireWithinLimit(
+          "lesson " + lesson.name(),
+          List.of(lesson.text(), lesson.scenarioText(), lesson.files()),
+          limits);
+    }
+  }
+
+  private static void requireWithinLimit(String owner, List<?> files, HttpSettings.Limits limits) {
+    long bytes = JsonText.utf8(files).length;
+    if (bytes > limits.bodyBytes()) {
+      throw new ConfigException.BadValue(
+          "skew.limits.body",
+          "the files of the %s have %d bytes, but the limit is %d; raise it, or remove dashboards or runbooks"
+              .formatted(owner, bytes, limits.bodyBytes()));
     }
   }
 

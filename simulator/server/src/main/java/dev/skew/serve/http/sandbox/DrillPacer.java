@@ -31,6 +31,11 @@ public record DrillPacer(Sandboxes sandboxes, ActorSystem<?> system) {
     return training != null && training.isStepped();
   }
 
+  /** Whether a command that waits moves the clock itself. */
+  static boolean skipsWaits(Call call) {
+    return isStepped(call) || call.sandbox().plan().lesson() != null;
+  }
+
   /** In a stepped drill, advances the clock by one step before a request is handled. */
   Endpoint.Handler withStepCost(Endpoint.Handler handler) {
     return call -> {
@@ -47,18 +52,19 @@ public record DrillPacer(Sandboxes sandboxes, ActorSystem<?> system) {
   }
 
   /**
-   * Starts to fast-forward. At the target, a stepped drill pauses and any other continues in real
-   * time.
+   * Starts to fast-forward. At the target, a stepped drill or a paused lesson pauses, and any other
+   * continues in real time.
    */
   CompletionStage<Pace> skipTo(Call call, long targetNanos) {
     requireNoLimit(call);
     boolean isStepped = isStepped(call);
+    boolean isLesson = call.sandbox().plan().lesson() != null;
     return sandboxes.ask(
         call.id(),
         replyTo ->
             new SandboxProtocol.SetPace(
                 pace ->
-                    isStepped
+                    isStepped || (isLesson && pace.state() != Pace.State.RUNNING)
                         ? pace.fastForwardTo(Math.max(targetNanos, pace.fastForwardTargetNanos()))
                         : pace.skippingTo(targetNanos),
                 replyTo));

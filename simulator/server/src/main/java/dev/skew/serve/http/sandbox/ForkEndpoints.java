@@ -128,6 +128,10 @@ public final class ForkEndpoints {
   private record Baseline(RunRequest request, long nowNanos, AlertingConfig alerting) {}
 
   private CompletionStage<HttpResponse> fork(Call call, ForkRequest request) {
+    if (call.sandbox().plan().lesson() != null) {
+      throw new HttpProblem(
+          StatusCodes.CONFLICT, "a lesson cannot be forked; go back to an earlier step instead");
+    }
     return sandboxes
         .query(
             call.id(), run -> new Baseline(run.request(), run.nowNanos(), run.setup().alerting()))

@@ -83,13 +83,18 @@ public record RunArchiver(Sandboxes sandboxes, Team team, Executor blocking) {
                             sandboxes.query(
                                 id,
                                 sandboxRun ->
-                                    sandboxRun.isOver() || sandboxRun.nowNanos() >= MIN_RUN_NANOS
+                                    isWorthKeeping(description, sandboxRun)
                                         ? Optional.of(
                                             pastRun(
                                                 id, description, sandboxRun, score.orElse(null)))
                                         : Optional.<PastRun>empty())))
         .thenCompose(
             run -> run.isPresent() ? team.addRun(run.get()) : CompletableFuture.completedStage(id));
+  }
+
+  /** A lesson is no evidence of how a team responds. */
+  private static boolean isWorthKeeping(Description description, SandboxRun run) {
+    return description.plan().lesson() == null && (run.isOver() || run.nowNanos() >= MIN_RUN_NANOS);
   }
 
   private static PastRun pastRun(

@@ -28,6 +28,7 @@ import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.sandbox.CommandResult;
 import dev.skew.serve.sandbox.Directory;
 import dev.skew.serve.sandbox.InheritedHistory;
+import dev.skew.serve.sandbox.LessonSettings;
 import dev.skew.serve.sandbox.MissedScrape;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.serve.sandbox.Pace;
@@ -287,6 +288,7 @@ public record SandboxEndpoints(
     writeTime(json, run, status.limit().isPresent() ? pace.paused() : pace);
     json.put("model", plan.model())
         .put("drill", plan.isDrill())
+        .putIfPresent("lesson", Optional.ofNullable(plan.lesson()).map(LessonSettings::name))
         .put("application", run.monitoring().scenario().hasApplication())
         .put("restricted", call.isRestricted(run))
         .putSeconds("historySeconds", run.monitoring().historyLength().toNanos())

@@ -16,6 +16,7 @@ import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.sandbox.AccessTokens;
 import dev.skew.serve.sandbox.InheritedHistory;
+import dev.skew.serve.sandbox.LessonSettings;
 import dev.skew.serve.sandbox.MemoryBudget;
 import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.MonitoringSetup;
@@ -159,6 +160,15 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
   }
 
   CompletionStage<Created> create(Call call, SandboxSpec spec, Pace pace, InheritedHistory past) {
+    return create(call, spec, pace, past, null);
+  }
+
+  CompletionStage<Created> create(
+      Call call,
+      SandboxSpec spec,
+      Pace pace,
+      InheritedHistory past,
+      @Nullable LessonSettings lesson) {
     String trainer = AccessTokens.generate();
     String onCall = AccessTokens.generate();
     SandboxDefinition plan =
@@ -177,7 +187,8 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
             spec.monitoring().rules().isEmpty() ? spec.builtInRules() : List.of(),
             spec.monitoring(),
             spec.training(),
-            owner(call));
+            owner(call),
+            lesson);
     return sandboxes
         .create(plan, pace, past, limits.sandboxes(), limits.sandboxesPerPerson())
         .thenApply(id -> new Created(id, trainer, onCall));

@@ -149,7 +149,7 @@ final class ShellSession {
   /** A line that cannot finish at once is first stored as running. */
   private CompletionStage<Turn> start(SandboxRun run, String line) {
     takeEarlierNotes(run, !line.isBlank());
-    terminal(run).reset();
+    terminal(run).begin(line);
     Turn turn = terminal(run).shell().type(line);
     return turn instanceof Turn.Done
         ? CompletableFuture.completedFuture(turn)
@@ -207,14 +207,15 @@ final class ShellSession {
 
   private ShellSessionState terminal(SandboxRun run) {
     if (session == null) {
-      session = run.shells().open(id, activity, this::setUp);
+      session = run.shells().open(id, activity, shell -> setUp(shell, run));
     }
     run.shells().update(activity);
     return session;
   }
 
-  private void setUp(Shell shell) {
-    tools.addTo(shell);
+  private void setUp(Shell shell, SandboxRun run) {
+    SandboxLesson.of(sandboxes, call)
+        .ifPresentOrElse(lesson -> lesson.addToolsTo(shell, run), () -> tools.addTo(shell));
     shell.shareThread(ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
   }
 
@@ -281,12 +282,21 @@ final class ShellSession {
   private CompletionStage<ShellReply> finish(SandboxRun run, ShellAnswer answer) {
     ShellReply reply = reply(run, answer, false);
     CompletionStage<Boolean> saved =
-        isUnloaded(run) ? CompletableFuture.completedFuture(false) : save(run);
+        isUnloaded(run)
+            ? CompletableFuture.completedFuture(false)
+            : save(run).thenCombine(tellLesson(run, answer), (isStored, told) -> isStored);
     ShellAnswer notes = terminal(run).takeNotes();
     return saved.thenApply(
         isStored ->
             reply.withNotes(
                 earlierNotes, isStored ? notes : notes.then(ShellAnswer.failure(0, UNSTORED))));
+  }
+
+  private CompletionStage<ResponderActivity> tellLesson(SandboxRun run, ShellAnswer answer) {
+    String line = terminal(run).takeLine();
+    return SandboxLesson.of(sandboxes, call)
+        .map(lesson -> lesson.onLine(run, activity, line, answer))
+        .orElseGet(() -> CompletableFuture.completedFuture(activity));
   }
 
   private CompletionStage<ShellReply> changeSilences(Turn.Request request) {
@@ -310,7 +320,7 @@ final class ShellSession {
   }
 
   private ShellWait stepped(ShellWait wait, LongUnaryOperator next) {
-    return DrillPacer.isStepped(call) ? wait.skipping(next) : wait;
+    return DrillPacer.skipsWaits(call) ? wait.skipping(next) : wait;
   }
 
   private ShellReply reply(SandboxRun run, ShellAnswer output, boolean isRunning) {

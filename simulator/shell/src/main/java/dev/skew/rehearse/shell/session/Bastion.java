@@ -116,6 +116,11 @@ public final class Bastion implements AutoCloseable {
     return monitoring;
   }
 
+  /** The faults and the outcomes of commands so far. */
+  public List<FaultEvent> faultEvents() {
+    return List.copyOf(events);
+  }
+
   public Run run() {
     return run;
   }

@@ -50,6 +50,10 @@ public final class SingleUserShell implements AutoCloseable {
     return bastion.alerts(run().nowNanos());
   }
 
+  public Bastion bastion() {
+    return bastion;
+  }
+
   public Run run() {
     return bastion.run();
   }

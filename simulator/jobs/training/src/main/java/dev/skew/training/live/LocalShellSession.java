@@ -1,10 +1,8 @@
-package dev.skew.serve.cli.drill;
+package dev.skew.training.live;
 
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Completion;
 import dev.skew.rehearse.shell.session.SingleUserShell;
-import dev.skew.serve.cli.terminal.LineEditor;
-import dev.skew.training.live.Session;
 import dev.skew.training.progress.Notice;
 import dev.skew.training.progress.NoticeWatch;
 import java.util.List;
@@ -14,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** A local run that is paused between commands. */
-final class LocalShellSession implements Session {
+public final class LocalShellSession implements Session {
 
   /** Virtual time is not tied to the clock here, so {@code watch} would flash by unread. */
   private static final int SCREEN_MILLIS = 1000;
@@ -26,7 +24,7 @@ final class LocalShellSession implements Session {
   private final long endNanos;
   private int shownChars;
 
-  LocalShellSession(SingleUserShell userShell, NoticeWatch notices, long endNanos) {
+  public LocalShellSession(SingleUserShell userShell, NoticeWatch notices, long endNanos) {
     this.userShell = userShell;
     this.notices = notices;
     this.endNanos = endNanos;
@@ -57,8 +55,7 @@ final class LocalShellSession implements Session {
             soFar -> {
               String unseen = show(soFar, output);
               if (!unseen.isEmpty()) {
-                pause(
-                    unseen.contains(LineEditor.CLEAR) ? SCREEN_MILLIS : LINE_MILLIS, isInterrupted);
+                pause(unseen.contains(CLEAR) ? SCREEN_MILLIS : LINE_MILLIS, isInterrupted);
               }
               return !isInterrupted.getAsBoolean();
             });

@@ -1,0 +1,133 @@
+package dev.skew.training.lesson;
+
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.rehearse.runbook.Condition;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Parses one step of a lesson file. */
+final class LessonStepReader {
+
+  private static final List<String> VIEWS =
+      List.of(
+          "cluster", "timeline", "truth", "time", "explore", "alerts", "dashboards", "services");
+  private static final List<String> LETTERS = List.of("a", "b", "c", "d", "e", "f");
+
+  private LessonStepReader() {}
+
+  static LessonStep read(YamlValue step) {
+    LessonFields fields =
+        LessonFields.of(
+            step, "title", "text", "view", "run", "explain", "done", "ask", "choices", "answer",
+            "then");
+    Goal goal = fields.get("done").map(LessonStepReader::goal).orElse(Goal.NONE);
+    if (fields.get("done").isEmpty() && fields.get("ask").isEmpty()) {
+      step.reject("requires done or ask; otherwise it would pass by itself");
+    }
+    String run =
+        goal.needsAction()
+            ? fields.required("run", "the command for a learner who asks for it")
+            : fields.text("run");
+    return new LessonStep(
+        fields.required("title", "a few words"),
+        fields.required("text", "what the learner should know and do"),
+        view(fields),
+        run,
+        run.isEmpty() ? "" : fields.required("explain", "what the command in run means"),
+        goal,
+        question(fields),
+        fields.text("then"));
+  }
+
+  private static String view(LessonFields fields) {
+    String view = fields.text("view");
+    if (!view.isEmpty() && !VIEWS.contains(view)) {
+      fields.reject("view", "must be one of " + String.join(", ", VIEWS));
+    }
+    return view;
+  }
+
+  private static Goal goal(YamlValue done) {
+    LessonFields fields = LessonFields.of(done, "typed", "printed", "did", "promql");
+    String did = fields.text("did").replaceAll("\\s+", " ");
+    if (!did.isEmpty() && !did.startsWith("chaos ")) {
+      fields.reject("did", "must be the start of a chaos command, such as chaos network partition");
+    }
+    Goal goal =
+        new Goal(
+            fields.text("typed"),
+            fields.text("printed"),
+            did.isEmpty() ? Optional.empty() : Optional.of(new Condition.Performed(did)),
+            fields.query("promql"));
+    if (!goal.needsAction() && fields.get("promql").isEmpty()) {
+      done.reject("requires typed, printed, did or promql");
+    }
+    return goal;
+  }
+
+  private static Optional<Question> question(LessonFields fields) {
+    if (Stream.of("ask", "choices", "answer").allMatch(key -> fields.get(key).isEmpty())) {
+      return Optional.empty();
+    }
+    String text = fields.required("ask", "the question");
+    Optional<YamlValue> answer = fields.get("answer");
+    if (answer.isPresent() == fields.get("choices").isPresent()) {
+      fields.reject("ask", "requires either choices or answer");
+      return Optional.empty();
+    }
+    if (answer.isEmpty()) {
+      return Optional.of(new Question.MultipleChoice(text, choices(fields)));
+    }
+    return answer.get().isMap()
+        ? measured(text, answer.get())
+        : Optional.of(fixed(text, answer.get()));
+  }
+
+  private static Optional<Question> measured(String text, YamlValue answer) {
+    LessonFields fields = LessonFields.of(answer, "promql", "label");
+    fields.required("promql", "a query whose result is the answer");
+    return fields
+        .query("promql")
+        .map(query -> new Question.Measured(text, query, fields.text("label")));
+  }
+
+  private static Question fixed(String text, YamlValue answer) {
+    List<String> accepted =
+        (answer.isList() ? answer.items() : List.of(answer)).stream().map(YamlValue::text).toList();
+    if (accepted.isEmpty() || accepted.stream().map(Tutor::canonical).anyMatch(String::isEmpty)) {
+      answer.reject("must be a text, or a list of texts that are all right");
+    }
+    return new Question.Fixed(text, accepted);
+  }
+
+  private static List<Question.Choice> choices(LessonFields fields) {
+    List<YamlValue> items = fields.items("choices");
+    List<Question.Choice> choices =
+        IntStream.range(0, Math.min(items.size(), LETTERS.size()))
+            .mapToObj(index -> choice(LETTERS.get(index), items.get(index)))
+            .toList();
+    if (items.size() > LETTERS.size()
+        || choices.stream().map(Question.Choice::isRight).distinct().count() < 2) {
+      fields.reject(
+          "choices",
+          "must list at most %d choices, with a right one and a wrong one"
+              .formatted(LETTERS.size()));
+    }
+    return choices;
+  }
+
+  private static Question.Choice choice(String letter, YamlValue item) {
+    LessonFields fields = LessonFields.of(item, "right", "wrong", "why");
+    boolean isRight = fields.get("right").isPresent();
+    if (isRight == fields.get("wrong").isPresent()) {
+      item.reject("requires either right or wrong: the text of the choice");
+    }
+    return new Question.Choice(
+        letter,
+        fields.text(isRight ? "right" : "wrong"),
+        isRight,
+        fields.required("why", "the reason why it is right or wrong"));
+  }
+}

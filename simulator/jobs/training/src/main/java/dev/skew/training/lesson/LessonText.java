@@ -1,0 +1,76 @@
+package dev.skew.training.lesson;
+
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import org.commonmark.node.AbstractVisitor;
+import org.commonmark.node.Node;
+import org.commonmark.node.SoftLineBreak;
+import org.commonmark.node.Text;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.text.LineBreakRendering;
+import org.commonmark.renderer.text.TextContentRenderer;
+
+/** A lesson as the terminal shows it. */
+public final class LessonText {
+
+  /** Up to 96 characters that end with a word. */
+  private static final Pattern LINE = Pattern.compile("(?=.{97})(.{1,96}) +");
+
+  private LessonText() {}
+
+  /** The current step, and what it needs next. */
+  public static String step(LessonStatus status) {
+    return "\nStep %d of %d: %s\n\n%s\n%s"
+        .formatted(
+            status.step(),
+            status.steps().size(),
+            plain(status.steps().get(status.step() - 1)),
+            plain(status.page().text()),
+            stage(status));
+  }
+
+  /** What the current step needs next. */
+  public static String stage(LessonStatus status) {
+    return "\n"
+        + switch (status.stage()) {
+          case ACT -> "Type hint to see the command.";
+          case ANSWER -> question(status.page());
+          case PASSED ->
+              plain("Passed. " + status.page().conclusion()) + "\n\nType next to continue.";
+          case STUCK -> plain(status.feedback()) + "\nType back to try this step again.";
+          case WAIT, FINISHED -> status.stage().advice();
+        };
+  }
+
+  private static String question(LessonStatus.Page page) {
+    StringJoiner lines = new StringJoiner("\n").add(plain(page.ask()));
+    page.choices().forEach(each -> lines.add("  " + each.letter() + ") " + plain(each.text())));
+    return lines
+        .add(
+            page.choices().isEmpty()
+                ? "Type answer TEXT, or hint to see where to look."
+                : "Type answer LETTER.")
+        .toString();
+  }
+
+  /** Markdown as wrapped text without control characters. */
+  public static String plain(String markdown) {
+    Node document = Parser.builder().build().parse(markdown);
+    document.accept(new LineJoiner());
+    String text =
+        TextContentRenderer.builder()
+            .lineBreakRendering(LineBreakRendering.SEPARATE_BLOCKS)
+            .build()
+            .render(document);
+    return LINE.matcher(text.replaceAll("[\\p{Cc}&&[^\n]]", " ")).replaceAll("$1\n");
+  }
+
+  /** Removes the line breaks that a paragraph has in its file. */
+  private static final class LineJoiner extends AbstractVisitor {
+    @Override
+    public void visit(SoftLineBreak lineBreak) {
+      lineBreak.insertBefore(new Text(" "));
+      lineBreak.unlink();
+    }
+  }
+}

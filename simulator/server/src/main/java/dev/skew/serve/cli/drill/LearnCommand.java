@@ -1,0 +1,177 @@
+package dev.skew.serve.cli.drill;
+
+import dev.skew.kernel.text.Paint;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.result.DisplayText;
+import dev.skew.serve.cli.console.CliCommand;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.server.RemoteOptions;
+import dev.skew.training.course.Course;
+import dev.skew.training.input.CourseReader;
+import dev.skew.training.lesson.LessonText;
+import dev.skew.training.lesson.Outline;
+import dev.skew.training.live.LocalTraining;
+import dev.skew.training.live.Training;
+import dev.skew.training.progress.Progress;
+import dev.skew.training.progress.Syllabus;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Takes a learner through a lesson of the course. */
+@Command(
+    name = "learn",
+    description = {
+      "Take the next lesson of the on-call course in this terminal.",
+      "",
+      "A lesson is a few short steps on a simulated system, without a time limit or a score. It needs no server. Exits with 0 if you finish it. See docs/lessons.md."
+    })
+public final class LearnCommand extends CliCommand {
+
+  @Parameters(
+      paramLabel = "LESSON",
+      arity = "0..1",
+      description = "A lesson from --list (default: the first one that you have not finished).")
+  private @Nullable String name;
+
+  @Option(
+      names = "--course",
+      paramLabel = "DIR",
+      description = "Your team's course directory (default: the built-in course).")
+  private @Nullable Path directory;
+
+  @Option(names = "--list", description = "List the lessons with your progress.")
+  private boolean showsList;
+
+  @Option(
+      names = "--server",
+      paramLabel = "URL",
+      description = "Run the lesson and keep progress on a Skew server instead.")
+  private @Nullable URI server;
+
+  @Option(
+      names = "--token",
+      paramLabel = "TOKEN",
+      description = "Personal or server token (default: SKEW_TOKEN).")
+  private @Nullable String token;
+
+  @Mixin private ProgressOptions trainee = new ProgressOptions();
+
+  @Override
+  public Integer call() throws IOException {
+    trainee.validate(server != null);
+    Training training = openTraining();
+    Syllabus course = training.syllabus();
+    if (course.lessons().isEmpty()) {
+      throw new BadInputException(
+          "this course has no lessons; add them to its directory lessons. See docs/lessons.md");
+    }
+    Progress progress = training.progress(trainee.name(training));
+    Optional<Outline> chosen =
+        name == null ? progress.nextLesson(course) : Optional.of(named(name, course));
+    if (showsList || chosen.isEmpty()) {
+      list(course, progress);
+      return ExitCode.MET;
+    }
+    if (!play(training, progress.trainee(), chosen.get())) {
+      console
+          .err()
+          .println(
+              server == null
+                  ? "The lesson is not finished, and starts from its first step next time."
+                  : "The lesson is not finished. The server keeps your place.");
+      return ExitCode.FAILED;
+    }
+    if (!chosen.get().drill().isEmpty()) {
+      console.println(
+          "Practice it in a drill: "
+              + trainCommand()
+              + " "
+              + DisplayText.quoted(chosen.get().drill()));
+    }
+    printNext(course, training.progress(progress.trainee()));
+    return ExitCode.MET;
+  }
+
+  private Training openTraining() {
+    if (server != null && directory != null) {
+      throw new BadInputException(
+          "a server has its own course; pass --course to skew serve instead");
+    }
+    if (server != null) {
+      return new RemoteTraining(
+          RemoteOptions.of(server, token).openServer(console), /* mayAbandon= */ false, null);
+    }
+    if (token != null) {
+      throw new BadInputException("--token requires --server");
+    }
+    Course course =
+        directory == null ? Course.standard() : CourseReader.course(directory, null, console);
+    return new LocalTraining(course, trainee.progressFile(), console, services.wallNanos());
+  }
+
+  private static Outline named(String name, Syllabus course) {
+    List<String> known = course.lessons().stream().map(Outline::name).toList();
+    if (!known.contains(name)) {
+      throw new BadInputException(
+          "unknown lesson '%s'%s\nFor the lessons of your own course, add --course DIR."
+              .formatted(name, Suggestions.hint(name, known)));
+    }
+    return course.lessons().get(known.indexOf(name));
+  }
+
+  /** Returns whether the learner has finished. */
+  private boolean play(Training training, String learner, Outline outline) throws IOException {
+    console.println(console.paint(Paint.STRONG, Console.printable(outline.title())));
+    console.println(LessonText.plain(outline.summary()));
+    console.paragraph(LessonSession.COMMANDS);
+    console.println("Take your time: the system stands still between your commands.");
+    try (Training.OpenLesson lesson = training.startLesson(learner, outline.name())) {
+      LessonSession session = new LessonSession(lesson);
+      console.println(session.currentStep());
+      SessionInput.run(session, console);
+      return session.isFinished();
+    }
+  }
+
+  private void list(Syllabus course, Progress progress) {
+    int width =
+        course.lessons().stream().mapToInt(each -> each.name().length()).max().orElseThrow();
+    for (Outline each : course.lessons()) {
+      String padded = each.name() + " ".repeat(width - each.name().length());
+      console.printf(
+          "%s %s  %s%n",
+          progress.hasFinished(each) ? "[x]" : "[ ]", padded, Console.printable(each.title()));
+    }
+    console.println();
+    printNext(course, progress);
+  }
+
+  private void printNext(Syllabus course, Progress progress) {
+    console.printf(
+        "%s has finished %d of %d lessons. Next: %s%n",
+        progress.trainee(),
+        course.lessons().stream().filter(progress::hasFinished).count(),
+        course.lessons().size(),
+        progress
+            .nextLesson(course)
+            .map(Outline::name)
+            .orElse("the drills, with " + trainCommand()));
+  }
+
+  private String trainCommand() {
+    return services.program()
+        + " train"
+        + (directory == null ? "" : " " + DisplayText.quoted(directory.toString()))
+        + (server == null ? "" : " --server " + DisplayText.quoted(server.toString()));
+  }
+}
