@@ -1,5 +1,5 @@
 import { Menu } from "@mantine/core";
-import { Suspense } from "react";
+import { lazy, Suspense, useState } from "react";
 import { Link, Redirect, useLocation, useSearchParams } from "wouter";
 import { timeQuery } from "../state/selected-time";
 import { useKeys } from "../state/keys";
@@ -18,9 +18,12 @@ import { SandboxNotices } from "./sandbox-notices";
 import styles from "./sandbox-page.module.css";
 import { VIEWS, viewsOf } from "./views";
 
+const LessonLayout = lazy(() => import("./lesson-layout"));
+
 /** One view of a sandbox, by default the one that leads its navigation. */
 export function SandboxPage(props: { id: string; view: string | undefined }) {
   const { id } = props;
+  const [rewinds, setRewinds] = useState(0);
   const { data: reading, error, refetch } = useClockReading(id);
   if (!reading || error?.status === 401) {
     return (
@@ -44,7 +47,7 @@ export function SandboxPage(props: { id: string; view: string | undefined }) {
   }
   const title = reading.scenario ?? `On call in ${id}`;
   return (
-    <SandboxProvider reading={reading}>
+    <SandboxProvider key={rewinds} reading={reading}>
       <Frame
         navigation={
           <>
@@ -59,13 +62,21 @@ export function SandboxPage(props: { id: string; view: string | undefined }) {
           <>
             <FiringAlerts />
             <ClockControl />
-            <RoleBadge />
+            {reading.lesson === undefined && <RoleBadge />}
           </>
         }
         strip={<ContextStrip />}
       >
         <SandboxNotices problem={error} />
-        <CurrentView name={props.view} />
+        {reading.lesson === undefined ? (
+          <CurrentView name={props.view} />
+        ) : (
+          <Suspense>
+            <LessonLayout rewinds={rewinds} onRewound={setRewinds}>
+              <CurrentView name={props.view} />
+            </LessonLayout>
+          </Suspense>
+        )}
       </Frame>
     </SandboxProvider>
   );

@@ -61,8 +61,15 @@ export const VIEWS: readonly [View, ...View[]] = [
 const OF_APPLICATIONS = ["drill", "services", "alerts", "explore", "dashboards", "timeline"];
 const OF_MACHINES = ["cluster", "truth", "time"];
 
+/** A lesson has its terminal below every view, so it needs no workspace. */
+const OF_APPLICATION_LESSONS = OF_APPLICATIONS.filter((name) => name !== "drill");
+
 /** The views of the navigation and of its More menu. Their order assigns the keys 1, 2, 3 and so on. */
-export function viewsOf(sandbox: { hasApplication: boolean; isRestricted: boolean }): {
+export function viewsOf(sandbox: {
+  hasApplication: boolean;
+  isRestricted: boolean;
+  isLesson: boolean;
+}): {
   main: readonly View[];
   more: readonly View[];
 } {
@@ -70,6 +77,11 @@ export function viewsOf(sandbox: { hasApplication: boolean; isRestricted: boolea
     names
       .flatMap((name) => VIEWS.filter((view) => view.name === name))
       .map((view) => (view.name === "drill" ? { ...view, title: "Workspace" } : view));
+  if (sandbox.isLesson) {
+    return sandbox.hasApplication
+      ? { main: named(OF_APPLICATION_LESSONS), more: named(OF_MACHINES) }
+      : { main: named(OF_MACHINES), more: named(OF_APPLICATION_LESSONS) };
+  }
   if (!sandbox.hasApplication) {
     return { main: VIEWS, more: [] };
   }

@@ -11,6 +11,7 @@ export interface OpenSandbox {
   readonly id: string;
   readonly isTrainer: boolean;
   readonly isDrill: boolean;
+  readonly isLesson: boolean;
   /** On call in a drill that has not ended: the simulation's own notes stay out of sight. */
   readonly isTrainee: boolean;
   /** The server withholds the dashboards of consistency and clocks. */
@@ -58,6 +59,7 @@ export function SandboxProvider(props: {
 }) {
   const { id, scenario, seed, endSeconds, state } = props.reading;
   const { drill = false, application = false, restricted = false } = props.reading;
+  const isLesson = props.reading.lesson !== undefined;
   const isTrainee = drill && seed === undefined && state !== "over";
   const connection = useMemo(() => {
     const token = tokenFor(`sandbox ${id}`);
@@ -68,6 +70,7 @@ export function SandboxProvider(props: {
     () => ({
       ...connection,
       isDrill: drill,
+      isLesson,
       isTrainee,
       isRestricted: restricted,
       hasApplication: application,
@@ -75,7 +78,7 @@ export function SandboxProvider(props: {
       seed,
       endSeconds,
     }),
-    [connection, drill, isTrainee, restricted, application, scenario, seed, endSeconds],
+    [connection, drill, isLesson, isTrainee, restricted, application, scenario, seed, endSeconds],
   );
   return (
     <SandboxContext value={sandbox}>

@@ -2,7 +2,7 @@ import { Tabs } from "@mantine/core";
 import { useSearchParams } from "wouter";
 import { useMe } from "../../state/me";
 import { ErrorMessage } from "../../widgets/error-message";
-import { useCourse } from "./course";
+import { useCourse } from "../../state/course";
 import styles from "./course.module.css";
 import { Drills } from "./drills";
 import { Trainees } from "./trainees";
@@ -20,8 +20,8 @@ export default function CourseView() {
       <header>
         <h1>{data?.title ?? "On-call course"}</h1>
         <p className="dim">
-          Each drill pages you in real time. The node, the time and often the cause change with
-          every attempt.
+          Lessons go at your own pace. Each drill pages you in real time. The node, the time and
+          often the cause change with every attempt.
         </p>
       </header>
       {isTrainee ? (
@@ -35,11 +35,13 @@ export default function CourseView() {
           keepMounted={false}
         >
           <Tabs.List>
-            <Tabs.Tab value="drills">Drills</Tabs.Tab>
+            <Tabs.Tab value="drills">Lessons and drills</Tabs.Tab>
             <Tabs.Tab value="trainees">All trainees</Tabs.Tab>
           </Tabs.List>
           <Tabs.Panel value="drills">{data && <Drills levels={data.levels} />}</Tabs.Panel>
-          <Tabs.Panel value="trainees">{data && <Trainees levels={data.levels} />}</Tabs.Panel>
+          <Tabs.Panel value="trainees">
+            {data && <Trainees levels={data.levels} lessons={data.lessons} />}
+          </Tabs.Panel>
         </Tabs>
       )}
     </div>

@@ -1,4 +1,4 @@
-import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
 import { type ApiResponse, callApi, type ApiRequest, type Schema } from "../../api/client";
 import type { Problem } from "../../api/problem";
@@ -10,27 +10,6 @@ export type Progress = Schema<"TraineeProgress">;
 
 const OVERVIEW_MILLIS = 10_000;
 const LAST_ATTEMPT = "skew last attempt";
-
-export function useCourse() {
-  return useQuery<ApiResponse<"/api/course">, Problem>({
-    queryKey: ["course"],
-    queryFn: ({ signal }) => callApi("/api/course", { signal }),
-  });
-}
-
-export function useProgress(trainee: string) {
-  return useQuery<Progress, Problem>({
-    queryKey: ["course", "progress", trainee],
-    queryFn: ({ signal }) =>
-      callApi("/api/course/trainees/{trainee}", {
-        path: { trainee },
-        signal,
-      }),
-    enabled: trainee !== "",
-    staleTime: 0,
-    placeholderData: keepPreviousData,
-  });
-}
 
 export function useTrainees() {
   return useQuery<ApiResponse<"/api/course/trainees">, Problem>({

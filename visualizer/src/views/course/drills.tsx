@@ -1,9 +1,10 @@
 import { Button } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
-import { Link } from "wouter";
+import { Link, useSearchParams } from "wouter";
 import type { ApiRequest, Schema } from "../../api/client";
 import { plural } from "../../base/plural";
+import { useProgress } from "../../state/course";
 import { useMyName } from "../../state/my-name";
 import { Confirmation } from "../../widgets/confirmation";
 import { MyName } from "../../widgets/my-name";
@@ -17,10 +18,10 @@ import {
   resultOf,
   useAbandonCheck,
   useAttempt,
-  useProgress,
   useUnfinishedAttempt,
 } from "./course";
 import styles from "./course.module.css";
+import { Lessons } from "./lessons";
 
 const TYPING_MILLIS = 250;
 
@@ -30,7 +31,8 @@ export function Drills(props: { levels: readonly Level[] }) {
   const [settled] = useDebouncedValue(trainee, TYPING_MILLIS);
   const { data, error } = useProgress(settled);
   const progress = trainee === "" ? undefined : data;
-  const [selected, select] = useState<string>();
+  const [search] = useSearchParams();
+  const [selected, select] = useState(search.get("drill") ?? undefined);
   const running = useUnfinishedAttempt();
   const drills = props.levels.flatMap((level) => level.drills);
   const next = progress?.next ?? drills[0]?.name;
@@ -57,6 +59,7 @@ export function Drills(props: { levels: readonly Level[] }) {
       </div>
       <div className={styles.columns}>
         <div className={styles.levels}>
+          <Lessons progress={progress} />
           {props.levels.map((level) => (
             <Panel
               key={level.level}

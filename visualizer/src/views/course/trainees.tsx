@@ -1,5 +1,6 @@
 import { plural } from "../../base/plural";
 import { date } from "../../base/time";
+import { hasFinished, type Lesson } from "../../state/lessons";
 import { Empty } from "../../widgets/empty";
 import { Panel } from "../../widgets/panel";
 import { ErrorMessage } from "../../widgets/error-message";
@@ -8,7 +9,7 @@ import { type Level, passedIn, type Progress, resultOf, useTrainees } from "./co
 import styles from "./course.module.css";
 
 /** The trainer's overview of each trainee's progress and best results. */
-export function Trainees(props: { levels: readonly Level[] }) {
+export function Trainees(props: { levels: readonly Level[]; lessons: readonly Lesson[] }) {
   const { data, error, refetch } = useTrainees();
   if (!data) {
     return error && <ErrorMessage problem={error} retry={refetch} />;
@@ -19,7 +20,7 @@ export function Trainees(props: { levels: readonly Level[] }) {
   return (
     <div className={styles.overview}>
       <Panel title="Progress">
-        <Summary levels={props.levels} trainees={data.trainees} />
+        <Summary {...props} trainees={data.trainees} />
       </Panel>
       <Panel title="Best results" side={<span className="dim">Medal and time to resolve</span>}>
         <Matrix levels={props.levels} trainees={data.trainees} />
@@ -33,12 +34,13 @@ interface Overview {
   trainees: readonly Progress[];
 }
 
-function Summary({ levels, trainees }: Overview) {
+function Summary({ levels, lessons, trainees }: Overview & { lessons: readonly Lesson[] }) {
   return (
     <table className={styles.table}>
       <thead>
         <tr>
           <th scope="col">Trainee</th>
+          {lessons.length > 0 && <th scope="col">Lessons</th>}
           {levels.map(({ level }) => (
             <th key={level} scope="col">
               Level {level}
@@ -53,6 +55,11 @@ function Summary({ levels, trainees }: Overview) {
         {trainees.map((each) => (
           <tr key={each.trainee}>
             <th scope="row">{each.trainee}</th>
+            {lessons.length > 0 && (
+              <td>
+                {lessons.filter((lesson) => hasFinished(each, lesson)).length} of {lessons.length}
+              </td>
+            )}
             {levels.map((level) => (
               <td key={level.level}>
                 {passedIn(each, level)} of {level.drills.length}
@@ -60,7 +67,7 @@ function Summary({ levels, trainees }: Overview) {
             ))}
             <td>{each.results.filter(({ best }) => best.medal === "gold").length}</td>
             <td>{each.results.reduce((sum, { attempts }) => sum + attempts, 0)}</td>
-            <td>{date(each.results.at(-1)?.last.ended ?? "")}</td>
+            <td>{each.results.slice(-1).map(({ last }) => date(last.ended))}</td>
           </tr>
         ))}
       </tbody>

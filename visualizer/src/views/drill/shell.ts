@@ -25,6 +25,11 @@ export function shellOf(id: string, details: RequestDetails): Shell {
   return shell;
 }
 
+/** Discards the terminal of a sandbox whose past has changed. Its command history stays. */
+export function forgetShell(id: string): void {
+  shells.delete(id);
+}
+
 /**
  * A terminal session in a sandbox, which persists while other views are open. Each line is a
  * separate request, because browsers cannot send a token with a WebSocket and a named session

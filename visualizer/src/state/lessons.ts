@@ -1,0 +1,40 @@
+import { useMutation } from "@tanstack/react-query";
+import { useLocation } from "wouter";
+import { callApi, type Schema } from "../api/client";
+import type { Problem } from "../api/problem";
+import { useCourse, useProgress } from "./course";
+import { useMyName } from "./my-name";
+
+export type Lesson = Schema<"Lesson">;
+
+export function hasFinished(
+  progress: Schema<"TraineeProgress"> | undefined,
+  lesson: Lesson,
+): boolean {
+  return progress?.lessons.some((each) => each.lesson === lesson.name) ?? false;
+}
+
+/** The first lesson that the user has not finished. */
+export function useNextLesson(): Lesson | undefined {
+  const trainee = useMyName()[0].trim();
+  const { data } = useProgress(trainee);
+  const progress = trainee === "" ? undefined : data;
+  return useCourse().data?.lessons.find((each) => !hasFinished(progress, each));
+}
+
+/** Opens a lesson by its name, at the step where the user has left it. */
+export function useLessonStart() {
+  const [, navigate] = useLocation();
+  const trainee = useMyName()[0].trim();
+  return useMutation<{ id: string }, Problem, string>({
+    mutationFn: (lesson) =>
+      callApi(
+        "/api/course/lessons",
+        { body: trainee === "" ? { lesson } : { lesson, trainee } },
+        "post",
+      ),
+    onSuccess: ({ id }) => {
+      navigate(`/sandboxes/${id}`);
+    },
+  });
+}
