@@ -2112,8 +2112,8 @@ paths:
       operationId: hint
       summary: Request a hint
       description: |
-        Hints count against the score. They cover the oldest undiagnosed fault and reveal, in order, where
-        to look, the fault type, and the affected nodes.
+        Hints before the diagnosis count against the score. They cover the oldest unresolved fault and reveal, in order, where
+        to look, the fault type, the affected nodes and, from model 5, the repair.
       security: [{ trainer: [] }, { onCall: [] }]
       requestBody:
         content:
@@ -6311,7 +6311,7 @@ components:
           minimum: 0
           maximum: 3
           description: |
-            Maximum hint level per fault: 1, where to look; 2, the fault type; 3, the affected nodes. The default is `3`.
+            Maximum hint level per fault: 1, where to look; 2, the fault type; 3, the affected nodes and the repair. The default is `3`.
     Founded:
       type: object
       required: [id, scenario, seed, tokens]
@@ -6581,6 +6581,7 @@ components:
               who: { type: string }
               claim: { type: string }
               right: { type: boolean }
+              explanation: { type: string, description: "From model 5, why the claim is no complete diagnosis." }
         hints:
           type: array
           items:
