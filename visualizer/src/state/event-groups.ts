@@ -36,7 +36,10 @@ function groupKey(event: SandboxEvent): string {
   return event.type === "log" ? `${event.node} ${messagePattern(event)}` : event.id;
 }
 
-/** The message with its numbers masked; unique for each fault. */
+/** The message with its numbers masked; unique for each fault and for each vote cast. */
 export function messagePattern(event: SandboxEvent): string {
+  if (event.type === "log" && event.kind === "vote-decided" && event.fields["granted"] === true) {
+    return event.id;
+  }
   return event.type === "log" ? event.message.replace(/trace_id=\w+|\d+/g, "0") : event.id;
 }

@@ -591,6 +591,11 @@ paths:
           in: query
           description: "Past time in virtual seconds (default: now)."
           schema: { type: number, minimum: 0 }
+        - name: internals
+          in: query
+          description: Gives a trainer `links` and `commands` and, at the current time, each node's `voter`, `copy` or `transactions`.
+          schema: { type: boolean }
+        - { name: key, in: query, description: "The key in each node's `copy` (default: the first key).", schema: { type: string } }
       responses:
         "200":
           description: Nodes in topology order.
@@ -603,6 +608,17 @@ paths:
                   virtualSeconds: { $ref: "#/components/schemas/Seconds" }
                   nodes: { type: array, items: { $ref: "#/components/schemas/Machine" } }
                   traffic: { $ref: "#/components/schemas/TrafficGraph" }
+                  groups:
+                    type: array
+                    description: The replicated systems with at most 12 servers, which `/steps` can explain.
+                    items:
+                      type: object
+                      required: [role, writeRule]
+                      properties:
+                        role: { type: string }
+                        writeRule: { type: string, description: What a write needs in order to succeed. }
+                  links: { type: array, items: { $ref: "#/components/schemas/FaultyLink" } }
+                  commands: { type: integer, description: The number of commands so far. A new one outdates the steps that lie ahead. }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
@@ -648,15 +664,7 @@ paths:
                   virtualSeconds: { $ref: "#/components/schemas/Seconds" }
                   links:
                     type: array
-                    items:
-                      type: object
-                      required: [from, to, cut, delaySeconds, lossRatio]
-                      properties:
-                        from: { type: string }
-                        to: { type: string }
-                        cut: { type: boolean, description: Whether the link drops all traffic. }
-                        delaySeconds: { type: number, description: Mean latency added by faults. }
-                        lossRatio: { type: number, description: Fraction of packets dropped by faults. }
+                    items: { $ref: "#/components/schemas/FaultyLink" }
                   messages:
                     type: array
                     items:
@@ -686,6 +694,41 @@ paths:
                     type: array
                     description: The latest replicated write of each coordinator.
                     items: { $ref: "#/components/schemas/WriteStory" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+
+  /api/sandboxes/{id}/steps:
+    parameters: [{ $ref: "#/components/parameters/id" }]
+    get:
+      tags: [Watching]
+      operationId: listSceneSteps
+      summary: Explain messages one by one
+      description: |
+        Replays the run, and returns about 60 steps of one system within 15 seconds of a time. Steps after the
+        current time are those that the sandbox will take unless it gets another command. Its clock does not move.
+      security: [{ trainer: [] }]
+      parameters:
+        - { name: role, in: query, required: true, description: One of the `groups` of `/map`., schema: { type: string } }
+        - { name: after, in: query, description: Return the first steps after this virtual time., schema: { type: number, minimum: 0 } }
+        - { name: until, in: query, description: Return the last steps up to this virtual time instead., schema: { type: number, minimum: 0 } }
+        - name: follow
+          in: query
+          description: The steps to include. The default, `auto`, is the first of the others that has any.
+          schema: { enum: [auto, leadership, writes, all] }
+        - { name: key, in: query, description: Omit the store's writes of other keys., schema: { type: string } }
+      responses:
+        "200":
+          description: Steps in the order in which they happen.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [windowSeconds, steps]
+                properties:
+                  windowSeconds: { type: number, description: How far from the time steps were looked for. }
+                  steps: { type: array, items: { $ref: "#/components/schemas/SceneStep" } }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
@@ -7102,6 +7145,69 @@ components:
             term: { type: integer }
             commitIndex: { type: integer }
             leader: { type: [string, "null"], description: The leader known to this member. }
+            voters: { type: array, items: { type: string }, description: The members whose majority decides. }
+        voter:
+          type: object
+          description: The internals of a Raft member.
+          required: [granted, lastIndex, terms]
+          properties:
+            timer:
+              type: object
+              description: The election timer, in whole ticks; absent on leaders and learners.
+              required: [remainingSeconds, timeoutSeconds]
+              properties:
+                remainingSeconds: { type: number }
+                timeoutSeconds: { type: number }
+            vote: { type: string, description: Its vote in its current term. }
+            granted: { type: array, items: { type: string }, description: The votes that it has counted as a candidate. }
+            lastIndex: { type: integer }
+            terms:
+              type: array
+              description: The entries of the last 10 terms in its log.
+              items:
+                type: object
+                required: [term, firstIndex, lastIndex]
+                properties:
+                  term: { type: integer }
+                  firstIndex: { type: integer }
+                  lastIndex: { type: integer }
+        copy:
+          type: object
+          description: A store node's version of one key.
+          required: [key, values]
+          properties:
+            key: { type: string }
+            values: { type: array, items: { type: string }, description: Several for siblings; none if the key is absent or deleted. }
+            stamp: { type: string, description: The date of the last change by its writer's clock; absent if the key is. }
+        transactions:
+          type: object
+          description: The numbers of transactions on a MySQL server.
+          required: [received, applied]
+          properties:
+            source: { type: string }
+            received: { type: integer }
+            applied: { type: integer }
+    FaultyLink:
+      type: object
+      required: [from, to, cut, delaySeconds, lossRatio]
+      properties:
+        from: { type: string }
+        to: { type: string }
+        cut: { type: boolean, description: Whether the link drops all traffic. }
+        delaySeconds: { type: number, description: Mean latency added by faults. }
+        lossRatio: { type: number, description: Fraction of packets dropped by faults. }
+    SceneStep:
+      type: object
+      description: One input that a server has handled, and the servers of its system immediately afterwards.
+      required: [node, topic, sentence, virtualSeconds, nodes, links]
+      properties:
+        node: { type: string }
+        sender: { type: string, description: "Absent for a local input, and if the link has been cut since the message was sent." }
+        topic: { enum: [leadership, writes, routine] }
+        sentence: { type: string, description: What happened and why. }
+        virtualSeconds: { $ref: "#/components/schemas/Seconds" }
+        nodes: { type: array, items: { $ref: "#/components/schemas/Machine" } }
+        links: { type: array, items: { $ref: "#/components/schemas/FaultyLink" } }
     Timeline:
       type: object
       required: [virtualSeconds, binSeconds, lines, campaigns, phases, landmarks, acts, said]
