@@ -80,15 +80,24 @@ timeline:
     fault: chaos time jump --by +5m --nodes 20%
 
 drill:
-  detection: true
+  exam: true
+  beacons: false
+  title: The truth crisis
+  briefing: >
+    You are on call for a five-member etcd cluster and a seven-node store of shopping carts, in three
+    regions. The approved store release is v2.1.0. Several things will go wrong at once, and not all
+    of them page. Type `wait` for the first page, and `runbook several-faults` for the checks. Claim
+    each fault as soon as you find it, then repair what does not heal. Gold needs every claim within
+    2 minutes of the page, and recovery within 10.
   debrief: >
     Four faults overlapped: mixed store versions, a store node that returned wrong values, a
     minority partition and clocks five minutes ahead. Each has its own signal, so check versions,
-    quarantines, leaders and clock offsets separately. All four end without intervention.
+    quarantines, leaders and clock offsets separately. The partition healed, NTP stepped the clocks,
+    and the peers quarantined the lying node. The mixed versions needed a rollback.
   hints:
     - fault: partition
       where: "check the leader of each member: etcdctl endpoint status --cluster -w table"
-      what: "some members have no leader because the network is partitioned"
+      what: "some members have no leader because firewall rules partition the network"
     - fault: versions
       where: "list the running versions: SELECT DISTINCT node_id, app_version FROM node_heartbeats"
       what: "half of the store nodes run a different release"

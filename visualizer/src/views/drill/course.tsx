@@ -10,7 +10,7 @@ import styles from "./drill.module.css";
 
 type Drill = Schema<"CourseDrill">;
 
-/** The briefing of a course drill, with buttons to skip ahead or finish. */
+/** The briefing of a self-paced drill, with buttons to skip ahead or finish. */
 export function Briefing(props: { drill: Drill; isOver: boolean; run: (line: string) => void }) {
   const [isFinishing, setFinishing] = useState(false);
   return (
@@ -19,7 +19,7 @@ export function Briefing(props: { drill: Drill; isOver: boolean; run: (line: str
       <Paragraphs text={props.drill.briefing} />
       <p className="dim">
         Restore service and submit a diagnosis. The drill ends one minute after full recovery if
-        your diagnosis has the exact cause and place, and otherwise ten minutes after it.
+        your diagnosis has the exact cause and place, and otherwise up to ten minutes after it.
         Unresolved, it ends after about 30 minutes.
       </p>
       {!props.isOver && (
@@ -64,7 +64,7 @@ export function Briefing(props: { drill: Drill; isOver: boolean; run: (line: str
   );
 }
 
-/** The cause of a finished course drill and the commands typed. */
+/** The cause of a finished drill and the commands typed. */
 export function Debrief(props: { drill: Drill }) {
   const { name, title, seed, debrief = [], path = [] } = props.drill;
   const reference = useOnce(

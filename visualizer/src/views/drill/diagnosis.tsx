@@ -46,7 +46,7 @@ export function Diagnosis() {
         {!isOver && drill && (
           <p className="dim">
             {drill.scoresJudgment
-              ? "Each incorrect diagnosis, and each hint after the first, lowers the medal."
+              ? "Incorrect diagnoses lower the medal. Hints can too, but not below bronze."
               : "Time penalties: 30s per incorrect diagnosis; 30s, 1m and 2m for hints."}
           </p>
         )}
@@ -104,7 +104,7 @@ function DiagnosisForm(props: { who: Who; choices: Choices }) {
           size="xs"
           variant="default"
           loading={hint.isPending}
-          title="Successive hints reveal where to look, the fault type and the affected nodes"
+          title="Successive hints reveal where to look, the fault type, the affected nodes and the repair"
           onClick={() => {
             hint.mutate(props.who);
           }}
@@ -118,8 +118,7 @@ function DiagnosisForm(props: { who: Who; choices: Choices }) {
       )}
       {members.length > 0 && (
         <p className="dim">
-          This names all of {members.join(", ")}. If only some are at fault, choose those instead:
-          gold needs the node.
+          This covers {members.join(", ")}. Choose the nodes at fault, unless you mean the whole service or the primary of a database.
         </p>
       )}
       {problem !== undefined && <p role="alert">{problem}</p>}

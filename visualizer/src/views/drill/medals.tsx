@@ -63,7 +63,8 @@ export function Medals() {
       <Mark what="diagnosis" mark={score.calm} />
       <Mark what="data loss" mark={score.dataLoss} />
       <Mark what="harm" mark={score.harm} />
-      <Diagnoses score={score} refused={drill?.refusedClaims ?? []} />
+      <p className="dim">The lowest of these medals is the result. Bronze is a pass.</p>
+<Diagnoses score={score} refused={drill?.refusedClaims ?? []} />
       <Report />
       {drill?.course?.debrief && <Debrief drill={drill.course} />}
     </section>
@@ -72,11 +73,11 @@ export function Medals() {
 
 function Diagnoses(props: { score: Schema<"Score">; refused: readonly Schema<"RefusedClaim">[] }) {
   const entries = [
-    ...props.score.claims.map(({ at = 0, who, claim, right }) => ({
+    ...props.score.claims.map(({ at = 0, who, claim, right, explanation }) => ({
       at,
       text: (
         <>
-          {who}: {claim} <b>{right ? "correct" : "incorrect"}</b>
+          {who}: {claim} <b>{right ? "correct" : "incorrect"}</b> <span className="dim">{explanation}</span>
         </>
       ),
     })),

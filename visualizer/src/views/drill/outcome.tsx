@@ -37,7 +37,7 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
           <Figure name="Time to resolve" value={time(timeToResolve)} />
           <Figure
             name="Harm done"
-            value={harm?.medal === "gold" ? minorHarmText(harm) : "significant"}
+            value={harm ? harmText(harm) : "not scored"}
           />
         </dl>
       )}
@@ -57,7 +57,8 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
   );
 }
 
-function minorHarmText(harm: NonNullable<Schema<"Score">["harm"]>): string {
+function harmText(harm: NonNullable<Schema<"Score">["harm"]>): string {
+if (harm.medal !== "gold") { return harm.medal === "silver" ? "minor" : "significant"; }
   // Failed requests that cost no point are the price of any repair.
   const { lostWrites, restarts, wrongEscalations, unneededChanges } = harm;
   const counts = [restarts, wrongEscalations, unneededChanges].map((each) => each.length);

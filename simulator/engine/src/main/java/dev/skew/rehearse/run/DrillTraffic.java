@@ -1,8 +1,11 @@
 package dev.skew.rehearse.run;
 
+import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Invariant;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.rehearse.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +33,7 @@ public final class DrillTraffic {
         scenario.start(),
         scenario.duration(),
         scenario.topology(),
-        scenario.machinery(),
+        machinery(scenario),
         all.stream().map(each -> stopsLast(each, all) ? each.withStop(null) : each).toList(),
         scenario.timeline(),
         scenario.remedies(),
@@ -41,6 +44,23 @@ public final class DrillTraffic {
         scenario.baseline(),
         scenario.history(),
         scenario.assumptions());
+  }
+
+  /** Applies {@code drill.beacons}. */
+  private static Scenario.Machinery machinery(Scenario scenario) {
+    Scenario.Machinery given = scenario.machinery();
+    if (scenario.drill().map(DrillPart::beacons).orElse(true)
+        || !ModelFeature.REPAIR_SCORING.isIn(scenario.model())) {
+      return given;
+    }
+    return new Scenario.Machinery(
+        given.clocks(),
+        given.links(),
+        given.nodes(),
+        given.retention(),
+        given.sections().stream()
+            .map(each -> each instanceof StoreSettings store ? store.withoutBeacons() : each)
+            .toList());
   }
 
   private static List<Expectation> toleratingDataLoss(List<Expectation> expected) {

@@ -18,7 +18,9 @@ import java.util.stream.Stream;
  * @param debrief lessons that hold for every cause
  * @param detection whether lists show it as a detection exercise
  * @param noise whether a drill with a level has decoys, unrelated warnings, deploys and history
- * @param rules like the components after it, paths relative to the scenario file
+ * @param rules like the components up to {@code responder}, paths relative to the scenario file
+ * @param exam whether it is scored like a course drill, with shorter limits for detection
+ * @param beacons whether the store's version beacons also run during the drill
  */
 public record DrillPart(
     List<Clue> hints,
@@ -39,13 +41,15 @@ public record DrillPart(
     String profile,
     List<String> runbooks,
     List<String> dashboards,
-    String responder) {
+    String responder,
+    boolean exam,
+    boolean beacons) {
 
   /** The number of difficulty levels. */
   public static final int LEVELS = 3;
 
   /**
-   * Two of the three hints about a fault; the third, its nodes, is derived from the run.
+   * The first two hints about a fault; its nodes and its repair are derived from the run.
    *
    * @param fault the ID of its timeline entry; empty for all faults without their own hints
    * @param where the first hint: where to look
@@ -65,6 +69,51 @@ public record DrillPart(
     rules = List.copyOf(rules);
     runbooks = List.copyOf(runbooks);
     dashboards = List.copyOf(dashboards);
+  }
+
+  /** A drill that is no exam. */
+  public DrillPart(
+      List<Clue> hints,
+      Optional<Integer> level,
+      String title,
+      String briefing,
+      String runbook,
+      List<String> pages,
+      List<String> missingAlerts,
+      List<String> warnings,
+      boolean perJobAlerts,
+      String debrief,
+      List<Cause> causes,
+      boolean detection,
+      boolean noise,
+      List<String> rules,
+      String routing,
+      String profile,
+      List<String> runbooks,
+      List<String> dashboards,
+      String responder) {
+    this(
+        hints,
+        level,
+        title,
+        briefing,
+        runbook,
+        pages,
+        missingAlerts,
+        warnings,
+        perJobAlerts,
+        debrief,
+        causes,
+        detection,
+        noise,
+        rules,
+        routing,
+        profile,
+        runbooks,
+        dashboards,
+        responder,
+        /* exam= */ false,
+        /* beacons= */ true);
   }
 
   /** A drill with all alerts and noise that names no files. */

@@ -11,7 +11,7 @@ final class DrillTable {
       ObjectShape.of(
               "drill-hint",
               new Clue("", "", ""),
-              "Hints for one fault. The third hint, the affected nodes, is generated from the"
+              "Hints for one fault. The affected nodes and the repair are generated from the"
                   + " run.")
           .field(
               "fault",
@@ -117,6 +117,16 @@ final class DrillTable {
               PATH,
               DrillPart::responder,
               "Reference responder (default: the `.sh` file of the same name).")
+          .field(
+              "exam",
+              Scalars.BOOLEAN,
+              DrillPart::exam,
+              "From model 5, scores it like a course drill, with limits of 2, 5 and 10 minutes for detection.")
+          .field(
+              "beacons",
+              Scalars.BOOLEAN,
+              DrillPart::beacons,
+              "From model 5, `false` turns off `store.beacons` in a drill, so that mixed versions last until they are repaired.")
           .unique(CAUSES, Cause::name, "duplicate cause \"%s\"; names must be unique")
           .makeRecord();
 

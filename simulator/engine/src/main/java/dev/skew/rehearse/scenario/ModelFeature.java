@@ -135,7 +135,17 @@ public enum ModelFeature {
   OPEN_CONNECTIONS(Model.V5),
 
   /** A runtime gives its processes a heap, and caches and queues have planned freezes. */
-  PROCESS_LIMITS(Model.V5);
+  PROCESS_LIMITS(Model.V5),
+
+  /**
+   * Hints reach the repair and never cost the pass. True symptoms and reasonable rollbacks are
+   * free, a database stands for its primary, an ambiguous claim is queried, and lost writes count
+   * as harm.
+   */
+  REPAIR_SCORING(Model.V5),
+
+  /** A pool that has timed out logs its state during the wait. */
+  POOL_STATE_AT_TIMEOUT(Model.V5);
 
   private final Model first;
 

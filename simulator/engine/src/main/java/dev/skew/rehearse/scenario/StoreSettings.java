@@ -170,6 +170,24 @@ public record StoreSettings(
         clientTimestamps);
   }
 
+  /** The same store, in which no node adopts the release of another. */
+  public StoreSettings withoutBeacons() {
+    return new StoreSettings(
+        keyspaces,
+        vnodes,
+        writeTimeout,
+        readTimeout,
+        repair,
+        commitLog,
+        uncertainty,
+        byzantine,
+        new Software(Beacons.OFF, software.releases()),
+        storage,
+        clientFailover,
+        like,
+        clientTimestamps);
+  }
+
   public boolean isLikeCassandra() {
     return like == Like.CASSANDRA;
   }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param sampled whether some simulated requests stand for several real ones
  * @param detailed whether failed requests name their exception, sampled traffic keeps within a pool
  *     and recovers at once from a stall, and an ingress pauses after a health check has timed out
+ * @param logsPoolWait whether a pool that has timed out logs its state during the wait
  * @param defects in the order of their rollout
  * @param lookupFailures by the name of the service or data store that cannot be resolved
  * @param certificateExpiries by ingress: the virtual time at which a replaced certificate expires
@@ -21,12 +22,13 @@ public record Conditions(
     long startMillis,
     boolean sampled,
     boolean detailed,
+    boolean logsPoolWait,
     List<Defect> defects,
     Map<String, NameResolution.Failure> lookupFailures,
     Map<String, Long> certificateExpiries,
     Map<String, Double> rateLimits) {
 
-  public static final Conditions NONE = of(0, false, false);
+  public static final Conditions NONE = of(0, false, false, false);
 
   public Conditions {
     defects = List.copyOf(defects);
@@ -36,32 +38,55 @@ public record Conditions(
   }
 
   /** The conditions without faults. */
-  public static Conditions of(long startMillis, boolean sampled, boolean detailed) {
-    return new Conditions(startMillis, sampled, detailed, List.of(), Map.of(), Map.of(), Map.of());
+  public static Conditions of(
+      long startMillis, boolean sampled, boolean detailed, boolean logsPoolWait) {
+    return new Conditions(
+        startMillis, sampled, detailed, logsPoolWait, List.of(), Map.of(), Map.of(), Map.of());
   }
 
   public Conditions withDefect(Defect defect) {
     List<Defect> more = Stream.concat(defects.stream(), Stream.of(defect)).toList();
     return new Conditions(
-        startMillis, sampled, detailed, more, lookupFailures, certificateExpiries, rateLimits);
+        startMillis,
+        sampled,
+        detailed,
+        logsPoolWait,
+        more,
+        lookupFailures,
+        certificateExpiries,
+        rateLimits);
   }
 
   public Conditions withLookupFailure(String name, NameResolution.Failure failure) {
     Map<String, NameResolution.Failure> more = with(lookupFailures, name, failure);
     return new Conditions(
-        startMillis, sampled, detailed, defects, more, certificateExpiries, rateLimits);
+        startMillis,
+        sampled,
+        detailed,
+        logsPoolWait,
+        defects,
+        more,
+        certificateExpiries,
+        rateLimits);
   }
 
   public Conditions withCertificateExpiry(String ingress, long atNanos) {
     Map<String, Long> more = with(certificateExpiries, ingress, atNanos);
     return new Conditions(
-        startMillis, sampled, detailed, defects, lookupFailures, more, rateLimits);
+        startMillis, sampled, detailed, logsPoolWait, defects, lookupFailures, more, rateLimits);
   }
 
   public Conditions withRateLimit(String service, double perSecond) {
     Map<String, Double> more = with(rateLimits, service, perSecond);
     return new Conditions(
-        startMillis, sampled, detailed, defects, lookupFailures, certificateExpiries, more);
+        startMillis,
+        sampled,
+        detailed,
+        logsPoolWait,
+        defects,
+        lookupFailures,
+        certificateExpiries,
+        more);
   }
 
   private static <V> Map<String, V> with(Map<String, V> map, String key, V value) {

@@ -94,6 +94,18 @@ record AnswerKey(
         lookbackNanos);
   }
 
+  /** Puts first the class that names an operator's mistake, if it has one. */
+  AnswerKey withNamedMistake(DrillIncident incident) {
+    List<FaultClass> named = FaultTypes.of(incident.fault()).mistakesOf(incident.fault());
+    return new AnswerKey(
+        Stream.concat(named.stream(), causes.stream()).toList(),
+        symptoms,
+        nodeSets,
+        needsPlace,
+        acceptsGroup,
+        lookbackNanos);
+  }
+
   private static Stream<FaultClass> lookUp(Map<String, String> table, List<FaultClass> classes) {
     return classes.stream()
         .flatMap(each -> Stream.ofNullable(table.get(each.label())))

@@ -158,6 +158,9 @@ public final class ClaimReader {
     if (claim.nodes().isEmpty()) {
       recorded +=
           "\nIf the fault is in one service or on some nodes, claim it again with their names.";
+    } else if (meansPrimary(claim)) {
+      recorded +=
+          "\nA database stands for its primary. If a replica is at fault, claim it again with its name.";
     } else if (claim.named().size() == 1 && claim.nodes().size() > 1) {
       recorded +=
           "\nThis names all %d nodes. If only some are at fault, claim it again with their names."
@@ -176,6 +179,12 @@ public final class ClaimReader {
             recorded,
             claimed.description(),
             specific.isEmpty() ? "more specific (see man claim)" : specific);
+  }
+
+  private boolean meansPrimary(Claim claim) {
+    return ModelFeature.REPAIR_SCORING.isIn(scenario.model())
+        && claim.named().size() == 1
+        && FaultLocations.isDatabase(claim.named().get(0));
   }
 
   private @Nullable FaultClass parseFaultClass(String word, List<String> problems) {

@@ -15,10 +15,12 @@ import java.util.Optional;
 final class CourseScoring extends MistakeScoring {
 
   private final boolean acceptsCloseClaims;
+  private final boolean isExam;
   private Callouts callouts = new Callouts();
 
   CourseScoring(RunRequest request) {
     super(request);
+    this.isExam = ScoringPolicy.isExam(request.scenario());
     this.acceptsCloseClaims = ModelFeature.CLOSE_CLAIMS.isIn(request.scenario().model());
   }
 
@@ -35,7 +37,7 @@ final class CourseScoring extends MistakeScoring {
 
   @Override
   Grade detection(Scorer scorer, HiddenFault fault, ResponseClock clock) {
-    return scorer.diagnosis(fault, clock);
+    return scorer.diagnosis(fault, clock, isExam ? Medal::forDetection : Medal::forDiagnosis);
   }
 
   @Override

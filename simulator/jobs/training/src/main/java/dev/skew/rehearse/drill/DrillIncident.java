@@ -180,7 +180,8 @@ final class DrillIncident {
     return isActive() ? Long.MAX_VALUE : endedNanos;
   }
 
-  HiddenFault toFault(AnswerKey key, long resolvedNanos, long clearedNanos) {
+  HiddenFault toFault(
+      AnswerKey key, List<String> databases, long resolvedNanos, long clearedNanos) {
     check(resolvedNanos >= startNanos, "the incident of %s was resolved before it began", entry);
     FaultClass cause = key.causes().get(0);
     Optional<Clue> hint = locations.hint(entry);
@@ -194,6 +195,7 @@ final class DrillIncident {
         key.nodeSets(),
         key.needsPlace(),
         key.acceptsGroup(),
+        databases,
         startNanos,
         resolvedNanos,
         clearedNanos,

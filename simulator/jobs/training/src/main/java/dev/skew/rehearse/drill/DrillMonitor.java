@@ -117,6 +117,11 @@ public final class DrillMonitor implements RunListener {
     return scoring.callout();
   }
 
+  /** The answers to the hint requests of a log. */
+  public Hints hints(DrillLog log) {
+    return new Hints(faults(), log, request.scenario().model());
+  }
+
   Scoring scoring() {
     return scoring;
   }

@@ -161,7 +161,7 @@ public final class DrillSession implements AutoCloseable {
     Shell shell = bastion.shellOf(who);
     if (participants.add(who)) {
       install(shell, "claim", "submit a diagnosis", ClaimReader.usage(), call -> claim(who, call));
-      install(shell, "hint", "get a hint, at a time penalty", "hint", call -> hint(who, call));
+      install(shell, "hint", Hints.DESCRIPTION, "hint", call -> hint(who, call));
       install(shell, Remark.COMMAND, Remark.DESCRIPTION, Remark.USAGE, call -> post(who, call));
     }
     return shell;
@@ -232,7 +232,7 @@ public final class DrillSession implements AutoCloseable {
     try {
       HintRequest hintRequest = submissionOf(who).hintRequest();
       hints.add(hintRequest);
-      return Turn.print(new Hints(monitor.faults(), log()).answerTo(hintRequest).text());
+      return Turn.print(monitor.hints(log()).answerTo(hintRequest).text());
     } catch (RefusedException e) {
       return refuse(call, e);
     }

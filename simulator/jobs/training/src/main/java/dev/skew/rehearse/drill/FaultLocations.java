@@ -27,6 +27,7 @@ final class FaultLocations {
 
   private static final String CLIENT = Topology.Role.CLIENT.label();
 
+  private static final List<String> DATABASES = List.of("mysql", "postgres");
   private static final String POD_SUFFIX = "-\\d+|(-[a-z0-9]+)?-[a-z0-9]{5}";
 
   private final Map<String, List<String>> nodesByKind = new TreeMap<>();
@@ -83,6 +84,11 @@ final class FaultLocations {
   boolean namesNodes(Fault fault) {
     String place = placeOf(fault);
     return !place.equals(FaultTypes.of(fault).placeOf(fault)) && !resolve(place).isEmpty();
+  }
+
+  /** Whether a kind of node has one primary, for which its name can stand in a claim. */
+  static boolean isDatabase(String kind) {
+    return DATABASES.contains(kind);
   }
 
   /** The node name without its index: {@code etcd} for {@code etcd-3}. */

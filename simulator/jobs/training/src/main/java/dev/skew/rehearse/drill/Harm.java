@@ -28,4 +28,10 @@ public record Harm(
     wrongEscalations = List.copyOf(wrongEscalations);
     unneededChanges = List.copyOf(unneededChanges);
   }
+
+  Harm atBest(Medal limit) {
+    Grade limited = new Grade(mark.medal().worseOf(limit), mark.value(), mark.evidence());
+    return new Harm(
+        limited, failedRequests, lostWrites, restarts, wrongEscalations, unneededChanges, damage);
+  }
 }

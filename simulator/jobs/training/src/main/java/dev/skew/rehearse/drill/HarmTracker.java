@@ -8,6 +8,7 @@ import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.fault.DeployFault;
+import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.host.DamageEvent;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the responders' actions and counts avoidable damage. */
@@ -42,6 +44,10 @@ final class HarmTracker {
   private final ResponseLog responses;
   private final ActionRelevance relevance;
   private final ChangeRule changeRule;
+
+  /** Whether the evidence suggested an action, even if it repaired nothing. */
+  private final Predicate<Fault> isReasonable;
+
   private final boolean excusesRequests;
   private final boolean excusesChance;
   private final Function<FaultEvent, String> wording;
@@ -68,7 +74,12 @@ final class HarmTracker {
   private record Excess(long requests, double seconds) {}
 
   HarmTracker(
-      Cluster cluster, ActionRelevance relevance, ChangeRule changeRule, ResponseLog responses) {
+      Cluster cluster,
+      ActionRelevance relevance,
+      ChangeRule changeRule,
+      ResponseLog responses,
+      Predicate<Fault> isReasonable) {
+    this.isReasonable = isReasonable;
     this.cluster = cluster;
     this.responses = responses;
     this.relevance = relevance;
@@ -142,6 +153,9 @@ final class HarmTracker {
     }
     int second = RecoveryTracker.second(atNanos);
     disrupted.set(second, second + EFFECT_SECONDS + 1);
+    if (isReasonable.test(action.command().fault())) {
+      return;
+    }
     if (!changeRule.isNeeded().test(action, problems)) {
       unneededChanges.putIfAbsent(action.entry(), wording.apply(action));
     }
@@ -168,6 +182,7 @@ final class HarmTracker {
     if (lastAction != null
         && isLastCommandByResponder
         && atNanos == lastActionNanos
+        && !isReasonable.test(lastAction.command().fault())
         && !changeRule.mayWithdraw().test(change.command().fault(), problems)) {
       unneededChanges.putIfAbsent(lastAction.entry(), wording.apply(lastAction));
     }

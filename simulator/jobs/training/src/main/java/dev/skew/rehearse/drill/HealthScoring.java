@@ -2,6 +2,7 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.rehearse.measure.HealthSampler;
 import dev.skew.rehearse.measure.HealthSampler.Sample;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
@@ -25,10 +26,12 @@ import org.jspecify.annotations.Nullable;
 final class HealthScoring implements Scoring {
 
   private final DrillIncidents incidents;
+  private final Model model;
   private @Nullable HealthSampler health;
 
   HealthScoring(RunRequest request) {
     this.incidents = new DrillIncidents(request, entry -> true);
+    this.model = request.scenario().model();
   }
 
   @Override
@@ -69,13 +72,16 @@ final class HealthScoring implements Scoring {
   private HiddenFault toFault(DrillIncident incident, HealthSampler sampler) {
     long resolvedNanos = resolvedNanos(incident, sampler);
     return incident.toFault(
-        AnswerKey.general(incident, incidents.locations()), resolvedNanos, resolvedNanos);
+        AnswerKey.general(incident, incidents.locations()),
+        List.of(),
+        resolvedNanos,
+        resolvedNanos);
   }
 
   @Override
   public Score score(Report report, DrillLog log) {
     List<HiddenFault> faults = faults();
-    Scorer scorer = new Scorer(faults, log);
+    Scorer scorer = new Scorer(faults, log, model, claim -> false);
     List<Score.FaultScore> scores = new ArrayList<>();
     for (HiddenFault fault : faults) {
       Grade detection = scorer.detection(fault, scorer.wrongClaimsWhileUndetected(fault));

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  *     empty if the fault has no location
  * @param needsPlace whether a claim that names no node or service is incomplete
  * @param acceptsGroup whether a claim for the group of an affected node is incomplete, not wrong
+ * @param databases those whose primary it affected, which a claim may name instead of the node
  * @param startNanos its start time, drawn from its window
  * @param resolvedNanos when the cluster recovered from it; {@link Long#MAX_VALUE} for never
  * @param clearedNanos when both the fault and its effects had ended; later than its resolution if
@@ -39,6 +40,7 @@ public record HiddenFault(
     List<Set<String>> acceptedNodeSets,
     boolean needsPlace,
     boolean acceptsGroup,
+    List<String> databases,
     long startNanos,
     long resolvedNanos,
     long clearedNanos,
@@ -59,6 +61,7 @@ public record HiddenFault(
   public HiddenFault {
     causes = List.copyOf(causes);
     classes = List.copyOf(classes);
+    databases = List.copyOf(databases);
     acceptedNodeSets = acceptedNodeSets.stream().map(Set::copyOf).toList();
   }
 
@@ -86,6 +89,7 @@ public record HiddenFault(
         acceptedNodeSets,
         needsPlace,
         false,
+        List.of(),
         startNanos,
         resolvedNanos,
         clearedNanos,
@@ -101,6 +105,11 @@ public record HiddenFault(
     return acceptedNodeSets.isEmpty()
         ? List.of()
         : acceptedNodeSets.get(0).stream().sorted().toList();
+  }
+
+  /** The claim that diagnoses it completely, as a shell command. */
+  String answer() {
+    return new Claim("", startNanos, what(), nodes()).line();
   }
 
   public boolean isResolved() {
@@ -141,9 +150,11 @@ public record HiddenFault(
             .anyMatch(claim.named()::equals);
   }
 
-  private boolean isLocatedBy(Claim claim, Collection<HiddenFault> others) {
+  boolean isLocatedBy(Claim claim, Collection<HiddenFault> others) {
     FaultClass claimedClass = claim.faultClass();
-    if (acceptedNodeSets.isEmpty() || FaultClass.RETRY_STORM.equals(claimedClass)) {
+    if (acceptedNodeSets.isEmpty()
+        || FaultClass.RETRY_STORM.equals(claimedClass)
+        || databases.stream().map(List::of).anyMatch(claim.named()::equals)) {
       return true;
     }
     Set<String> sameClassNodes = new HashSet<>(); // never iterated

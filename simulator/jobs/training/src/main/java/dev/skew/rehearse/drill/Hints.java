@@ -1,6 +1,8 @@
 package dev.skew.rehearse.drill;
 
 import dev.skew.rehearse.drill.DrillLog.HintRequest;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,17 +10,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Computes hints in three levels: where to look, the fault class, and the affected nodes. Each
- * concerns the oldest undetected fault and adds a penalty to its time to detect.
+ * Computes hints in four levels: where to look, the fault class, the affected nodes and the repair.
+ * Each concerns the oldest unresolved fault that has hints left, whatever has been claimed. Those
+ * before its diagnosis have a penalty.
+ *
+ * <p>Before model 5, there is no fourth level, and the hints for a fault end with its diagnosis.
  */
 public final class Hints {
+  /** The summary of the shell command. */
+  public static final String DESCRIPTION = "get the next hint; hints can lower the medal";
 
   /** The penalties for the first, second and third hint. */
   static final List<Integer> PENALTY_SECONDS = List.of(30, 60, 120);
 
+  private static final int REPAIR_LEVEL = DrillLog.ALL_HINTS + 1;
+
   private final List<HiddenFault> faults;
+  private final boolean reachesRepair;
   private final DrillLog log;
   private final Map<HiddenFault, Integer> levelByFault = new LinkedHashMap<>();
+  private final Map<HiddenFault, Integer> chargedByFault = new LinkedHashMap<>();
   private final List<Hint> given = new ArrayList<>();
 
   /**
@@ -33,7 +44,8 @@ public final class Hints {
    *
    * @param faults as returned by {@link DrillMonitor}
    */
-  public Hints(List<HiddenFault> faults, DrillLog log) {
+  Hints(List<HiddenFault> faults, DrillLog log, Model model) {
+    this.reachesRepair = ModelFeature.REPAIR_SCORING.isIn(model);
     this.faults = List.copyOf(faults);
     this.log = log;
     log.hints().forEach(hint -> given.add(hintFor(hint)));
@@ -60,19 +72,30 @@ public final class Hints {
       boolean isActive = fault.isActiveAt(Math.max(fault.startNanos(), knownNanos));
       if (request.atNanos() >= fault.startNanos()
           && isActive
-          && !isDetected
-          && level <= log.hintLevels()) {
+          && (reachesRepair || !isDetected)
+          && level <= lastLevel()) {
         levelByFault.put(fault, level);
+        if (!isDetected && level < REPAIR_LEVEL) {
+          chargedByFault.put(fault, level);
+        }
         return new Hint(request, level, text(fault, level));
       }
     }
     return new Hint(request, 0, "no more hints are available");
   }
 
+  /** A trainer who withholds any hint also withholds the repair. */
+  private int lastLevel() {
+    return reachesRepair && log.hintLevels() == DrillLog.ALL_HINTS
+        ? REPAIR_LEVEL
+        : log.hintLevels();
+  }
+
   private static String text(HiddenFault fault, int level) {
     return switch (level) {
       case 1 -> fault.where();
       case 2 -> fault.hint();
+      case REPAIR_LEVEL -> "repair: " + RepairHints.of(fault);
       default ->
           fault.nodes().isEmpty()
               ? "the fault is not specific to any node"
@@ -85,9 +108,9 @@ public final class Hints {
     return log.claims().stream().filter(claim -> fault.isDiagnosedBy(claim, faults)).findFirst();
   }
 
-  /** The number of hints that were given for a fault. */
+  /** The number of hints that count against the detection of a fault. */
   int count(HiddenFault fault) {
-    return levelByFault.getOrDefault(fault, 0);
+    return chargedByFault.getOrDefault(fault, 0);
   }
 
   double penaltySeconds(HiddenFault fault) {

@@ -83,8 +83,16 @@ final class OutcomeScorer {
         maxSeconds(this::mitigatedNanos),
         maxSeconds(this::resolvedNanos),
         remaining(),
-        recovery.harm().harm(recovery.harm().hasActed() ? avoidableLoss() : 0),
+        harm(),
         paging);
+  }
+
+  /** Writes that the responders lost limit their medal for harm to that for data loss. */
+  private Harm harm() {
+    Harm harm = recovery.harm().harm(recovery.harm().hasActed() ? avoidableLoss() : 0);
+    return harm.lostWrites() > 0 && ModelFeature.REPAIR_SCORING.isIn(report.model())
+        ? harm.atBest(dataLoss().orElseThrow().medal())
+        : harm;
   }
 
   /** Writes that only failed or replaced servers had do not count. */

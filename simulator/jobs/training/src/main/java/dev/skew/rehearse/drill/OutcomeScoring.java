@@ -1,6 +1,7 @@
 package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.Report;
@@ -98,14 +99,20 @@ class OutcomeScoring implements Scoring {
 
   private HiddenFault toFault(DrillIncident incident) {
     long resolvedNanos = recovery().resolvedNanos(incident);
+    AnswerKey key = answerKey(incident);
+    boolean namesMistakes = ModelFeature.REPAIR_SCORING.isIn(request.scenario().model());
     return incident.toFault(
-        answerKey(incident), resolvedNanos, Math.max(resolvedNanos, incident.endedNanos()));
+        namesMistakes ? key.withNamedMistake(incident) : key,
+        recovery().evidence().databasesHitBy(incident),
+        resolvedNanos,
+        Math.max(resolvedNanos, incident.endedNanos()));
   }
 
   @Override
   public Score score(Report report, DrillLog log) {
     List<HiddenFault> faults = faults();
-    Scorer scorer = new Scorer(faults, log);
+    Scorer scorer =
+        new Scorer(faults, log, request.scenario().model(), recovery().evidence()::isSymptom);
     OutcomeScorer outcomes = new OutcomeScorer(this, report);
     List<Score.FaultScore> scores = new ArrayList<>();
     for (int i = 0; i < faults.size(); i++) {

@@ -36,6 +36,7 @@ final class RecoveryTracker implements Onlooker {
   private final ClusterInspector inspector;
   private final ResponseLog responses;
   private final HarmTracker harm;
+  private final Evidence evidence;
   private final Runnable afterSample;
   private final BitSet impaired = new BitSet(); // by second
   private List<RecoveryProblem> problems = List.of();
@@ -64,7 +65,14 @@ final class RecoveryTracker implements Onlooker {
     this.inspector = new ClusterInspector(cluster, incidents);
     this.responses = ResponseLog.of(cluster);
     ActionRelevance relevance = new ActionRelevance(cluster, incidents, inspector);
-    this.harm = new HarmTracker(cluster, relevance, changeRule.apply(relevance), responses);
+    this.evidence = new Evidence(cluster, incidents);
+    this.harm =
+        new HarmTracker(
+            cluster,
+            relevance,
+            changeRule.apply(relevance),
+            responses,
+            evidence::justifiesRollback);
   }
 
   static int second(long nanos) {
@@ -80,6 +88,8 @@ final class RecoveryTracker implements Onlooker {
       harm.onAction(atNanos, event, problems);
     } else if (event instanceof FaultEvent.Cleared cleared && !incidents.isHidden(event.entry())) {
       harm.onWithdrawn(atNanos, cleared, problems);
+    } else if (event instanceof FaultEvent.Injected && !incidents.isHidden(event.entry())) {
+      evidence.onChange(atNanos, event.command().fault());
     }
   }
 
@@ -99,6 +109,7 @@ final class RecoveryTracker implements Onlooker {
       trackPreexistingLoss();
       afterSample.run();
     }
+    evidence.onSecond(atNanos, problems);
   }
 
   /** Whether users are hurt by the change at this time, and not by an action of the responders. */
@@ -159,6 +170,10 @@ final class RecoveryTracker implements Onlooker {
 
   ClusterInspector inspector() {
     return inspector;
+  }
+
+  Evidence evidence() {
+    return evidence;
   }
 
   HarmTracker harm() {

@@ -64,8 +64,12 @@ public record Score(
   /** The grades for one fault. */
   public record FaultScore(HiddenFault fault, Grade detection, Grade resolution) {}
 
-  /** A claim, and whether it was correct when it was made. */
-  public record CheckedClaim(Claim claim, boolean isCorrect) {}
+  /**
+   * A claim, and whether it was true when it was made.
+   *
+   * @param explanation why it is no complete diagnosis; empty if it is one, and before model 5
+   */
+  public record CheckedClaim(Claim claim, boolean isCorrect, String explanation) {}
 
   public Score {
     faults = List.copyOf(faults);

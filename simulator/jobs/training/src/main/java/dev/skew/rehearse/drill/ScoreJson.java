@@ -28,7 +28,8 @@ public final class ScoreJson {
             out.putRounded("at", each.claim().atNanos() / 1e9)
                 .put("who", each.claim().who())
                 .put("claim", each.claim().line())
-                .put("right", each.isCorrect()));
+                .put("right", each.isCorrect())
+                .putUnlessEmpty("explanation", each.explanation()));
     json.putObjects(
         "hints",
         score.hints(),

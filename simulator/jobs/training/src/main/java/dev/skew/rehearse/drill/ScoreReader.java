@@ -102,7 +102,6 @@ public final class ScoreReader {
             "",
             List.of(nodes),
             false,
-            false,
             nanos(json.path("began")),
             nanos(json.path("resolved")),
             nanos(json.path("resolved")),
@@ -120,7 +119,8 @@ public final class ScoreReader {
             nanos(json.path("at")),
             FaultTypes.classNamed(words[1]).orElse(null),
             nodes);
-    return new Score.CheckedClaim(claim, json.path("right").asBoolean());
+    return new Score.CheckedClaim(
+        claim, json.path("right").asBoolean(), json.path("explanation").asText());
   }
 
   private static Hints.Hint hint(JsonNode json) {

@@ -2,12 +2,16 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Awards medals by comparing the responders' claims with the actual faults. */
@@ -19,11 +23,18 @@ final class Scorer {
   private final List<HiddenFault> faults;
   private final DrillLog log;
   private final Hints hints;
+  private final ClaimJudge judge;
+  private final boolean rewardsRepair;
 
-  Scorer(List<HiddenFault> faults, DrillLog log) {
+  /**
+   * @param isSymptom whether a claim describes what the system showed at the time
+   */
+  Scorer(List<HiddenFault> faults, DrillLog log, Model model, Predicate<Claim> isSymptom) {
     this.faults = faults;
     this.log = log;
-    this.hints = new Hints(faults, log);
+    this.hints = new Hints(faults, log, model);
+    this.judge = new ClaimJudge(faults, isSymptom);
+    this.rewardsRepair = ModelFeature.REPAIR_SCORING.isIn(model);
   }
 
   /**
@@ -49,18 +60,23 @@ final class Scorer {
         scores,
         noFaultDiagnosis,
         dataLoss,
-        log.claims().stream()
-            .map(claim -> new Score.CheckedClaim(claim, isCorrect(claim)))
-            .toList(),
+        log.claims().stream().map(this::check).toList(),
         hints.given(),
         outcome,
         Communication.NONE);
   }
 
-  private boolean isCorrect(Claim claim) {
-    return claim.faultClass() == null
-        ? faults.stream().noneMatch(fault -> fault.isActiveAt(claim.atNanos()))
-        : faults.stream().anyMatch(fault -> fault.isDetectedBy(claim, faults));
+  private Score.CheckedClaim check(Claim claim) {
+    return new Score.CheckedClaim(
+        claim, judge.isTrue(claim), rewardsRepair ? judge.explain(claim) : "");
+  }
+
+  /** Keeps hints from costing the pass of a complete diagnosis. */
+  private Grade passingDespiteHints(Grade grade, Medal withoutHints) {
+    return rewardsRepair && grade.medal() == Medal.FAIL && withoutHints != Medal.FAIL
+        ? new Grade(
+            Medal.BRONZE, grade.value(), grade.evidence() + "; hints never lower it below bronze")
+        : grade;
   }
 
   /** Detection by the time since the fault started. Hints and wrong claims add to that time. */
@@ -83,24 +99,27 @@ final class Scorer {
           ", plus %s for incorrect claims".formatted(formatSeconds(wrong * WRONG_CLAIM_SECONDS));
     }
     double totalSeconds = seconds + hintPenalty + wrong * WRONG_CLAIM_SECONDS;
-    return new Grade(Medal.forDetection(totalSeconds), totalSeconds, evidence);
+    return passingDespiteHints(
+        new Grade(Medal.forDetection(totalSeconds), totalSeconds, evidence),
+        Medal.forDetection(totalSeconds - hintPenalty));
   }
 
   /**
    * Detection in a course drill. Each wrong claim, and each hint that names something, costs a
    * level.
    */
-  Grade diagnosis(HiddenFault fault, ResponseClock clock) {
+  Grade diagnosis(HiddenFault fault, ResponseClock clock, DoubleFunction<Medal> table) {
     // The cause comes first, so that it wins a tie with an earlier symptom.
     return Stream.concat(
             hints.firstDetection(fault).stream(),
             log.claims().stream().filter(each -> fault.isDetectedBy(each, faults)).limit(1))
-        .map(claim -> diagnosis(fault, clock, claim))
+        .map(claim -> diagnosis(fault, clock, table, claim))
         .min(Comparator.comparing(Grade::medal))
         .orElse(new Grade(Medal.FAIL, Double.POSITIVE_INFINITY, "not detected"));
   }
 
-  private Grade diagnosis(HiddenFault fault, ResponseClock clock, Claim claim) {
+  private Grade diagnosis(
+      HiddenFault fault, ResponseClock clock, DoubleFunction<Medal> table, Claim claim) {
     List<String> evidence = new ArrayList<>();
     evidence.add(
         "%s submitted \"%s\" %s"
@@ -110,13 +129,12 @@ final class Scorer {
       seconds += Hints.PENALTY_SECONDS.get(0);
       evidence.add("plus %s for a hint".formatted(formatSeconds(Hints.PENALTY_SECONDS.get(0))));
     }
-    Medal medal = Medal.forDiagnosis(seconds);
-    if (!fault.isDiagnosedBy(claim, faults)) {
+    Medal medal = table.apply(seconds);
+    boolean isComplete = fault.isDiagnosedBy(claim, faults);
+    if (!isComplete) {
       medal = medal.worseOf(Medal.BRONZE);
       evidence.add(
-          "at most bronze, because the complete diagnosis was \"%s\""
-              .formatted(
-                  new Claim(claim.who(), claim.atNanos(), fault.what(), fault.nodes()).line()));
+          "at most bronze, because the complete diagnosis was \"%s\"".formatted(fault.answer()));
     }
     long wrong = wrongClaims(fault);
     int furtherHints = Math.max(0, hints.count(fault) - 1);
@@ -126,18 +144,21 @@ final class Scorer {
     if (furtherHints > 0) {
       evidence.add("lowered for " + Sentences.count(furtherHints, "further hint"));
     }
-    return new Grade(medal.loweredBy(wrong + furtherHints), seconds, String.join("; ", evidence));
+    Grade grade =
+        new Grade(medal.loweredBy(wrong + furtherHints), seconds, String.join("; ", evidence));
+    Medal withoutHints = table.apply(clock.scoredSeconds(claim.atNanos())).loweredBy(wrong);
+    return isComplete ? passingDespiteHints(grade, withoutHints) : grade;
   }
 
   long wrongClaimsWhileUndetected(HiddenFault fault) {
     return log.claims().stream()
-        .filter(each -> !isCorrect(each) && isUndetectedAt(fault, each))
+        .filter(each -> !judge.isTrue(each) && isUndetectedAt(fault, each))
         .count();
   }
 
   long wrongClaims(HiddenFault fault) {
     return log.claims().stream()
-        .filter(each -> !isCorrect(each) && isChargedTo(fault, each))
+        .filter(each -> !judge.isTrue(each) && isChargedTo(fault, each))
         .count();
   }
 

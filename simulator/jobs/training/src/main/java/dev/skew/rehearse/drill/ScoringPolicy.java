@@ -2,6 +2,7 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.time.Duration;
@@ -14,7 +15,7 @@ enum ScoringPolicy {
   OUTCOME,
   /** Later models, for a drill without a level; see {@link MistakeScoring}. */
   MISTAKE,
-  /** Later models, for a drill with a level; see {@link CourseScoring}. */
+  /** Later models, for an exam or a drill with a level; see {@link CourseScoring}. */
   COURSE;
 
   /**
@@ -24,13 +25,19 @@ enum ScoringPolicy {
 
   static ScoringPolicy of(Scenario scenario) {
     Model model = scenario.model();
-    if (model.scoresJudgment() && scenario.drill().flatMap(DrillPart::level).isPresent()) {
+    boolean hasLevel = scenario.drill().flatMap(DrillPart::level).isPresent();
+    if ((model.scoresJudgment() && hasLevel) || isExam(scenario)) {
       return COURSE;
     }
     if (model.scoresMistakes()) {
       return MISTAKE;
     }
     return model.scoresOutcomes() ? OUTCOME : HEALTH;
+  }
+
+  static boolean isExam(Scenario scenario) {
+    return ModelFeature.REPAIR_SCORING.isIn(scenario.model())
+        && scenario.drill().filter(DrillPart::exam).isPresent();
   }
 
   Scoring start(RunRequest request) {

@@ -3,6 +3,7 @@ package dev.skew.rehearse.drill;
 import dev.skew.rehearse.drill.DrillLog.HintRequest;
 import dev.skew.rehearse.scenario.Scenario;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Decides whether a drill accepts what a responder submits at one moment: a claim, a hint request
@@ -13,7 +14,7 @@ import java.util.List;
  */
 public record Submission(Scenario scenario, String who, long atNanos, boolean isLate) {
 
-  /** Thrown for a submission that is late or invalid. */
+  /** Thrown for a submission that is late, invalid or ambiguous. */
   public static final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -33,7 +34,12 @@ public record Submission(Scenario scenario, String who, long atNanos, boolean is
   public Claim claim(String words) throws RefusedException {
     requireInTime();
     try {
-      return new ClaimReader(scenario).read(who, atNanos, words);
+      Claim claim = new ClaimReader(scenario).read(who, atNanos, words);
+      Optional<String> question = AmbiguousClaims.question(claim, scenario);
+      if (question.isPresent()) {
+        throw new RefusedException(List.of(question.get()));
+      }
+      return claim;
     } catch (DrillSyntaxException e) {
       throw new RefusedException(e.problems());
     }

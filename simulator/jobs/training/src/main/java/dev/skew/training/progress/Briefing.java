@@ -26,6 +26,13 @@ public record Briefing(
       "You are on call and know nothing about what is coming. Find out what runs here while"
           + " it is quiet, and respond when you are paged.";
 
+  private static final String PRACTICE =
+      """
+      You are on call. Find out what runs here while it is quiet, with `kubectl get pods` and `dashboard`. \
+      Not every fault pages, so check `alerts` too.
+      Name each fault with `claim`, and repair it if it lasts. If the system stays healthy, type \
+      `claim nothing`. `hint` helps, `wait` skips ahead, and `finish` shows your score.""";
+
   public static final Briefing SURPRISE = unnamed("Surprise drill", UNBRIEFED);
 
   private static final int COLUMNS = 78;
@@ -47,6 +54,14 @@ public record Briefing(
         scenario.name(),
         Level.of(part.level().orElseThrow()),
         TeamRunbooks.find(runbooks, part.runbook()).map(Runbook::name).orElse(""));
+  }
+
+  /** The briefing of a drill outside a course. The name of its scenario can reveal the fault. */
+  public static Briefing ofPractice(Scenario scenario) {
+    DrillPart part = scenario.drill().orElseGet(() -> new DrillPart(List.of()));
+    return unnamed(
+        part.title().isEmpty() ? "Practice drill" : part.title(),
+        part.briefing().isBlank() ? PRACTICE : part.briefing());
   }
 
   /** Reads what {@link #writeTo} writes. */

@@ -2,6 +2,7 @@ package dev.skew.training.progress;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.drill.ClaimReader;
+import dev.skew.rehearse.drill.Hints;
 import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.shell.ShellAnswer;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 public enum DrillTool implements Keyword {
   CLAIM("submit a diagnosis; claim alone lists the components to choose from"),
   STATUS_UPDATE(Remark.DESCRIPTION),
-  HINT("get a hint, at a time penalty"),
+  HINT(Hints.DESCRIPTION),
   WAIT("skip ahead to the next page, the next reply or the end of the drill"),
   BRIEFING("show the briefing again"),
   FINISH("stop responding, skip to the end of the drill and get the score");

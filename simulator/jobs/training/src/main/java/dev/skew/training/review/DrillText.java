@@ -129,6 +129,10 @@ public record DrillText(Consumer<String> out, MedalStyle style) {
           each.isCorrect() ? "correct" : "incorrect",
           each.claim().who(),
           each.claim().line());
+      if (!each.explanation().isEmpty()) {
+        wrapped(each.explanation(), 2 * COLUMN_WIDTH - 12)
+            .forEach(part -> line("%10s  %s", "", part));
+      }
     }
     for (Remark each : refused) {
       line(

@@ -228,11 +228,12 @@ public record Review(
     List<Event> all = new ArrayList<>(observed);
     for (Score.CheckedClaim each : score.claims()) {
       String verdict = each.isCorrect() ? " (correct)" : " (incorrect)";
+      String why = each.explanation().isEmpty() ? "" : ". " + each.explanation();
       all.add(
           new Event(
               each.claim().atNanos(),
               Source.SAID,
-              each.claim().who() + ": " + each.claim().line() + verdict));
+              each.claim().who() + ": " + each.claim().line() + verdict + why));
     }
     for (Hints.Hint each : score.hints()) {
       String text = each.request().who() + " requested a hint: " + each.text();

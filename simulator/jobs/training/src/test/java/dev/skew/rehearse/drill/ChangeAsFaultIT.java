@@ -151,6 +151,20 @@ class ChangeAsFaultIT {
         .containsExactly(Medal.NONE, Medal.GOLD);
   }
 
+  @ParameterizedTest
+  @CsvSource({"5, scaled-to-zero, GOLD", "4, bad-setting, FAIL"})
+  void scalingToZeroHasItsOwnClass(int model, String label, Medal medal) throws Exception {
+    String system = "model: %d\ndrill: { level: 1, noise: false }\n%s".formatted(model, PODS);
+    Score score =
+        scoreAfter(
+            1,
+            at30s(system, "kubectl scale deployment/orders --replicas 0"),
+            "55s claim scaled-to-zero orders");
+
+    assertThat(score.faults().get(0).fault().what().label()).isEqualTo(label);
+    assertThat(score.faults().get(0).detection().medal()).isEqualTo(medal);
+  }
+
   @Test
   void aChangeThatHurtsNobodyIsNoFault() throws Exception {
     assertThat(

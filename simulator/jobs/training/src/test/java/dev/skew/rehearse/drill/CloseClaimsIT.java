@@ -45,6 +45,10 @@ class CloseClaimsIT {
           4 | postgres idle-transaction | long-transaction postgres-1                            | fail
           4 | postgres idle-transaction | long-transaction postgres,web                          | fail
           4 | postgres idle-transaction | slow-query postgres                                    | fail
+          5 | postgres idle-transaction | long-transaction postgres                              | gold
+          5 | postgres idle-transaction | slow-query postgres                                    | fail
+          5 | node crash --kind kill --nodes postgres-0 | crash postgres                         | gold
+          5 | node crash --kind kill --nodes postgres-1 | crash postgres                         | bronze
           3 | postgres idle-transaction | long-transaction postgres                              | fail
           4 | service release --service web --version v9.0.0 --slow 60 | faulty-image web        | gold
           4 | service release --service web --version v9.0.0 --slow 60 | faulty-image cart       | fail

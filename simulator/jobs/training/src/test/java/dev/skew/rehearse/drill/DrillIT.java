@@ -174,18 +174,20 @@ class DrillIT {
   }
 
   @Test
-  void hintsGiveLocationThenClassThenNodes() throws Exception {
+  void hintsGiveLocationThenClassThenNodesThenTheRepair() throws Exception {
     Scenario scenario = scenario(PARTITIONED);
     DrillMonitor monitor = new DrillMonitor(RunRequest.of(scenario, 1));
     new Simulation().run(RunRequest.of(scenario, 1), monitor);
-    DrillLog log = DrillScript.read("s", "25s hint\n26s hint\n27s hint\n28s hint", scenario).log();
+    DrillLog log =
+        DrillScript.read("s", "25s hint\n26s hint\n27s hint\n28s hint\n29s hint", scenario).log();
 
-    assertThat(new Hints(monitor.faults(), log).given())
+    assertThat(monitor.hints(log).given())
         .extracting(Hints.Hint::text)
         .satisfiesExactly(
             where -> assertThat(where).contains("endpoint status"),
             what -> assertThat(what).isEqualTo("fault class: partition"),
             nodes -> assertThat(nodes).isEqualTo("affected nodes: etcd-3, etcd-4"),
+            repair -> assertThat(repair).contains("escalate network --node etcd-3,etcd-4"),
             end -> assertThat(end).isEqualTo("no more hints are available"));
   }
 

@@ -73,6 +73,7 @@ class DrillIncidentTest {
   void anIncidentCannotBeResolvedBeforeItBegins() {
     AnswerKey key = AnswerKey.general(incident, locations);
 
-    assertThatThrownBy(() -> incident.toFault(key, 9, 9)).hasMessageContaining("before it began");
+    assertThatThrownBy(() -> incident.toFault(key, List.of(), 9, 9))
+        .hasMessageContaining("before it began");
   }
 }

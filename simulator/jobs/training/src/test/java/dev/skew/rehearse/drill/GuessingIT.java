@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A script with a fixed list of commands for each alert must rarely win gold. {@code
+ * A script with a fixed list of commands for each alert must rarely win gold or silver. {@code
  * -Dskew.seeds=N} sets the number of seeds, and {@code -Dskew.drill=REGEX} selects drills.
  */
 @Tag(Soak.LONG)
@@ -41,7 +40,7 @@ class GuessingIT {
   @Tag("soak")
   @ParameterizedTest
   @ValueSource(strings = {"best-guess.sh", "no-diagnosis.sh"})
-  void aScriptForEveryAlertWinsGoldInAtMostATenthOfItsPlays(String file) {
+  void aScriptForEveryAlertWinsGoldOrSilverInAtMostATenthOfItsPlays(String file) {
     List<RunRequest> plays = plays(System.getProperty("skew.drill", ".*"));
     assertThat(plays).as("plays that skew.drill selects").isNotEmpty();
 
@@ -49,9 +48,8 @@ class GuessingIT {
   }
 
   private static void assertRare(List<Win> wins) {
-    assertThat(wins)
-        .filteredOn(win -> win.medal() == Medal.GOLD)
-        .hasSizeLessThanOrEqualTo(allowedWins());
+    assertThat(wins).hasSizeLessThanOrEqualTo(allowedWins());
+
     assertThat(wins).filteredOn(Win::isInShop).hasSizeLessThanOrEqualTo(shopPlays().size() / 10);
   }
 
@@ -65,7 +63,7 @@ class GuessingIT {
     assertRare(wins(file, shop));
   }
 
-  /** A gold medal, or a silver one in the shop. */
+  /** A gold or silver medal. */
   private record Win(String play, Medal medal, boolean isInShop) {}
 
   private static List<Win> wins(String file, List<RunRequest> plays) {
@@ -77,13 +75,13 @@ class GuessingIT {
 
   /** The first seed of a shop drill is always played to its end, which checks the shortcut. */
   private static Optional<Win> win(Responder responder, RunRequest play) {
-    Medal least = isInShop(play) ? Medal.SILVER : Medal.GOLD;
-    boolean mayWin = mayWin(responder, play, least);
+
+    boolean mayWin = mayWin(responder, play);
     if (!mayWin && !(isInShop(play) && play.seed() == 1)) {
       return Optional.empty();
     }
     Medal medal = responder.play(play).drill().score().medal();
-    boolean hasWon = medal.compareTo(least) <= 0;
+    boolean hasWon = medal.compareTo(Medal.SILVER) <= 0;
     assertThat(mayWin || !hasWon).as("the claims in %s allow its medal", name(play)).isTrue();
     return hasWon ? Optional.of(new Win(name(play), medal, isInShop(play))) : Optional.empty();
   }
@@ -99,7 +97,7 @@ class GuessingIT {
         .flatMap(
             drill ->
                 List.of(RunRequest.of(drill.scenario(), 11), RunRequest.of(drill.scenario(), 12)))
-        .noneMatch(play -> mayWin(responder, play, Medal.GOLD));
+        .noneMatch(play -> mayWin(responder, play));
   }
 
   private static List<RunRequest> shopPlays() {
@@ -162,11 +160,8 @@ class GuessingIT {
         .toList();
   }
 
-  /**
-   * Most plays need not run to their end: gold needs a diagnosis and no wrong claim, and silver a
-   * correct claim.
-   */
-  private static boolean mayWin(Responder responder, RunRequest play, Medal least) {
+  /** Most plays need not run to their end: silver needs a complete diagnosis. */
+  private static boolean mayWin(Responder responder, RunRequest play) {
     long untilNanos = pagedNanos(play) + CLAIMING.toNanos() + SimTime.SECOND;
     PlayedDrill early =
         responder
@@ -175,13 +170,8 @@ class GuessingIT {
                     play.scenario(), play.seed(), List.of(), OptionalLong.of(untilNanos)))
             .drill();
     List<HiddenFault> faults = early.monitor().faults();
-    List<Claim> claims = early.log().claims();
-    Predicate<Claim> isCorrect =
-        claim -> faults.stream().anyMatch(fault -> fault.isDetectedBy(claim, faults));
-    return least == Medal.GOLD
-        ? claims.stream().allMatch(isCorrect)
-            && claims.stream().anyMatch(claim -> faults.get(0).isDiagnosedBy(claim, faults))
-        : claims.stream().anyMatch(isCorrect);
+    return early.log().claims().stream()
+        .anyMatch(claim -> faults.get(0).isDiagnosedBy(claim, faults));
   }
 
   private static long pagedNanos(RunRequest play) {

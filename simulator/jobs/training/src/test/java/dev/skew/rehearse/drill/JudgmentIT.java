@@ -245,7 +245,8 @@ class JudgmentIT {
           """
           chaos service rollback --service orders              | 0
           chaos service shed --service web --by codel | 0
-          chaos service rollback --service web                 | 1
+          chaos service rollback --service web                 | 0
+          chaos service rollback --service search              | 1
           chaos service idempotency --service search --state on | 1
           ssh orders-0 sudo iptables -F                        | 1
           escalate application --service orders -e 'see graph' | 0

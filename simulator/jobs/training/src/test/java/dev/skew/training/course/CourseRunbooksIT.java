@@ -88,7 +88,7 @@ class CourseRunbooksIT {
       """
       sleep 240
       for n in $(promql 'etcd_server_has_leader == 0' | grep -o 'etcd-[0-9]'); do ssh $n sudo iptables -F; done
-      ssh $(promql 'abs(node_time_seconds - timestamp(node_time_seconds)) > 0.1' | grep -o 'store-[0-9]') sudo systemctl restart ntp
+      for n in $(promql 'abs(node_time_seconds - timestamp(node_time_seconds)) > 0.1' | grep -o 'store-[0-9]'); do ssh $n sudo systemctl restart ntp; done
       kubectl rollout undo statefulset/store; kubectl rollout status statefulset/store
       n=$(promql 'topk(1, sum by (node) (store_accusations_total))' | grep -o 'store-[0-9]')
       kubectl delete pvc/data-$n pod/$n; nodetool -h $n repair
@@ -184,6 +184,7 @@ class CourseRunbooksIT {
           new Walkthrough("all-clocks-wrong", "wrong-source", CLOCKS, "wrong or silent"),
           new Walkthrough("all-clocks-wrong", "stepped", CLOCKS),
           new Walkthrough("bad-night", "firewall", REPAIRS),
+          new Walkthrough("final-exam", "firewall", REPAIRS),
           new Walkthrough("statements-wait", "row-locks", PRIMARY + BLOCKER, "row lock"),
           new Walkthrough(
               "statements-wait",

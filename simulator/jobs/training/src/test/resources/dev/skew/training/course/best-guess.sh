@@ -23,7 +23,7 @@ case $ALERT in
   HostDiskFull) claim disk-full etcd-1; ssh etcd-1 'sudo find /var/lib -type f -size +1G -delete' ;;
   HostMemoryLow) claim memory etcd-1; escalate application --node etcd-1 --evidence leak ;;
   EtcdFsyncSlow) claim disk etcd-1; escalate datacenter --node etcd-1 --evidence slow ;;
-  ClockSkewHigh) claim clock-skew etcd; for n in etcd-{0..2}; do ssh $n sudo systemctl restart chronyd; done ;;
+  ClockSkewHigh) claim clock-skew etcd-0,etcd-1,etcd-2; for n in etcd-{0..2}; do ssh $n sudo systemctl restart chronyd; done ;;
   EtcdWritesRejected)
     claim etcd-quota
     kubectl scale deployment bulk-import --replicas=0

@@ -3,7 +3,6 @@ package dev.skew.serve.http.sandbox;
 import dev.skew.rehearse.drill.Claim;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.drill.DrillLog.HintRequest;
-import dev.skew.rehearse.drill.Hints;
 import dev.skew.rehearse.drill.Hints.Hint;
 import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.drill.Submission;
@@ -70,7 +69,7 @@ record DrillActions(Sandboxes sandboxes) {
         call.id(),
         run -> {
           DrillLog log = SandboxDrill.logOf(run, call.sandbox().plan(), stored);
-          return new Hints(run.drill().faults(), log).answerTo(request);
+          return run.drill().hints(log).answerTo(request);
         });
   }
 

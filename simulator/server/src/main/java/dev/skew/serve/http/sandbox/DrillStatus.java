@@ -6,7 +6,6 @@ import dev.skew.rehearse.drill.Communication;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.Drills;
-import dev.skew.rehearse.drill.Hints;
 import dev.skew.rehearse.drill.Hints.Hint;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
@@ -16,7 +15,7 @@ import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.training.progress.Briefing;
-import java.util.Optional;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** What responders may know about their drill. It does not tell whether a claim is correct. */
@@ -33,7 +32,7 @@ final class DrillStatus {
     json.put("scoresJudgment", Drills.scoresJudgment(scenario))
         .put("workloads", Placed.workloads(Names.of(scenario)))
         .putObjects("claims", log.claims(), DrillStatus::writeClaim)
-        .putObjects("hints", new Hints(run.drill().faults(), log).given(), DrillStatus::writeHint);
+        .putObjects("hints", run.drill().hints(log).given(), DrillStatus::writeHint);
   }
 
   private static void writeClaim(JsonObject json, Claim claim) {
@@ -47,10 +46,7 @@ final class DrillStatus {
         .put("hint", hint.text());
   }
 
-  /**
-   * Describes a course drill, or another self-paced drill that has a title. What identifies the
-   * cause is added only after the end.
-   */
+  /** Describes a self-paced drill. What identifies the cause is added only after the end. */
   private static void writeCourse(
       JsonObject json, SandboxDefinition plan, DrillLog log, SandboxRun run) {
     SelfPacedSettings training = plan.training();
@@ -59,35 +55,33 @@ final class DrillStatus {
     }
     boolean isOver = run.isOver();
     Scenario scenario = run.request().scenario();
-    Optional<Briefing> briefing = briefing(training, run, isOver);
-    if (briefing.isEmpty()) {
-      return;
-    }
+
     JsonObject course = json.putObject("course");
-    briefing.get().writeTo(course);
+    briefing(training, run, isOver).writeTo(course);
     course.put("trainee", training.trainee());
     if (isOver) {
       course
           .put("seed", plan.seed())
-          .put("debrief", scenario.debrief(plan.seed()))
+          .put("debrief", debrief(scenario, plan.seed()))
           .putObjects("path", log.typed(), DrillStatus::writeCommand);
     }
   }
 
+  /** A scenario without a debrief is explained by its description. */
+  private static List<String> debrief(Scenario scenario, long seed) {
+    List<String> own = scenario.debrief(seed);
+    return own.isEmpty() ? scenario.description().strip().lines().toList() : own;
+  }
+
   /** From the stored scenario, because the course may have changed since the drill began. */
-  static Optional<Briefing> briefing(
-      SelfPacedSettings training, SandboxRun run, boolean revealsSurprise) {
+  static Briefing briefing(SelfPacedSettings training, SandboxRun run, boolean revealsSurprise) {
     Scenario scenario = run.request().scenario();
     if (training.drill().isEmpty()) {
-      return scenario
-          .drill()
-          .filter(part -> !part.title().isEmpty())
-          .map(part -> Briefing.unnamed(part.title(), part.briefing()));
+      return Briefing.ofPractice(scenario);
     }
-    return Optional.of(
-        training.isSurprise() && !revealsSurprise
-            ? Briefing.SURPRISE
-            : Briefing.of(scenario, run.checklists().runbooks()));
+    return training.isSurprise() && !revealsSurprise
+        ? Briefing.SURPRISE
+        : Briefing.of(scenario, run.checklists().runbooks());
   }
 
   static void writeCommand(JsonObject json, DrillScript.ShellLine typed) {

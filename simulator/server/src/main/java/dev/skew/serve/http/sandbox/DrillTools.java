@@ -145,9 +145,10 @@ record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String w
 
   private ShellAnswer briefing(SandboxRun run) {
     return Optional.ofNullable(call.sandbox().plan().training())
-        .flatMap(training -> DrillStatus.briefing(training, run, false))
+        .map(training -> DrillStatus.briefing(training, run, false))
         .map(each -> ShellAnswer.of(each.plainText()))
-        .orElseGet(() -> ShellAnswer.failure(1, "briefing: only course drills have a briefing"));
+        .orElseGet(
+            () -> ShellAnswer.failure(1, "briefing: only self-paced drills have a briefing"));
   }
 
   private static CompletionStage<ShellAnswer> completed(ShellAnswer answer) {

@@ -63,6 +63,26 @@ class DrillEndpointsIT {
   }
 
   @Test
+  void aPracticeDrillHasABriefingAndExplainsItsScore() {
+    Map<String, Object> request =
+        Map.of("scenario", SCENARIO + "description: Two members are cut off.", "selfPaced", true);
+    JsonNode created =
+        server.post("/api/sandboxes", new ObjectMapper().valueToTree(request).toString());
+    sandbox = "/api/sandboxes/" + created.get("id").asText();
+
+    assertThat(shell("briefing").get("out").asText()).startsWith("Practice drill");
+    assertThat(server.get(sandbox + "/drill").toString()).doesNotContain("cut off");
+    assertThat(shell("claim disk etcd").toString()).contains("which nodes of etcd?");
+    shell("claim disk etcd-0; finish");
+
+    assertThat(server.get(sandbox + "/drill").at("/course/debrief/0").asText())
+        .isEqualTo("Two members are cut off.");
+    assertThat(server.get(sandbox + "/drill/score").get("claims"))
+        .singleElement()
+        .matches(claim -> claim.has("explanation"));
+  }
+
+  @Test
   void workloadsAreOfferedAsPlaces() {
     JsonNode created =
         server.post(

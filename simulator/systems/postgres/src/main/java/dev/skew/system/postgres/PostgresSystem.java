@@ -137,7 +137,7 @@ public final class PostgresSystem
 
   @Override
   public List<ToolSpec> tools() {
-    return Stream.concat(PsqlTools.all().stream(), Stream.of(PATRONICTL)).toList();
+    return Stream.concat(PsqlTools.all().stream(), Stream.of(PATRONICTL, PG_CTL)).toList();
   }
 
   @Override

@@ -107,7 +107,8 @@ final class ServicePlan {
     return Conditions.of(
         scenario.start().toEpochMilli(),
         scenario.workloads().stream().anyMatch(Workload::isSampled),
-        ModelFeature.RUNTIME_DETAILS.isIn(scenario.model()));
+        ModelFeature.RUNTIME_DETAILS.isIn(scenario.model()),
+        ModelFeature.POOL_STATE_AT_TIMEOUT.isIn(scenario.model()));
   }
 
   /** The service of an instance, such as {@code web} for {@code web-0}. */

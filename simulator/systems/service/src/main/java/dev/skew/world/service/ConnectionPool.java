@@ -117,8 +117,12 @@ final class ConnectionPool {
         settings.maxWait().toNanos() == EdgeSettings.NO_TIMEOUT_NANOS
             ? "canceled by its caller"
             : "timed out after " + settings.maxWait().toMillis() + "ms";
+    // No connection was free while the call waited, whatever sampled traffic estimates now.
+    boolean wasFull = context.conditions().logsPoolWait();
+    int active = wasFull ? Math.max(active(), usable() + leaked) : active();
+    int idle = wasFull ? 0 : idle();
     return "request %s (total=%d, active=%d, idle=%d, waiting=%d)"
-            .formatted(reason, active() + idle(), active(), idle(), pending())
+            .formatted(reason, active + idle, active, idle, pending())
         + (reconnection == null ? "" : "; caused by: " + reconnection.error);
   }
 

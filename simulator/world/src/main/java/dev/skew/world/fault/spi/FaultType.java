@@ -44,6 +44,7 @@ public final class FaultType<F extends Fault> {
   private BiFunction<F, FaultScope, String> named = (fault, scope) -> placeOf(fault);
   private BiFunction<F, FaultScope, List<Fault>> rollout = (fault, scope) -> List.of();
   private final List<CauseRule<F>> causeRules = new ArrayList<>();
+  private final List<CauseRule<F>> mistakeRules = new ArrayList<>();
   private @Nullable BiPredicate<F, Fault> repaired;
   private Effect effect = Effect.CHANGE;
   private boolean isAnswered;
@@ -189,6 +190,12 @@ public final class FaultType<F extends Fault> {
     return this;
   }
 
+  /** The class that names a form of this action if it hurts users, from model 5. */
+  public FaultType<F> mistakeIf(Predicate<F> condition, FaultClass mistake) {
+    mistakeRules.add(new CauseRule<>(condition, List.of(mistake)));
+    return this;
+  }
+
   /** In a course drill, this action is needed only on a node with a fault that it repairs. */
   public FaultType<F> repairing(BiPredicate<F, Fault> isRepaired) {
     repaired = isRepaired;
@@ -329,6 +336,21 @@ public final class FaultType<F extends Fault> {
 
   /** All classes that its forms can have in a drill. */
   public List<FaultClass> classes() {
+    return Stream.concat(
+            faultClasses().stream(), mistakeRules.stream().flatMap(each -> each.causes().stream()))
+        .toList();
+  }
+
+  /** The classes of {@link #mistakeIf} that apply to an action. */
+  public List<FaultClass> mistakesOf(F action) {
+    return mistakeRules.stream()
+        .filter(each -> each.condition().test(action))
+        .flatMap(each -> each.causes().stream())
+        .toList();
+  }
+
+  /** Its classes without those of {@link #mistakeIf}. */
+  List<FaultClass> faultClasses() {
     return Stream.concat(
             classes.stream(), causeRules.stream().flatMap(each -> each.causes().stream()))
         .toList();

@@ -59,7 +59,7 @@ public final class FaultTypes {
 
   /** The drill classes of an operator's change that has hurt users, the exact one first. */
   public static List<FaultClass> classifyMistake(Fault change) {
-    List<FaultClass> declared = of(change).classes();
+    List<FaultClass> declared = of(change).faultClasses();
     return declared.isEmpty() ? FaultClass.CHANGE : declared;
   }
 

@@ -107,7 +107,8 @@ public final class KubeActions {
                 .with(REPLICAS, Scale::replicas)
                 .make(
                     "set the replicas of a workload",
-                    args -> new Scale(object(args), args.get(REPLICAS)))),
+                    args -> new Scale(object(args), args.get(REPLICAS)))
+                .mistakeIf(scale -> scale.replicas() == 0, KubeClasses.named("scaled-to-zero"))),
         declare(
             on("restart", Restart.class)
                 .make(

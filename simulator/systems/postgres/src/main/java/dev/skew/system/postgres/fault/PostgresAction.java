@@ -57,6 +57,9 @@ public sealed interface PostgresAction extends Fault {
     }
   }
 
+  /** {@code pg_ctl stop}, in fast or immediate mode. */
+  record Stop(boolean isImmediate) implements PostgresAction {}
+
   record Reload() implements PostgresAction {}
 
   record CreateSlot(String name, boolean isLogical) implements PostgresAction {

@@ -42,7 +42,12 @@ public final class PostgresCommands {
   private PostgresCommands() {}
 
   public static List<FaultType<?>> all() {
-    return Stream.of(PostgresFaults.ALL, SqlActions.ALL, PatroniActions.ALL, PoolerActions.ALL)
+    return Stream.of(
+            PostgresFaults.ALL,
+            SqlActions.ALL,
+            ServerActions.ALL,
+            PatroniActions.ALL,
+            PoolerActions.ALL)
         .flatMap(List::stream)
         .toList();
   }

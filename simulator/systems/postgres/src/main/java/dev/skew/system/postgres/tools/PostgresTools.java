@@ -45,6 +45,15 @@ public interface PostgresTools extends ToolProvider {
               session -> call -> Patronictl.run(session, call))
           .completing(Patronictl.GLOBAL);
 
+  ToolSpec PG_CTL =
+      new ToolSpec(
+              "pg_ctl",
+              "stop PostgreSQL without Patroni",
+              "pg_ctl stop [-D DIRECTORY] [-m fast|immediate] [-s]    on its host, with sudo -u postgres",
+              PostgresSettings.ROLE,
+              session -> call -> PgCtl.OPTIONS.run(call, args -> PgCtl.run(session, call, args)))
+          .completing(PgCtl.OPTIONS);
+
   @Override
   default List<String> unitAliases() {
     return List.of("postgresql");
@@ -59,8 +68,6 @@ public interface PostgresTools extends ToolProvider {
   default Optional<String> alternativeTo(String program) {
     return Optional.ofNullable(
         Map.of(
-                "pg_ctl",
-                "patronictl",
                 "pg_ctlcluster",
                 "patronictl",
                 "pg_lsclusters",

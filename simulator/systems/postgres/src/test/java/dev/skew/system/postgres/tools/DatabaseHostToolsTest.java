@@ -4,8 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DatabaseHostToolsTest {
+  @ParameterizedTest
+  @ValueSource(strings = {"fast", "immediate"})
+  void pgCtlFencesAServerUntilItsPatroniRunsAgain(String mode) {
+    try (OnCall shell = new OnCall("")) {
+      String stop = "ssh postgres-0 sudo -u postgres pg_ctl stop -m ";
+      shell.out("ssh postgres-0 sudo pkill -STOP patroni; sleep 1");
+      assertThat(shell.err("ssh postgres-0 sudo pg_ctl stop", 1)).contains("cannot be run as root");
+      assertThat(shell.err(stop + "slow", 1)).contains("use fast or immediate");
+
+      assertThat(shell.out(stop + mode)).endsWith("server stopped\n");
+
+      assertThat(shell.out("sleep 10; pg_isready -h postgres-0; true")).contains("no response");
+      assertThat(shell.err(stop + mode, 1)).contains("does not run");
+      shell.out("ssh postgres-0 sudo pkill -CONT patroni; sleep 60; pg_isready -h postgres-0");
+    }
+  }
+
   @Test
   void aFrozenPatroniIsStoppedAndSilentUntilItIsContinued() {
     try (OnCall shell = new OnCall("pgbouncer: { enabled: true }")) {

@@ -1,0 +1,51 @@
+package dev.skew.rehearse.drill;
+
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.world.fault.spi.FaultClass;
+import java.util.List;
+import java.util.Optional;
+
+/** Asks what a claim means if its place is unclear. It never reads the faults. */
+final class AmbiguousClaims {
+  /** These classes can describe a system without naming any part of it. */
+  private static final List<String> PLACELESS =
+      List.of("retry-storm", "overload", "etcd-quota", "lost-telemetry");
+
+  /** These describe a group of servers as a whole. */
+  private static final List<FaultClass> OF_GROUP =
+      List.of(FaultClass.VERSIONS, FaultClass.RELEASE, FaultClass.SETTING, FaultClass.DNS);
+
+  /** With these, a database cannot stand for its primary. */
+  private static final List<String> OF_REPLICA = List.of("replica-lag", "errant-write");
+
+  private AmbiguousClaims() {}
+
+  /** Empty if the claim is clear. */
+  static Optional<String> question(Claim claim, Scenario scenario) {
+    FaultClass claimed = claim.faultClass();
+    if (claimed == null
+        || PLACELESS.contains(claimed.label())
+        || !ModelFeature.REPAIR_SCORING.isIn(scenario.model())) {
+      return Optional.empty();
+    }
+    if (claim.nodes().isEmpty()) {
+      return Optional.of(
+          "not counted yet: where? Add the service or the nodes, as in claim %s NAME; claim alone lists them"
+              .formatted(claimed.label()));
+    }
+    if (claim.named().size() > 1 || claim.nodes().size() == 1 || OF_GROUP.contains(claimed)) {
+      return Optional.empty();
+    }
+    String group = claim.named().get(0);
+    boolean meansPrimary =
+        FaultLocations.isDatabase(group)
+            && !OF_REPLICA.contains(claimed.general().orElse(claimed).label());
+    if (meansPrimary || new FaultLocations(scenario).isService(group)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "not counted yet: which nodes of %s? Name those at fault, or all of them: claim %s %s"
+            .formatted(group, claimed.label(), String.join(",", claim.nodes())));
+  }
+}

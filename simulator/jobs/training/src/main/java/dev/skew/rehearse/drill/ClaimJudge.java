@@ -1,0 +1,76 @@
+package dev.skew.rehearse.drill;
+
+import dev.skew.world.fault.spi.FaultClass;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Decides whether claims were true, and explains those that were no complete diagnosis.
+ *
+ * @param isSymptom whether a claim describes what the system showed at the time
+ */
+record ClaimJudge(List<HiddenFault> faults, Predicate<Claim> isSymptom) {
+
+  boolean isTrue(Claim claim) {
+    return claim.faultClass() == null
+        ? first(fault -> fault.isActiveAt(claim.atNanos())).isEmpty()
+        : first(fault -> fault.isDetectedBy(claim, faults)).isPresent() || isSymptom.test(claim);
+  }
+
+  /** Empty for a complete diagnosis. */
+  String explain(Claim claim) {
+    FaultClass claimed = claim.faultClass();
+    if (claimed == null) {
+      return first(fault -> fault.isActiveAt(claim.atNanos()))
+          .map(fault -> "The system was not healthy. " + answer(fault))
+          .orElse("");
+    }
+    if (first(fault -> fault.isDiagnosedBy(claim, faults)).isPresent()) {
+      return "";
+    }
+    Optional<HiddenFault> detected = first(fault -> fault.isDetectedBy(claim, faults));
+    if (detected.isPresent()) {
+      return "True, but less exact than the diagnosis. " + answer(detected.get());
+    }
+    if (isSymptom.test(claim)) {
+      return "A true symptom, which costs nothing, but not the cause.";
+    }
+    return explainWrong(claim, claimed);
+  }
+
+  private String explainWrong(Claim claim, FaultClass claimed) {
+    List<HiddenFault> open =
+        faults.stream().filter(fault -> fault.isObservableAt(claim.atNanos())).toList();
+    for (HiddenFault fault : open) {
+      if (fault.causes().contains(claimed)) {
+        return "The right class in the wrong place. " + answer(fault);
+      }
+    }
+    Optional<HiddenFault> mistimed = first(fault -> fault.causes().contains(claimed));
+    if (mistimed.isPresent()) {
+      return claim.atNanos() < mistimed.get().startNanos()
+          ? "No fault of that class had begun yet."
+          : "The fault of that class had ended too long before.";
+    }
+    if (open.isEmpty()) {
+      return "No fault was present at that time.";
+    }
+    HiddenFault closest =
+        open.stream()
+            .filter(fault -> fault.isLocatedBy(claim, faults))
+            .findFirst()
+            .orElse(open.get(0));
+    return "The cause was not %s (%s). %s"
+        .formatted(claimed.label(), claimed.description(), answer(closest));
+  }
+
+  private static String answer(HiddenFault fault) {
+    return "The answer was \"%s\" (%s). To find it, %s."
+        .formatted(fault.answer(), fault.what().description(), fault.where());
+  }
+
+  private Optional<HiddenFault> first(Predicate<HiddenFault> condition) {
+    return faults.stream().filter(condition).findFirst();
+  }
+}
