@@ -80,6 +80,26 @@ class RunDashboardsIT {
   }
 
   @Test
+  void theDailyMaximumKeepsAnOffsetOfLessThanAMinute() throws ScenarioException {
+    Monitoring run =
+        monitor(
+            """
+            name: brief
+            duration: 4m
+            topology: { nodes: [{ role: store, count: 3 }] }
+            timeline:
+              - { at: 125s, fault: chaos time jump --by +5m --nodes store-0 }
+              - { at: 155s, fault: chaos time jump --by -5m --nodes store-0 }
+            """);
+
+    List<Figure> figures = rows(run, "clock-skew", 1, 230).get(0).figures();
+    assertThat(figures.get(0).value()).isCloseTo(0, within(1.0));
+    assertThat(figures.get(1).value()).isCloseTo(300, within(1.0));
+    assertThat(rows(run, "standup", 0, 230).get(1).figures().get(0).value())
+        .isCloseTo(300, within(1.0));
+  }
+
+  @Test
   void noPanelOnCallsIsOkInARetryStorm() throws IOException, ScenarioException {
     Monitoring run = monitor(Files.readString(Checkout.path("scenarios/retry-storm.yaml")));
 

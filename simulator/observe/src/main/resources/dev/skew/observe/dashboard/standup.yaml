@@ -19,7 +19,7 @@ panels:
         limits: warn beyond 0.1, alert 0.2, page 0.5
         query: >-
           max_over_time((max(abs((node_time_seconds - timestamp(node_time_seconds))
-          - scalar(quantile(0.5, (node_time_seconds - timestamp(node_time_seconds)))))))[24h:1m])
+          - scalar(quantile(0.5, (node_time_seconds - timestamp(node_time_seconds)))))))[24h:15s])
           > max(abs((node_time_seconds - timestamp(node_time_seconds))
           - scalar(quantile(0.5, (node_time_seconds - timestamp(node_time_seconds))))))
           or max(abs((node_time_seconds - timestamp(node_time_seconds))
