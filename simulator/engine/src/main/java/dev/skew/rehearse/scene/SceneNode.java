@@ -9,6 +9,7 @@ import dev.skew.world.node.PeerStatus.Consensus;
 import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +95,9 @@ public record SceneNode(
         machine.role(),
         machine.region().name(),
         handle.isPowered() ? handle.status() : "off",
-        machine.runningVersion().toString().substring(1),
+        Optional.ofNullable(process)
+            .flatMap(sourceOf(machine.role())::reportedVersion)
+            .orElseGet(() -> machine.runningVersion().toString().substring(1)),
         premises.dateNanos(id) - premises.dateNanos(null),
         handle.waitNanos(),
         premises.isCordoned(id),

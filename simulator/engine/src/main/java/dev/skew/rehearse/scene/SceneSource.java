@@ -26,6 +26,18 @@ public interface SceneSource extends Plugin {
     return "";
   }
 
+  /**
+   * The version that a server reports to its clients, where that can differ from the topology's.
+   */
+  default Optional<String> reportedVersion(NodeProcess process) {
+    return Optional.empty();
+  }
+
+  /** How its servers replicate, if the view can explain that. */
+  default Optional<Mechanism> mechanism() {
+    return Optional.empty();
+  }
+
   /** The commands that the incident editor suggests for a node, besides the shared faults. */
   default List<String> exampleCommands(String node) {
     return List.of();

@@ -213,6 +213,11 @@ public final class SandboxRun implements AutoCloseable {
     return List.copyOf(injections);
   }
 
+  /** The number of commands executed so far. */
+  public int commandCount() {
+    return run.performedCount();
+  }
+
   /** Its rules, routing and profile. */
   public MonitoringSetup setup() {
     return setup;

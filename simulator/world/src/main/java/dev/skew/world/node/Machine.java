@@ -345,6 +345,7 @@ final class Machine implements NodeContext {
       restartNanos = terminate.restartNanos();
       running.onTerminate();
     } else {
+      handle.beforeInput(running, work);
       NodeActor.deliver(work, setup.software().library(), running);
     }
     setup.observer().onStepped(self());

@@ -10,6 +10,7 @@ public final class NodeHandle {
   private final ServiceUnit unit = new ServiceUnit();
   private Runnable onPowerOn = () -> {};
   private @Nullable Machine machine;
+  private @Nullable InputObserver inputObserver;
   private ProcessStatus status = ProcessStatus.DOWN;
   private @Nullable NodeProcess process;
   private int life;
@@ -131,6 +132,18 @@ public final class NodeHandle {
   /** The number of messages dropped by a full input queue. */
   public long overloadDrops() {
     return overloadDrops;
+  }
+
+  /** Sets the one observer of the inputs of its processes. */
+  public void observeInputs(InputObserver observer) {
+    inputObserver = observer;
+  }
+
+  void beforeInput(NodeProcess running, NodeActor.Command input) {
+    if (inputObserver != null) {
+      inputObserver.beforeInput(
+          running, input instanceof NodeActor.Deliver message ? message : null);
+    }
   }
 
   void setMachine(Machine value) {

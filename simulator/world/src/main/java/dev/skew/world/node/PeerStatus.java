@@ -19,6 +19,13 @@ public record PeerStatus(
    *
    * @param role such as {@code follower}
    * @param leader null if it knows none
+   * @param voters the members whose majority decides; empty if it does not report them
    */
-  public record Consensus(String role, long term, long commitIndex, @Nullable NodeId leader) {}
+  public record Consensus(
+      String role, long term, long commitIndex, @Nullable NodeId leader, List<NodeId> voters) {
+
+    public Consensus(String role, long term, long commitIndex, @Nullable NodeId leader) {
+      this(role, term, commitIndex, leader, List.of());
+    }
+  }
 }

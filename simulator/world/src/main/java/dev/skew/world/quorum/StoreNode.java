@@ -408,6 +408,15 @@ public final class StoreNode {
     return Optional.ofNullable(replica.table().get(key));
   }
 
+  public KeyspaceSettings keyspaceFor(String key) {
+    return context.keyspace(context.settings.keyspaceOf(key));
+  }
+
+  /** The state of a write that it coordinates; empty once that has ended. */
+  public Optional<WriteProgress> writeProgress(long id) {
+    return writes.progress(id);
+  }
+
   /** All local rows, in key insertion order. */
   public List<KeyedRow> rows() {
     return replica.table().rows();

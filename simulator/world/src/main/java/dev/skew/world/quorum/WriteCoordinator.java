@@ -8,6 +8,7 @@ import dev.skew.world.quorum.StoreCounters.Counter;
 import dev.skew.world.quorum.StoreMessage.Cause;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Replicates client writes (Dynamo sections 4.5 and 4.6; Cassandra's StorageProxy).
@@ -336,6 +337,14 @@ final class WriteCoordinator {
       writes.remove(id);
       storeHints(write);
     }
+  }
+
+  Optional<WriteProgress> progress(long id) {
+    return Optional.ofNullable(writes.get(id))
+        .map(
+            write ->
+                new WriteProgress(
+                    write.mutation.key(), Integer.bitCount(write.ackedMask), write.isAnswered));
   }
 
   private void respondIfDecided(WriteOperation write) {

@@ -4,12 +4,11 @@ import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.scene.Internals;
 import dev.skew.rehearse.scene.MessageTap.Delivery;
 import dev.skew.rehearse.scene.MessageTap.Loss;
 import dev.skew.rehearse.scene.Scene;
-import dev.skew.rehearse.scene.SceneNode;
-import dev.skew.rehearse.scene.TrafficCounters;
-import dev.skew.rehearse.scene.TrafficGraph;
+import dev.skew.rehearse.scene.ServerGroup;
 import dev.skew.rehearse.scene.WriteTrace;
 import dev.skew.rehearse.shell.kubectl.WorkloadOverview;
 import dev.skew.rehearse.simulation.Cluster;
@@ -27,14 +26,13 @@ import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.network.NetworkEvent.MessageDropped;
 import dev.skew.world.network.TouchedLink;
-import dev.skew.world.node.PeerStatus.Consensus;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
@@ -54,21 +52,50 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
     return List.of(
         Access.ON_CALL.get("/api/sandboxes/{id}/map", this::map),
         Access.ON_CALL.get("/api/sandboxes/{id}/workloads", this::workloads),
-        Access.TRAINER.get("/api/sandboxes/{id}/network", this::network));
+        Access.TRAINER.get("/api/sandboxes/{id}/network", this::network),
+        Access.TRAINER.get(
+            "/api/sandboxes/{id}/steps", new StepEndpoint(sandboxes, runner, blocking)::steps));
   }
 
   private CompletionStage<HttpResponse> map(Call call) {
     OptionalLong at = call.nanos("at");
+    boolean showsInternals = call.flag("internals") && call.isTrainer();
+    String key = call.parameter("key").orElse("");
     return sandboxes
-        .query(
-            call.id(),
-            run -> {
-              Scene scene = at.isEmpty() ? run.scenes().now() : run.scenes().at(at.getAsLong());
-              Scene shown = call.mayKnowCause(run) ? scene : scene.asMonitored();
-              boolean showsClocks = !call.isRestricted(run);
-              return (JsonObject.Fields) json -> write(json, shown, showsClocks);
-            })
+        .query(call.id(), run -> mapOf(call, run, at.orElse(run.nowNanos()), showsInternals, key))
         .thenApply(Bodies::json);
+  }
+
+  /**
+   * @param showsInternals adds what monitoring cannot know: links, and the state inside servers
+   */
+  private static JsonObject.Fields mapOf(
+      Call call, SandboxRun run, long atNanos, boolean showsInternals, String key) {
+    boolean isLive = atNanos >= run.nowNanos();
+    Scene scene = isLive ? run.scenes().now() : run.scenes().at(atNanos);
+    Scene shown = call.mayKnowCause(run) ? scene : scene.asMonitored();
+    boolean showsClocks = !call.isRestricted(run);
+    List<ServerGroup> groups = ServerGroup.of(run.premises());
+    Map<NodeId, Internals> internals = new TreeMap<>();
+    if (showsInternals && isLive) {
+      groups.forEach(each -> internals.putAll(each.inspect(key, scene.atNanos())));
+    }
+    Optional<List<TouchedLink>> links =
+        showsInternals
+            ? Optional.of(isLive ? run.links().now() : run.links().at(scene.atNanos()))
+            : Optional.empty();
+    Optional<Integer> commands =
+        showsInternals ? Optional.of(run.commandCount()) : Optional.empty();
+    return json -> {
+      SceneJson.writeScene(json, shown, internals, showsClocks);
+      json.putObjects(
+          "groups",
+          groups,
+          (out, group) ->
+              out.put("role", group.role()).put("writeRule", group.mechanism().writeRule()));
+      links.ifPresent(each -> json.putObjects("links", each, SceneJson::writeLink));
+      json.putIfPresent("commands", commands);
+    };
   }
 
   private CompletionStage<HttpResponse> workloads(Call call) {
@@ -78,71 +105,6 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
             listing ->
                 Bodies.json(
                     json -> json.put("pods", listing.pods()).put("changes", listing.changes())));
-  }
-
-  private static void write(JsonObject json, Scene scene, boolean showsClocks) {
-    Set<NodeId> quarantined = new TreeSet<>();
-    scene.nodes().forEach(node -> quarantined.addAll(node.quarantined()));
-    json.putSeconds("virtualSeconds", scene.atNanos());
-    json.putObjects(
-        "nodes", scene.nodes(), (out, node) -> write(out, node, quarantined, showsClocks));
-    if (!scene.traffic().flows().isEmpty()) {
-      write(json.putObject("traffic"), scene.traffic());
-    }
-  }
-
-  private static void write(JsonObject json, TrafficGraph graph) {
-    json.putSeconds("windowSeconds", graph.windowNanos());
-    json.putObjects("components", graph.components(), SceneEndpoints::write);
-    json.putObjects(
-        "edges",
-        graph.flows(),
-        (out, flow) ->
-            out.put("from", flow.edge().from())
-                .put("to", flow.edge().to())
-                .put("perSecond", flow.perSecond())
-                .putFinite("errorRatio", flow.errorRatio())
-                .putFinite("meanSeconds", flow.meanSeconds())
-                .putFinite("p99Seconds", flow.p99Seconds()));
-  }
-
-  private static void write(JsonObject json, TrafficCounters.Component component) {
-    json.put("name", component.name())
-        .put("kind", component.kind())
-        .put("nodes", component.nodes().stream().map(NodeId::name).toList());
-    component
-        .pods()
-        .ifPresent(
-            pods ->
-                json.putObject("pods").put("ready", pods.ready()).put("started", pods.started()));
-  }
-
-  private static void write(
-      JsonObject json, SceneNode node, Set<NodeId> quarantined, boolean showsClocks) {
-    json.put("name", node.id().name())
-        .put("role", node.role())
-        .put("roleLabel", node.source().roleLabel())
-        .put("shape", node.source().nodeShape().label())
-        .put("region", node.region())
-        .put("status", node.status())
-        .put("version", node.version())
-        .putUnlessEmpty("replicationRole", node.replicationRole())
-        .putSeconds(
-            "clockOffsetSeconds",
-            showsClocks ? OptionalLong.of(node.clockOffsetNanos()) : OptionalLong.empty())
-        .putSeconds("queueSeconds", node.queueNanos())
-        .put("cordoned", node.isCordoned())
-        .put("quarantined", quarantined.contains(node.id()))
-        .put("misses", node.missingPeers().stream().map(NodeId::name).toList());
-    Consensus consensus = node.consensus();
-    if (consensus != null) {
-      NodeId leader = consensus.leader();
-      json.putObject("consensus")
-          .put("role", consensus.role())
-          .put("term", consensus.term())
-          .put("commitIndex", consensus.commitIndex())
-          .put("leader", leader == null ? null : leader.name());
-    }
   }
 
   /** The links affected by faults, and the messages delivered and lost. */
@@ -243,15 +205,7 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
 
   private static void write(JsonObject json, Traffic traffic) {
     json.putSeconds("virtualSeconds", traffic.atNanos());
-    json.putObjects(
-        "links",
-        traffic.links(),
-        (out, link) ->
-            out.put("from", link.from().name())
-                .put("to", link.to().name())
-                .put("cut", link.isCut())
-                .putSeconds("delaySeconds", link.delayNanos())
-                .put("lossRatio", link.lossRatio()));
+    json.putObjects("links", traffic.links(), SceneJson::writeLink);
     json.putObjects(
         "messages",
         traffic.messages(),

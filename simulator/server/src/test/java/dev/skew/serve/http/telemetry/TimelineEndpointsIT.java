@@ -8,6 +8,7 @@ import dev.skew.serve.http.SandboxFixture;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,40 @@ class TimelineEndpointsIT {
         .anyMatch(at -> at > 20);
     assertThat(get("/log?level=warn", drill.onCall()).findValuesAsText("level"))
         .doesNotContain("debug", "info");
+  }
+
+  @Test
+  void onlyTheTrainerSeesInternalsAndSteps() {
+    JsonNode full = get("/map?internals=true", drill.trainer());
+    JsonNode monitored = get("/map?internals=true", drill.onCall());
+    for (String field : List.of("voter", "copy", "links", "commands")) {
+      assertThat(full.findValues(field)).as(field).isNotEmpty();
+      assertThat(monitored.findValues(field)).as(field).isEmpty();
+    }
+    assertThat(get("/map?internals=true&at=15", drill.trainer()).findValues("voter"))
+        .as("current logs do not belong to a past scene")
+        .isEmpty();
+    assertThat(get("/steps?role=etcd&until=15", drill.trainer()).get("steps")).isNotEmpty();
+    assertForbidden("/steps?role=etcd&until=15");
+  }
+
+  @Test
+  void aBadQueryForStepsIsRefusedWithTheChoices() {
+    Map.of(
+            "role=etcd",
+            "either after or until",
+            "role=web&after=1",
+            "[etcd, store]",
+            "role=etcd&after=1&follow=x",
+            "leadership, writes or all",
+            "role=etcd&after=999",
+            "advance its clock")
+        .forEach(
+            (query, remedy) -> {
+              HttpResponse<String> response = send("GET", "/steps?" + query, "", drill.trainer());
+              assertThat(response.statusCode()).isEqualTo(400);
+              assertThat(response.body()).contains(remedy);
+            });
   }
 
   @Test

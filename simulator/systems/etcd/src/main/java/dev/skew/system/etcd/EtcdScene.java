@@ -2,19 +2,23 @@ package dev.skew.system.etcd;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.scene.Chronicle;
+import dev.skew.rehearse.scene.Mechanism;
 import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.scene.SceneSource;
 import dev.skew.rehearse.scene.WriteReader;
 import dev.skew.system.etcd.server.EtcdEntries;
 import dev.skew.system.etcd.server.EtcdLogged;
+import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.world.fault.RaftAct;
 import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.network.WireMessage;
+import dev.skew.world.node.NodeProcess;
 import dev.skew.world.raft.RaftMessage;
 import dev.skew.world.raft.RaftNotice;
 import dev.skew.world.raft.Role;
 import java.util.List;
+import java.util.Optional;
 
 /** Elections and log replication in the cluster view. */
 interface EtcdScene extends SceneSource {
@@ -22,6 +26,18 @@ interface EtcdScene extends SceneSource {
   @Override
   default NodeShape nodeShape() {
     return NodeShape.HEXAGON;
+  }
+
+  @Override
+  default Optional<String> reportedVersion(NodeProcess process) {
+    return process instanceof EtcdServer server
+        ? Optional.of(server.options().version().toString().substring(1))
+        : Optional.empty();
+  }
+
+  @Override
+  default Optional<Mechanism> mechanism() {
+    return Optional.of(new RaftMechanism());
   }
 
   @Override

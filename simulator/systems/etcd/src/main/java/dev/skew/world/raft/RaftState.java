@@ -126,6 +126,11 @@ public abstract sealed class RaftState permits Draft {
     return vote;
   }
 
+  /** The members whose votes it has counted in its current campaign, including its own. */
+  public List<NodeId> grantedVotes() {
+    return votes.granted();
+  }
+
   /** The known leader of this term. */
   public @Nullable NodeId leader() {
     return leader;

@@ -15,6 +15,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
+import dev.skew.rehearse.scene.Mechanism;
 import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.Hosts;
@@ -260,6 +261,16 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
   @Override
   public NodeShape nodeShape() {
     return NodeShape.CYLINDER;
+  }
+
+  @Override
+  public Optional<String> reportedVersion(NodeProcess process) {
+    return Optional.of(((MysqlServer) process).versionText());
+  }
+
+  @Override
+  public Optional<Mechanism> mechanism() {
+    return Optional.of(new BinlogMechanism());
   }
 
   @Override

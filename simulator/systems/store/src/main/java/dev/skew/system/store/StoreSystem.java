@@ -16,6 +16,7 @@ import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
+import dev.skew.rehearse.scene.Mechanism;
 import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.scene.WriteReader;
 import dev.skew.rehearse.shell.Dates;
@@ -243,6 +244,11 @@ public final class StoreSystem
   @Override
   public NodeShape nodeShape() {
     return NodeShape.SQUARE;
+  }
+
+  @Override
+  public Optional<Mechanism> mechanism() {
+    return Optional.of(new StoreMechanism());
   }
 
   @Override

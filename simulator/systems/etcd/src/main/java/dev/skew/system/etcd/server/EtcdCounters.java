@@ -215,7 +215,11 @@ public final class EtcdCounters {
     List<NodeId> connected = server.connectedPeers();
     return new PeerStatus(
         new PeerStatus.Consensus(
-            state.role().label(), state.term(), state.commit(), state.leader()),
+            state.role().label(),
+            state.term(),
+            state.commit(),
+            state.leader(),
+            state.configuration().voters()),
         state.configuration().members().stream()
             .filter(peer -> !peer.equals(state.self()) && !connected.contains(peer))
             .toList(),

@@ -79,6 +79,11 @@ public final class MysqlServer implements NodeProcess {
     return node;
   }
 
+  /** What {@code SELECT VERSION()} returns. */
+  public String versionText() {
+    return config.versionText();
+  }
+
   public ServerReport report() {
     return ServerReport.of(config, node, context.nowNanos());
   }

@@ -1,0 +1,69 @@
+package dev.skew.rehearse.scene;
+
+import dev.skew.observe.table.Machine;
+import dev.skew.rehearse.monitor.Premises;
+import dev.skew.world.node.NodeHandle;
+import dev.skew.world.node.NodeProcess;
+import dev.skew.world.plugin.Plugins;
+import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The servers of one system whose mechanism can be shown. */
+public record ServerGroup(String role, Mechanism mechanism, List<Machine> machines) {
+
+  /** More servers do not fit in the view with their internals. */
+  public static final int MAX_SERVERS = 12;
+
+  /** The groups of a cluster, in the order of their systems. */
+  public static List<ServerGroup> of(Premises premises) {
+    List<ServerGroup> groups = new ArrayList<>();
+    for (SceneSource source : Plugins.of(SceneSource.class)) {
+      List<Machine> machines =
+          premises.machines().stream().filter(each -> each.role().equals(source.name())).toList();
+      if (!machines.isEmpty() && machines.size() <= MAX_SERVERS) {
+        source
+            .mechanism()
+            .ifPresent(each -> groups.add(new ServerGroup(source.name(), each, machines)));
+      }
+    }
+    return groups;
+  }
+
+  /**
+   * The current internals of the servers that have a process.
+   *
+   * @param key empty for the first key that one of them has
+   */
+  public Map<NodeId, Internals> inspect(String key, long nowNanos) {
+    Map<NodeId, NodeProcess> processes = new TreeMap<>();
+    for (Machine machine : machines) {
+      Optional.ofNullable(handleOf(machine).process())
+          .filter(mechanism::canRead)
+          .ifPresent(each -> processes.put(machine.id(), each));
+    }
+    String shown =
+        key.isEmpty()
+            ? processes.values().stream()
+                .flatMap(each -> mechanism.firstKey(each).stream())
+                .findFirst()
+                .orElse("")
+            : key;
+    Map<NodeId, Internals> internals = new TreeMap<>();
+    processes.forEach(
+        (node, process) -> internals.put(node, mechanism.inspect(process, shown, nowNanos)));
+    return internals;
+  }
+
+  List<NodeId> members() {
+    return machines.stream().map(Machine::id).toList();
+  }
+
+  static NodeHandle handleOf(Machine machine) {
+    return Objects.requireNonNull(machine.handle());
+  }
+}

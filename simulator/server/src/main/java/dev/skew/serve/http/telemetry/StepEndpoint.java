@@ -1,0 +1,101 @@
+package dev.skew.serve.http.telemetry;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scene.SceneStep;
+import dev.skew.rehearse.scene.ServerGroup;
+import dev.skew.rehearse.scene.StepQuery;
+import dev.skew.rehearse.scene.StepQuery.Follow;
+import dev.skew.rehearse.scene.StepRecorder;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.sandbox.BudgetedRunner;
+import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.Sandboxes;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Explains a run message by message. A replay finds the steps, including those that the sandbox
+ * will take next unless it is given another command.
+ *
+ * @param blocking runs replays
+ */
+record StepEndpoint(Sandboxes sandboxes, BudgetedRunner runner, Executor blocking) {
+
+  /** What a replay needs of the sandbox. */
+  private record Origin(RunRequest request, long endNanos, List<String> roles) {
+
+    static Origin of(SandboxRun run) {
+      return new Origin(
+          run.request(),
+          run.isOver() ? run.nowNanos() : run.endNanos(),
+          ServerGroup.of(run.premises()).stream().map(ServerGroup::role).toList());
+    }
+  }
+
+  CompletionStage<HttpResponse> steps(Call call) {
+    OptionalLong after = call.nanos("after");
+    OptionalLong until = call.nanos("until");
+    if (after.isPresent() == until.isPresent()) {
+      throw HttpProblem.badRequest("specify either after or until, in virtual seconds");
+    }
+    StepQuery query =
+        new StepQuery(
+            call.parameter("role").orElse(""),
+            after.orElseGet(until::getAsLong),
+            after.isPresent(),
+            follow(call.parameter("follow").orElse("auto")),
+            call.parameter("key").orElse(""));
+    return sandboxes
+        .query(call.id(), Origin::of)
+        .thenApplyAsync(origin -> replay(origin, query), blocking)
+        .thenApply(
+            steps ->
+                Bodies.json(
+                    json ->
+                        json.putSeconds("windowSeconds", StepQuery.WINDOW_NANOS)
+                            .putObjects("steps", steps, SceneJson::writeStep)));
+  }
+
+  private static Follow follow(String name) {
+    return Arrays.stream(Follow.values())
+        .filter(each -> each.name().equalsIgnoreCase(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                HttpProblem.badRequest(
+                    "follow must be auto, leadership, writes or all, got " + name));
+  }
+
+  private List<SceneStep> replay(Origin origin, StepQuery query) {
+    if (!origin.roles().contains(query.role())) {
+      throw HttpProblem.badRequest(
+          "role must be one of %s, the replicated systems here with at most %d servers, got '%s'"
+              .formatted(origin.roles(), ServerGroup.MAX_SERVERS, query.role()));
+    }
+    RunRequest request = origin.request();
+    if (query.atNanos() > request.endNanos() + StepQuery.WINDOW_NANOS) {
+      throw HttpProblem.badRequest(
+          "the time must be at most %d seconds ahead of the sandbox; advance its clock first"
+              .formatted(StepQuery.WINDOW_NANOS / SimTime.SECOND));
+    }
+    long untilNanos = Math.min(query.untilNanos(), origin.endNanos());
+    StepRecorder recorder = new StepRecorder(request.scenario(), query);
+    if (untilNanos > 0) {
+      runner.run(
+          new RunRequest(
+              request.scenario(),
+              request.seed(),
+              request.commands().stream().filter(each -> each.atNanos() <= untilNanos).toList(),
+              OptionalLong.of(untilNanos)),
+          recorder);
+    }
+    return recorder.steps();
+  }
+}
