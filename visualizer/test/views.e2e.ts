@@ -4,7 +4,7 @@ import type { Schema } from "../src/api/client";
 import { VIEWS } from "../src/app/views";
 import { quantity } from "../src/base/quantity";
 import { a11yViolations, waitForView, screenshot, SOAK, soakTest, test } from "./browser";
-import { callApi, type CreatedSandbox, sandboxAt } from "./server";
+import { callApi, type CreatedSandbox, runTo, sandboxAt } from "./server";
 
 /** All four faults are active at this time. */
 const CRISIS_SECONDS = 300;
@@ -98,20 +98,52 @@ describe.each(TOURS)("$title", ({ first, others }) => {
   });
 });
 
-soakTest("a trainer sees a write reach its quorum, even while paused", async ({ open }) => {
-  const { id, tokens } = await sandboxAt("truth-crisis", 40, true);
-  const path = `/sandboxes/${id}/cluster`;
-  const note = /writes .*; quorum after \d.*ms, acked by (store|etcd)-\d/;
+test("a trainer steps through the election after a partition", async ({ open }) => {
+  const created = await callApi<CreatedSandbox>("/api/sandboxes", "", {
+    scenario: "plain-cluster",
+    seed: 1,
+    speed: 0,
+  });
+  const { id, tokens } = created;
+  await runTo(created, 20);
+  const command = "chaos network partition --nodes etcd-0,etcd-4";
+  await callApi(`/api/sandboxes/${id}/commands`, tokens.trainer, { command });
+  const page = await open(`/sandboxes/${id}/cluster`, { token: tokens.trainer });
+  const sentence = page.getByRole("status", { name: "What happened" });
+  const press = async (name: string) => {
+    const before = await sentence.innerText();
+    await page.getByRole("button", { name }).click();
+    await sentence.filter({ hasNotText: before }).waitFor();
+    return sentence.innerText();
+  };
 
-  const page = await open(path, { token: tokens.trainer });
-  await page.getByText(note).waitFor();
-  await page.getByLabel("Selected node").selectOption("etcd-0");
-  await page.getByText(/etcd-0 writes entry \d+;/).waitFor();
-  await screenshot(page, "cluster-write");
+  const minority = page.locator("tbody", { hasText: "2 of 5 voters" });
+  expect(await minority.innerText()).toMatch(/etcd-0 leader.*3\.4\.23.*etcd-4/s);
+  const told: string[] = [];
+  while (told.length < 20 && !told.at(-1)?.includes("becomes the leader")) {
+    told.push(await press("Next message"));
+  }
+  expect(told.at(-1)).toContain("3 of 5, a majority");
+  await page
+    .getByText(/cast vote for etcd-\d at term 3/)
+    .nth(1)
+    .waitFor();
+  expect(await press("Previous message")).toBe(told.at(-2));
+  await page.getByText("2 of 5 votes").waitFor();
+  expect(await a11yViolations(page)).toEqual([]);
 
-  const other = await open(path, { token: tokens.onCall });
-  await waitForView(other);
-  expect(await other.getByText("Write in slow motion").count()).toBe(0);
+  await callApi(`/api/sandboxes/${id}/commands`, tokens.trainer, { command: "chaos network heal" });
+  await page.getByText("5 of 5 voters").waitFor();
+});
+
+test("on-call sees why one side can write, but no messages", async ({ open }) => {
+  const page = await open(`/sandboxes/${crisis.id}/cluster?at=200`, {
+    token: crisis.tokens.onCall,
+  });
+
+  await page.getByText("3 of 5 voters: a majority").waitFor();
+  await page.getByText("2 of 5 voters: fewer than the 3 needed").waitFor();
+  expect(await page.getByRole("button", { name: "Next message" }).count()).toBe(0);
 });
 
 test("a trainer injects and clears faults with the preset buttons", async ({ open }) => {

@@ -1,21 +1,23 @@
 import { SegmentedControl } from "@mantine/core";
+import { useState } from "react";
+import { stopwatch } from "../../base/time";
+import { startMillis } from "../../state/clock";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { useUrlParameter } from "../../state/url-parameter";
+import { CallTable } from "../../widgets/call-table";
+import { ErrorMessage } from "../../widgets/error-message";
 import { FaultInjector } from "../../widgets/fault-injector";
 import { Panel } from "../../widgets/panel";
-import { ErrorMessage } from "../../widgets/error-message";
-import { CallTable } from "../../widgets/call-table";
-import { ClusterCanvas } from "./cluster-canvas";
-import { useClusterMap } from "../../state/cluster-map";
+import { ServiceGraph } from "../../widgets/service-graph";
 import styles from "./cluster.module.css";
 import { EventList } from "./event-list";
-import { useWriteAnimation } from "./write-animation";
-import { Legend } from "./legend";
-import { useNetwork } from "./network";
+import { Group } from "./group";
 import { NodeDetails } from "./node-details";
-import { ServiceGraph } from "../../widgets/service-graph";
+import { byRole } from "./partitions";
+import { useScene } from "./scene";
+import { StepBar } from "./step-bar";
+import { type StepFilter, useStepping } from "./stepping";
 import { summary } from "./summary";
-import { WriteNote } from "./write-note";
 
 const TABS = [
   { value: "graph", label: "Graph" },
@@ -23,74 +25,92 @@ const TABS = [
   { value: "nodes", label: "Nodes" },
 ];
 
-/** The service graph, and the nodes with their state and their view of each other. */
+/** This many leave room for larger text. */
+const FEW_NODES = 7;
+
+/** The service graph, and the nodes with their state and the messages between them. */
 export default function ClusterView() {
-  const { data: map, error, refetch } = useClusterMap();
-  const network = useNetwork();
+  const [chosen, setFilter] = useState<StepFilter>({ role: "", follow: "auto", key: "" });
+  const { data: scene, error, refetch } = useScene(chosen.key);
   const { isTrainer } = useSandbox();
-  const { state } = useClock();
+  const clock = useClock();
   const [selected, select] = useUrlParameter("node");
   const [tab, setTab] = useUrlParameter("show");
-  const animation = useWriteAnimation(network.writes, map?.nodes.length ?? 0, selected);
-  if (!map) {
+  const roles = scene?.groups?.map(({ role }) => role) ?? [];
+  const filter = { ...chosen, role: chosen.role || (roles[0] ?? "") };
+  const stepping = useStepping(filter, scene?.commands ?? 0);
+  if (!scene) {
     return error && <ErrorMessage problem={error} retry={refetch} />;
   }
-  const { traffic } = map;
+  const { traffic } = scene;
   const shown = traffic ? (TABS.find(({ value }) => value === tab)?.value ?? "graph") : "nodes";
+  const step = shown === "nodes" ? stepping.step : undefined;
+  const { nodes, links, virtualSeconds } = step ?? scene;
+  // The clock reports its date in whole milliseconds, which blurs the start.
+  const dateMillis = (Math.round(startMillis(clock) / 1000) + virtualSeconds) * 1000;
+  const side = (
+    <div className={styles.tabs}>
+      <time className="dim">at {stopwatch(virtualSeconds, step ? 4 : 1)}</time>
+      {traffic && (
+        <SegmentedControl size="xs" aria-label="Show" data={TABS} value={shown} onChange={setTab} />
+      )}
+    </div>
+  );
   return (
-    <div className={styles.cluster}>
-      <Panel
-        title={summary(map.nodes)}
-        flush
-        side={
-          traffic && (
-            <SegmentedControl
-              size="xs"
-              aria-label="Show"
-              className={styles.tabs}
-              data={TABS}
-              value={shown}
-              onChange={setTab}
+    <div className={styles.pane}>
+      <div className={styles.cluster}>
+        <Panel title={summary(nodes, links)} flush side={side}>
+          {traffic && shown === "graph" && (
+            <ServiceGraph
+              traffic={traffic}
+              nodes={nodes}
+              isSelected={(box) => box.nodes.includes(selected ?? "")}
+              canSelect={(box) => box.nodes.length > 0}
+              select={(box) => {
+                select(box.nodes[(box.nodes.indexOf(selected ?? "") + 1) % box.nodes.length]);
+              }}
             />
-          )
-        }
-      >
-        {traffic && shown === "graph" && (
-          <ServiceGraph
-            traffic={traffic}
-            nodes={map.nodes}
-            isSelected={({ nodes }) => nodes.includes(selected ?? "")}
-            canSelect={({ nodes }) => nodes.length > 0}
-            select={({ nodes }) => {
-              select(nodes[(nodes.indexOf(selected ?? "") + 1) % nodes.length]);
-            }}
-          />
-        )}
-        {traffic && shown === "calls" && <CallTable traffic={traffic} />}
-        {shown === "nodes" && (
-          <div className={styles.drawing}>
-            <ClusterCanvas
-              nodes={map.nodes}
-              network={network}
-              animation={animation}
-              selected={selected}
-              select={select}
-            />
-            {animation && <WriteNote write={animation.write} />}
-            <Legend nodes={map.nodes} network={network} selected={selected} />
-          </div>
-        )}
-      </Panel>
-      <div className={styles.side}>
-        <NodeDetails nodes={map.nodes} selected={selected} select={select} />
-        {isTrainer && state !== "over" && (
-          <Panel
-            title={selected === undefined ? "Inject a fault" : `Inject a fault on ${selected}`}
-          >
-            <FaultInjector node={selected} />
-          </Panel>
-        )}
-        <EventList node={selected} />
+          )}
+          {traffic && shown === "calls" && <CallTable traffic={traffic} />}
+          {shown === "nodes" && (
+            <div className={styles.drawing} data-few={nodes.length <= FEW_NODES}>
+              {isTrainer && roles.length > 0 && (
+                <StepBar
+                  stepping={stepping}
+                  roles={roles}
+                  hasKeys={nodes.some((node) => node.copy)}
+                  filter={filter}
+                  setFilter={setFilter}
+                />
+              )}
+              <div className={styles.groups}>
+                {[...byRole(nodes)].map(([role, members]) => (
+                  <Group
+                    key={role}
+                    members={members}
+                    links={links}
+                    writeRule={scene.groups?.find((each) => each.role === role)?.writeRule}
+                    step={step}
+                    dateMillis={dateMillis}
+                    selected={selected}
+                    select={select}
+                  />
+                ))}
+              </div>
+            </div>
+          )}
+        </Panel>
+        <div className={styles.side}>
+          <NodeDetails nodes={nodes} selected={selected} select={select} />
+          {isTrainer && clock.state !== "over" && (
+            <Panel
+              title={selected === undefined ? "Inject a fault" : `Inject a fault on ${selected}`}
+            >
+              <FaultInjector node={selected} />
+            </Panel>
+          )}
+          <EventList node={selected} until={step?.virtualSeconds} />
+        </div>
       </div>
     </div>
   );

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { LogEvent } from "../../api/event-stream";
-import { messagePattern } from "../../state/event-groups";
+import { groupEvents, messagePattern } from "../../state/event-groups";
 import { digest } from "./digest";
 
 const log = (at: number, message: string): LogEvent => ({
@@ -31,4 +31,18 @@ it("merges matching lines from several nodes, newest first", () => {
     [13, "elected", 1],
     [1, "clash", 7],
   ]);
+});
+
+it("lists each of the latest votes by itself", () => {
+  const votes = Array.from({ length: 10 }, (_, i) => ({
+    ...log(i, `cast vote for etcd-2 at term ${Math.floor(i / 2)}`),
+    node: `etcd-${i % 2}`,
+    kind: "vote-decided",
+    fields: { granted: true },
+  }));
+
+  const lines = digest(groupEvents([], votes), 20);
+
+  expect(lines.map(({ event }) => event.at)).toEqual([9, 8, 7, 6, 5, 4, 3, 2]);
+  expect(lines.every(({ count }) => count === 1)).toBe(true);
 });

@@ -11,10 +11,11 @@ import styles from "./cluster.module.css";
 const MAX_LINES = 200;
 
 /** The events, newest first. */
-export function EventList(props: { node: string | undefined }) {
+export function EventList(props: { node: string | undefined; until: number | undefined }) {
   const { eventGroups, problem } = useEvents();
   const clock = useClock();
-  const [at] = useSelectedTime();
+  const [selectedTime] = useSelectedTime();
+  const at = props.until ?? selectedTime;
   const shown = digest(
     eventGroups
       .filter(({ event }) => at === undefined || event.at <= at)
@@ -32,11 +33,11 @@ export function EventList(props: { node: string | undefined }) {
       {shown.length === 0 && !problem && <p className={styles.none}>No events yet.</p>}
       {/* Focusable, so that arrow keys scroll. */}
       <ol tabIndex={0}>
-        {shown.map(({ event, count, until }) => (
+        {shown.map(({ event, count, until, nodes }) => (
           <li key={event.id} className={styles.event}>
             <time>{stopwatch(event.at)}</time>
             <EventText event={event} />
-            {count > 1 && (
+            {count > 1 && until <= (props.until ?? Infinity) && (
               <span
                 className={
                   until < (at ?? clock.virtualSeconds) - MAX_GAP_SECONDS ? "dim" : undefined
@@ -44,6 +45,7 @@ export function EventList(props: { node: string | undefined }) {
                 title={`Repeated until ${stopwatch(until)}`}
               >
                 ×{count.toLocaleString("en")}
+                {nodes.size > 1 && <small>{nodes.size} nodes</small>}
               </span>
             )}
           </li>

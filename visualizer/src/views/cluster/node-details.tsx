@@ -4,7 +4,7 @@ import { duration } from "../../base/time";
 import { Fact, Facts } from "../../widgets/facts";
 import { Panel } from "../../widgets/panel";
 import styles from "./cluster.module.css";
-import { offsetText, stateText } from "./draw-nodes";
+import { hasProcess, offsetText, stateText } from "./node-text";
 
 /** The state that the selected node reports. */
 export function NodeDetails(props: {
@@ -19,7 +19,7 @@ export function NodeDetails(props: {
       side={
         <NativeSelect
           size="xs"
-          className={styles.select}
+          className={styles.field}
           aria-label="Selected node"
           value={node?.name ?? ""}
           onChange={(event) => {
@@ -35,7 +35,7 @@ export function NodeDetails(props: {
       {node ? (
         <NodeFacts node={node} />
       ) : (
-        <p className="dim">Select a node on the map or from the list.</p>
+        <p className="dim">Select a node to see what it reports.</p>
       )}
     </Panel>
   );
@@ -49,7 +49,7 @@ function NodeFacts(props: { node: Machine }) {
       <Fact name="Role and region">
         {node.roleLabel} in {node.region}
       </Fact>
-      {node.version !== "" && <ReportedFacts node={node} />}
+      {hasProcess(node) && <ReportedFacts node={node} />}
       {node.cordoned && <Fact name="Cordoned">accepts no new work</Fact>}
     </Facts>
   );

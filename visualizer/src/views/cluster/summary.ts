@@ -1,8 +1,9 @@
 import type { Machine } from "../../state/cluster-map";
 import { findPartitioned } from "./partitions";
+import type { FaultyLink } from "./scene";
 
 /** Summarizes a cluster in one line: its leaders and any anomalies. */
-export function summary(nodes: readonly Machine[]): string {
+export function summary(nodes: readonly Machine[], links?: readonly FaultyLink[]): string {
   const leaders = nodes
     .filter((node) => node.status === "running" && node.consensus?.role === "leader")
     .sort((a, b) => (b.consensus?.term ?? 0) - (a.consensus?.term ?? 0));
@@ -31,7 +32,7 @@ export function summary(nodes: readonly Machine[]): string {
   if (quarantined > 0) {
     parts.push(`${quarantined} quarantined`);
   }
-  const partitioned = findPartitioned(nodes).size;
+  const partitioned = findPartitioned(nodes, links).size;
   const misses = new Set(nodes.flatMap((node) => node.misses)).size;
   if (partitioned > 0) {
     parts.push(`${partitioned} partitioned`);

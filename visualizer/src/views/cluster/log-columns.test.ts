@@ -1,0 +1,14 @@
+import { expect, it } from "vitest";
+import type { Machine } from "../../state/cluster-map";
+import { logColumns } from "./log-columns";
+
+const member = (commitIndex: number, lastIndex: number) =>
+  ({ consensus: { commitIndex }, voter: { lastIndex } }) as Machine;
+
+it("keeps the commit point of a member that is far behind", () => {
+  expect(logColumns([member(500, 500), member(80, 82)])).toEqual([79, 80, 81, 82, 498, 499, 500]);
+});
+
+it("starts at the first entry", () => {
+  expect(logColumns([member(0, 2)])).toEqual([1, 2]);
+});
