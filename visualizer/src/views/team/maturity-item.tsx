@@ -17,10 +17,16 @@ export function MaturityItem(props: { item: Item; all: readonly Item[] }) {
   });
   return (
     <li className={styles.item}>
-      <span className={styles.points} role="img" aria-label={`${item.points} of 5 points`}>
-        {"●".repeat(item.points)}
-        <span className="dim">{"○".repeat(5 - item.points)}</span>
-      </span>
+      {item.source === "open" ? (
+        <span className="dim" role="img" aria-label="not assessed">
+          –
+        </span>
+      ) : (
+        <span className={styles.points} role="img" aria-label={`${item.points} of 5 points`}>
+          {"●".repeat(item.points)}
+          <span className="dim">{"○".repeat(5 - item.points)}</span>
+        </span>
+      )}
       <div>
         <p>{item.title}</p>
         <p className={styles.small}>

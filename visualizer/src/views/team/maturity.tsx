@@ -24,7 +24,7 @@ export function Maturity(props: { score: ApiResponse<"/api/maturity"> }) {
         <InfoPopover about="Operational Maturity Score">
           Each of the 15 items scores up to 5 points. An item covered by drills or runs from the
           last 30 days is measured: each of the last five cases can earn a point. The other items
-          are self-assessed.
+          are self-assessed. There is no rating while items that are not assessed could change it.
         </InfoPopover>
       }
     >

@@ -69,6 +69,17 @@ public record Maturity(List<ItemScore> findings) {
     return findings.stream().mapToInt(ItemScore::points).sum();
   }
 
+  /** The rating in words. It is withheld while the items that are not assessed could change it. */
+  public String verdict() {
+    long open = findings.stream().filter(each -> each.source() == ItemScore.Source.OPEN).count();
+    boolean isDecided = points() + open * ItemScore.MAX_POINTS <= band().maxPoints();
+    return isDecided
+        ? band().description()
+        : "no rating yet, with %d of %d items assessed"
+            .formatted(findings.size() - open, findings.size());
+  }
+
+  /** The band of the points so far. */
   public Band band() {
     return Stream.of(Band.values())
         .filter(each -> points() <= each.maxPoints())

@@ -28,7 +28,7 @@ public record MaturityReport(Maturity maturity, List<Point> history) {
     json.put("points", maturity.points())
         .put("most", Maturity.MAX_POINTS)
         .putLowerCase("band", maturity.band())
-        .put("words", maturity.band().description());
+        .put("words", maturity.verdict());
     json.putObjects(
         "items",
         maturity.findings(),

@@ -61,6 +61,18 @@ class MaturityTest {
     assertThat(band(75)).isEqualTo(Band.SEASONED);
   }
 
+  @Test
+  void thereIsNoVerdictWhileOpenItemsCouldChangeIt() {
+    assertThat(verdictOfZeros(9)).isEqualTo("no rating yet, with 9 of 15 items assessed");
+    assertThat(verdictOfZeros(10)).isEqualTo("largely unprepared");
+  }
+
+  private static String verdictOfZeros(int count) {
+    Map<Item, Integer> points =
+        Stream.of(Item.values()).limit(count).collect(Collectors.toMap(item -> item, item -> 0));
+    return Maturity.of(List.of(), new Answers(points), NOW).verdict();
+  }
+
   private static Band band(int sum) {
     List<Item> items = List.of(Item.values());
     Answers answers = all(item -> Math.max(0, Math.min(5, sum - 5 * items.indexOf(item))));

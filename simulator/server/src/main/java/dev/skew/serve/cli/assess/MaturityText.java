@@ -27,8 +27,10 @@ record MaturityText(Console console) {
 
   private void item(JsonNode item) {
     console.printf(
-        "  %d  %-20s %s%n",
-        item.path("points").asInt(), item.path("item").asText(), item.path("title").asText());
+        "  %s  %-20s %s%n",
+        item.path("source").asText().equals("open") ? "-" : item.path("points").asText(),
+        item.path("item").asText(),
+        item.path("title").asText());
     String evidence = item.path("evidence").asText();
     switch (item.path("source").asText()) {
       case "measured" -> remark(evidence);

@@ -18,7 +18,8 @@ class MaturityCommandTest {
 
     assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.MET);
     assertThat(answer.out())
-        .startsWith("6 of 75 points: largely unprepared")
+        .startsWith("6 of 75 points: no rating yet, with 4 of 15 items assessed")
+        .contains("  -  clock-dashboard")
         .contains("self-assessed: implemented for critical systems")
         .contains("next point: reach the level \"implemented for all systems\"");
   }
