@@ -1,7 +1,7 @@
 import { Button, Select } from "@mantine/core";
 import { useSessionStorage } from "@mantine/hooks";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { useEffect } from "react";
+import { useEffect, useRef } from "react";
 import { callApi, type Schema } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { stopwatch } from "../../base/time";
@@ -9,8 +9,10 @@ import { useLive } from "../../state/queries";
 import { useSandbox } from "../../state/sandbox";
 import { ErrorMessage } from "../../widgets/error-message";
 import { PasteCommand, SafeText } from "../../widgets/safe-text";
+import { withTerms } from "../../widgets/term";
 import styles from "./drill.module.css";
 import { prefilled } from "./line";
+import { linkedRunbook, useFollowedLinks } from "./runbook-links";
 
 type Step = Schema<"Step">;
 
@@ -22,7 +24,11 @@ export function useRunbooks() {
 /** The selected runbook, stored per tab. */
 export function useChosenRunbook() {
   const { id } = useSandbox();
-  return useSessionStorage<string | null>({ key: `skew runbook ${id}`, defaultValue: null });
+  return useSessionStorage<string | null>({
+    key: `skew runbook ${id}`,
+    defaultValue: null,
+    getInitialValueInEffect: false,
+  });
 }
 
 /** The selected runbook, by default that of a firing alert. */
@@ -36,10 +42,12 @@ export function Runbooks(props: {
   const { data, error, refetch } = useRunbooks();
   const linked = data?.runbooks.filter((runbook) => runbook.calledFor) ?? [];
   const name = chosen ?? props.preferred ?? linked[0]?.name;
+  const select = useRef<HTMLInputElement>(null);
   useEffect(() => {
     // Keeps the runbook open after its alert resolves.
     if (name !== undefined) {
       setChosen(name);
+      select.current?.scrollIntoView({ block: "nearest" });
     }
   }, [name, setChosen]);
   if (!data) {
@@ -57,6 +65,7 @@ export function Runbooks(props: {
   return (
     <>
       <Select
+        ref={select}
         size="xs"
         aria-label="Runbook"
         allowDeselect={false}
@@ -64,7 +73,7 @@ export function Runbooks(props: {
         value={name}
         onChange={setChosen}
       />
-      <Checklist key={name} name={name} {...props} />
+      <Checklist key={name} name={name} choose={setChosen} {...props} />
       {others.length > 0 && (
         <>
           <p>Runbooks for other firing alerts:</p>
@@ -97,6 +106,7 @@ function Symptoms(props: { of: readonly Schema<"Runbook">[]; choose: (runbook: s
 
 function Checklist(props: {
   name: string;
+  choose: (runbook: string) => void;
   read: (page: string) => void;
   type: (line: string) => void;
   run: (line: string) => void;
@@ -105,6 +115,7 @@ function Checklist(props: {
   const { data, error, refetch } = useLive(["runbook", name], (details) =>
     callApi("/api/sandboxes/{id}/runbooks/{name}", { ...details, path: { ...details.path, name } }),
   );
+  const { origin, follow } = useFollowedLinks(name, data?.steps, props.choose);
   if (!data) {
     return error && <ErrorMessage problem={error} retry={refetch} />;
   }
@@ -120,6 +131,19 @@ function Checklist(props: {
   const [alert] = data.alerts;
   return (
     <>
+      {origin !== undefined && (
+        <p>
+          <button
+            type="button"
+            className={styles.link}
+            onClick={() => {
+              props.choose(origin);
+            }}
+          >
+            Back to {origin}
+          </button>
+        </p>
+      )}
       {data.steps.some(({ run }) => /\$[A-Z]{2}/.test(run)) && (
         <p className="dim">
           Replace variables in the commands, or set them first, as in <code>NAME=value</code>.
@@ -127,7 +151,14 @@ function Checklist(props: {
       )}
       <ol className={styles.steps}>
         {data.steps.map((step) => (
-          <Line key={step.number} runbook={name} step={step} type={props.type} run={props.run} />
+          <Line
+            key={step.number}
+            runbook={name}
+            step={step}
+            type={props.type}
+            run={props.run}
+            follow={follow}
+          />
         ))}
       </ol>
       <p className="dim">
@@ -161,12 +192,17 @@ const ICONS: Readonly<Record<Step["state"], { icon: string; label: string }>> = 
 function Line(props: {
   runbook: string;
   step: Step;
+  follow: (runbook: string) => void;
   type: (line: string) => void;
   run: (line: string) => void;
 }) {
   const { step } = props;
-  const { icon, label } = ICONS[step.state];
+  const linked = linkedRunbook(step);
+  const { icon } = ICONS[step.state];
+  const label =
+    linked && step.state === "begun" ? `continues in ${linked}` : ICONS[step.state].label;
   const needsValues = prefilled(step.run).placeholder > 0;
+  const runLabel = needsValues ? "Fill in and run…" : "Run";
   const isOpen = step.state === "next" || step.state === "begun" || step.state === "open";
   return (
     <li className={styles[step.state]}>
@@ -184,8 +220,8 @@ function Line(props: {
         {step.problem && <p role="alert">{step.problem}</p>}
         {isOpen && (
           <>
-            {step.why && <p className="dim">{step.why}</p>}
-            {step.run && (
+            {step.why && <p className="dim">{withTerms(step.why)}</p>}
+            {step.run && !linked && (
               <button
                 type="button"
                 className={styles.command}
@@ -204,9 +240,12 @@ function Line(props: {
                   variant="default"
                   onClick={() => {
                     (needsValues ? props.type : props.run)(step.run);
+                    if (linked) {
+                      props.follow(linked);
+                    }
                   }}
                 >
-                  {needsValues ? "Fill in and run…" : "Run"}
+                  {linked ? `Open ${linked}` : runLabel}
                 </Button>
               )}
               {!step.ticksItself && <MarkDone runbook={props.runbook} step={step.number} />}

@@ -73,7 +73,7 @@ class ChecklistsIT {
     return new SingleUserShell(
         RunRequest.of(ScenarioReader.read("calm.yaml", SCENARIO), 1),
         30 * SimTime.SECOND,
-        List.of(Runbook.read("own.yml", runbook, Shell::validate)),
+        RunbookPack.standardWith(List.of(Runbook.read("own.yml", runbook, Shell::validate))),
         RunListener.NONE);
   }
 
@@ -125,7 +125,7 @@ class ChecklistsIT {
   @ParameterizedTest
   @CsvSource({
     "echo journal; sleep 30, '>      '",
-    "echo undo, '  x>   '",
+    "echo undo, '  x   >'",
     "echo undo; sleep 30, x-x---x",
     "echo other; sleep 30, x----xx",
     "chaos writes freeze; sleep 30, xx----x",
@@ -137,6 +137,42 @@ class ChecklistsIT {
       branching.type(line);
 
       assertThat(marks(branching)).isEqualTo(expected);
+    }
+  }
+
+  @Test
+  void aStepThatOpensARunbookIsDoneOnlyWithIt() throws Exception {
+    String triage =
+        """
+        runbook: own
+        symptom: something is wrong
+        steps:
+        - { do: Look, done: { typed: status }, choose: [change, other] }
+        - { do: Withdraw it, if: change, run: runbook bad-change, done: { typed: runbook bad-change } }
+        - { do: Free space, if: other, run: runbook disk-full, done: { typed: runbook disk-full } }
+        """;
+    try (SingleUserShell linked = shell(triage)) {
+      assertThat(linked.type("echo status; runbook bad-change").out())
+          .contains("$ kubectl rollout undo deployment/$SERVICE\n");
+      assertThat(marks(linked)).isEqualTo("x~ ");
+
+      linked.type("kubectl rollout undo --help; kubectl help rollout history");
+      assertThat(linked.type("runbook bad-change").out()).doesNotContain("[x]");
+
+      linked.type("for step in 1 2 3 5; do runbook bad-change done $step; done");
+      assertThat(marks(linked)).isEqualTo("xx ");
+    }
+  }
+
+  @Test
+  void aRunbookThatOpensItselfIsCompletedByHand() throws Exception {
+    String cycle =
+        "{ runbook: own, symptom: any, steps: [{ do: Repeat, run: runbook own, done: { typed: own } }] }";
+    try (SingleUserShell linked = shell(cycle)) {
+      assertThat(marks(linked)).isEqualTo("~");
+
+      linked.type("runbook own done 1");
+      assertThat(marks(linked)).isEqualTo("x");
     }
   }
 

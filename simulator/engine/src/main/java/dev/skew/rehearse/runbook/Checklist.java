@@ -15,10 +15,18 @@ public record Checklist(Runbook runbook, boolean isTriggered, List<Item> items) 
     items = List.copyOf(items);
   }
 
+  boolean isComplete() {
+    return items.stream()
+        .noneMatch(each -> each.state() == State.NEXT || each.state() == State.BEGUN);
+  }
+
   /** The state of a step. */
   public enum State {
     DONE,
-    /** The action was taken, but its effect is not yet visible. */
+    /**
+     * The action was taken, but its effect is not yet visible or the runbook that it opened is
+     * unfinished.
+     */
     BEGUN,
     /** The step to do now. */
     NEXT,

@@ -66,13 +66,18 @@ public final class ChecklistText {
     String answer = step.answer().isEmpty() ? "" : "(" + step.answer() + ") ";
     String since =
         item.sinceNanos().isPresent() ? "  " + Units.stopwatch(item.sinceNanos().getAsLong()) : "";
-    text.append("%s %2d  %s%s%s\n".formatted(mark(item), number, answer, step.task(), since));
+    String link = step.linkedRunbook().map(name -> ": runbook " + name).orElse("");
+    text.append(
+        "%s %2d  %s%s%s%s\n".formatted(mark(item), number, answer, step.task(), link, since));
+    String command = step.command().isEmpty() || !link.isEmpty() ? "" : "$ " + step.command();
     boolean isStarted = item.state() == Checklist.State.BEGUN;
     if (isStarted || item.state() == Checklist.State.NEXT) {
       line(text, step.why());
-      line(text, step.command().isEmpty() ? "" : "$ " + step.command());
-      line(text, isStarted ? "action taken; waiting for verification" : "");
+      line(text, command);
+      line(text, isStarted && link.isEmpty() ? "action taken; waiting for verification" : "");
       line(text, step.done().isEmpty() ? "$ runbook " + runbook + " done " + number : "");
+    } else if (item.state() == Checklist.State.OPEN) {
+      line(text, command);
     }
     line(text, item.problem());
   }

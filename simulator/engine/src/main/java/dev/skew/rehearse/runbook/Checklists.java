@@ -5,12 +5,16 @@ import dev.skew.observe.alert.AlertState;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.PresentSystems;
 import dev.skew.rehearse.monitor.SiteRecorder;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +24,9 @@ import java.util.stream.Collectors;
 public final class Checklists {
 
   private static final int MAX_TYPED = 10_000;
+  private static final Pattern COMMAND = Pattern.compile("(?<=[;&|\n])");
+  private static final Pattern ASKS_FOR_HELP =
+      Pattern.compile(" --help\\b|^\\s*kubectl (help |[a-z ]+ -h\\b)");
 
   private final List<Runbook> runbooks;
   private final List<Runbook> given;
@@ -84,24 +91,44 @@ public final class Checklists {
 
   /** The progress through a runbook; empty for an unknown name. */
   public Optional<Checklist> of(String name) {
+    return of(name, new HashMap<>());
+  }
+
+  /**
+   * @param completed by name, so that each linked runbook is evaluated once, also in a cycle
+   */
+  private Optional<Checklist> of(String name, Map<String, Boolean> completed) {
     return runbooks.stream()
         .filter(each -> each.name().equals(name))
         .findFirst()
-        .map(
-            runbook ->
-                new Checklist(
-                    runbook,
-                    isTriggered(runbook),
-                    new RunbookProgress(runbook, evaluator, ticksOf(name)).items()));
+        .map(runbook -> new Checklist(runbook, isTriggered(runbook), items(runbook, completed)));
+  }
+
+  private List<Checklist.Item> items(Runbook runbook, Map<String, Boolean> completed) {
+    RunbookProgress progress = new RunbookProgress(runbook, evaluator, ticksOf(runbook.name()));
+    return ModelFeature.RUNBOOK_BRANCHES.isIn(monitoring.scenario().model())
+        ? progress.itemsOnChosenPath(linked -> isComplete(linked, completed))
+        : progress.items();
+  }
+
+  private boolean isComplete(String name, Map<String, Boolean> completed) {
+    if (completed.putIfAbsent(name, false) == null) {
+      completed.put(name, of(name, completed).filter(Checklist::isComplete).isPresent());
+    }
+    return completed.getOrDefault(name, false);
   }
 
   private List<Tick> ticksOf(String name) {
     return ticks.stream().filter(each -> each.runbook().equals(name)).toList();
   }
 
-  /** Records a line typed in a shell. */
+  /** Records a line typed in a shell. Reading the help of a command does not count as using it. */
   public void onTyped(String line) {
-    String normalized = TypedText.normalize(line);
+    String normalized =
+        COMMAND
+            .splitAsStream(line)
+            .filter(command -> !ASKS_FOR_HELP.matcher(command).find())
+            .collect(Collectors.collectingAndThen(Collectors.joining(), TypedText::normalize));
     runbooks.stream()
         .flatMap(runbook -> runbook.steps().stream())
         .flatMap(step -> step.done().stream())

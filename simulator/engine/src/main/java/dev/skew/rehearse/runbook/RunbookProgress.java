@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -32,7 +34,7 @@ final class RunbookProgress {
   private final Set<String> undecidedChoices = new HashSet<>(); // never iterated
 
   /** Undecided choices that do not block, because a branch without an action was completed. */
-  private final Set<String> bypassedChoices = new HashSet<>(); // never iterated
+  private final Set<String> bypassedChoices = new TreeSet<>();
 
   private long bypassedNanos;
   private long sinceNanos;
@@ -51,14 +53,56 @@ final class RunbookProgress {
     this.ticks = ticks.subList(started + 1, ticks.size());
   }
 
+  /** As in frozen models, where opening another runbook completes a step. */
   List<Item> items() {
+    List<Item> items = evaluate();
+    markNext(items, Set.of());
+    return items;
+  }
+
+  /**
+   * The alternatives of a completed branch stay open, but are not next.
+   *
+   * @param isComplete tests a runbook that a step has opened, by its name
+   */
+  List<Item> itemsOnChosenPath(Predicate<String> isComplete) {
+    List<Item> items = evaluate();
+    Set<String> alternatives = new TreeSet<>(bypassedChoices);
+    items.stream()
+        .filter(each -> each.state() == State.DONE)
+        .forEach(each -> alternatives.remove(each.step().answer()));
+    markNext(items, alternatives);
+    awaitLinkedRunbooks(items, isComplete);
+    return items;
+  }
+
+  /**
+   * A step that opens a runbook is done with that one, by hand, or once a later step verifies it.
+   */
+  private void awaitLinkedRunbooks(List<Item> items, Predicate<String> isComplete) {
+    for (int i = items.size() - 1; i >= 0; i--) {
+      Item item = items.get(i);
+      if (item.state() != State.DONE) {
+        continue;
+      }
+      if (item.step().isBlocking()) {
+        return;
+      }
+      if (manualTime(i).isEmpty()
+          && item.step().linkedRunbook().filter(isComplete.negate()).isPresent()) {
+        items.set(i, item.withState(State.BEGUN));
+      }
+    }
+  }
+
+  private List<Item> evaluate() {
     List<Item> items = new ArrayList<>();
     for (int i = 0; i < runbook.steps().size(); i++) {
       items.add(item(i));
     }
     completeInspections(items);
     closeUndecidedBranches(items);
-    markNext(items);
+
     return items;
   }
 
@@ -238,8 +282,15 @@ final class RunbookProgress {
   }
 
   /** Marks the next step, or the next step of each branch if none is chosen yet. */
-  private void markNext(List<Item> items) {
-    List<State> states = items.stream().map(Item::state).toList();
+  private void markNext(List<Item> items, Set<String> skippedAnswers) {
+    List<State> states =
+        items.stream()
+            .map(
+                each ->
+                    each.state() == State.OPEN && skippedAnswers.contains(each.step().answer())
+                        ? State.NOT_NEEDED
+                        : each.state())
+            .toList();
     if (states.contains(State.BEGUN)) {
       return;
     }
@@ -254,7 +305,7 @@ final class RunbookProgress {
     branches.add(answer);
     for (int i = index; i < items.size(); i++) {
       Item item = items.get(i);
-      if (item.state() == State.OPEN && branches.remove(item.step().answer())) {
+      if (states.get(i) == State.OPEN && branches.remove(item.step().answer())) {
         items.set(i, item.withState(State.NEXT));
       }
     }

@@ -1,6 +1,8 @@
 package dev.skew.rehearse.runbook;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A step of a runbook.
@@ -20,9 +22,16 @@ public record Step(
     List<String> choices,
     String answer) {
 
+  private static final Pattern LINK = Pattern.compile("^runbook ([a-z][a-z0-9-]*)$");
+
   public Step {
     done = List.copyOf(done);
     choices = List.copyOf(choices);
+  }
+
+  /** The runbook that it opens, if its command does nothing else. */
+  Optional<String> linkedRunbook() {
+    return LINK.matcher(command).results().map(match -> match.group(1)).findFirst();
   }
 
   /** Whether it only requires typing a command, and changes nothing. */
