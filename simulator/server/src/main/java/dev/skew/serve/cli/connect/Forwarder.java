@@ -12,8 +12,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +24,7 @@ import org.apache.pekko.http.javadsl.ConnectionContext;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.ServerBinding;
 import org.apache.pekko.http.javadsl.ServerBuilder;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
@@ -117,7 +120,25 @@ public final class Forwarder implements AutoCloseable {
     }
     String path = request.getUri().getPathString();
     Matcher drill = DRILL_PATH.matcher(path);
-    return forward(request, drill.matches() ? drill.group("path") : "/kubernetes" + path);
+    return exec(request, path)
+        .map(CompletableFuture::completedStage)
+        .orElseGet(
+            () -> forward(request, drill.matches() ? drill.group("path") : "/kubernetes" + path));
+  }
+
+  /** Empty for other requests, and for those of web pages, which {@link #forward} refuses. */
+  private Optional<HttpResponse> exec(HttpRequest request, String path) {
+    Matcher target = PodExec.PATH.matcher(path);
+    if (!target.matches() || request.getHeader("Origin").isPresent()) {
+      return Optional.empty();
+    }
+    PodExec exec =
+        new PodExec(
+            sandbox, target.group("namespace"), target.group("pod"), request.getUri().query());
+    Executor blocking = system.dispatchers().lookup("pekko.actor.default-blocking-io-dispatcher");
+    return request
+        .getAttribute(AttributeKeys.webSocketUpgrade)
+        .flatMap(upgrade -> exec.accept(upgrade, blocking));
   }
 
   private CompletionStage<HttpResponse> monitoring(HttpRequest request) {
