@@ -16,6 +16,9 @@ import java.util.function.ToLongFunction;
  * point is the query's value at the corresponding virtual time, so 15 minutes at 10x show 150
  * virtual minutes, and a paused sandbox draws a flat line.
  *
+ * <p>A fast-forward keeps its length: it ends at the wall time at which it happened, and all
+ * earlier history moves accordingly.
+ *
  * <p>Times in expressions are virtual: {@code [5m]}, {@code offset}, {@code @}, {@code time()} and
  * {@code timestamp()}. Rates are therefore per virtual second, and rules keep their meaning.
  *
@@ -29,6 +32,8 @@ public final class ClockMap {
   static final long MAX_MILLIS = 10_000_000_000_000_000L;
 
   private final List<Anchor> anchors = new ArrayList<>();
+
+  private final long createdMillis;
 
   /** The latest wall time observed. */
   private long latestMillis;
@@ -49,6 +54,7 @@ public final class ClockMap {
 
   /** Creates a map with one anchor. Both times are Unix timestamps. */
   public ClockMap(long wallMillis, long virtualMillis, double speed) {
+    this.createdMillis = wallMillis;
     this.latestMillis = wallMillis;
     anchors.add(new Anchor(wallMillis, virtualMillis, speed));
   }
@@ -72,8 +78,28 @@ public final class ClockMap {
               .formatted(virtualMillis, last.virtualMillis));
     }
     latestMillis = Math.max(latestMillis, wallMillis);
-    if (speed != last.speed || toVirtual(latestMillis) != virtualMillis) {
+    boolean hasSkipped = last.speed == 0 && virtualMillis > last.virtualMillis;
+    if (hasSkipped) {
+      insertSkipped(virtualMillis - last.virtualMillis);
+    }
+    if (hasSkipped || speed != last.speed || toVirtual(latestMillis) != virtualMillis) {
       anchors.add(new Anchor(latestMillis, virtualMillis, speed));
+    }
+  }
+
+  /** Replaces the pause at the end with a period at speed 1 that ends now. */
+  private void insertSkipped(long skippedMillis) {
+    Anchor pause = anchors.remove(anchors.size() - 1);
+    Anchor start = new Anchor(latestMillis - skippedMillis, pause.virtualMillis, 1);
+    long shiftMillis = start.wallMillis - pause.wallMillis;
+    anchors.replaceAll(
+        each -> new Anchor(each.wallMillis + shiftMillis, each.virtualMillis, each.speed));
+    boolean continuesLast =
+        !anchors.isEmpty()
+            && anchors.get(anchors.size() - 1).speed == 1
+            && toVirtual(start.wallMillis) == start.virtualMillis;
+    if (!continuesLast) {
+      anchors.add(start);
     }
   }
 
@@ -82,7 +108,7 @@ public final class ClockMap {
    * at the given wall time or at the creation of this map, whichever is earlier.
    */
   public void rebase(long wallMillis, long virtualMillis) {
-    long endMillis = Math.min(wallMillis, anchors.get(0).wallMillis);
+    long endMillis = Math.min(wallMillis, createdMillis);
     anchors.clear();
     anchors.add(new Anchor(endMillis, virtualMillis, 0));
   }
@@ -112,7 +138,7 @@ public final class ClockMap {
     return Math.min(Math.round(millis), isLast ? MAX_MILLIS : anchors.get(next).virtualMillis);
   }
 
-  /** The wall time at which a virtual time was first reached or skipped. */
+  /** The wall time at which a virtual time was first reached. */
   public long toWall(long virtualMillis) {
     int next = firstAfter(virtualMillis - 1, Anchor::virtualMillis);
     if (next == 0) {

@@ -35,12 +35,15 @@ class ClockMapTest {
   }
 
   @Test
-  void skippedTimesMapToTheTimeOfTheJump() {
+  void skippedTimeKeepsItsLengthAndEndsAtTheJump() {
     clock.anchor(WALL + 1_000, VIRTUAL + 10_000, 0);
+    clock.anchor(WALL + 4_000, VIRTUAL + 30_000, 0);
     clock.anchor(WALL + 5_000, VIRTUAL + 70_000, 0);
 
-    assertThat(clock.toWall(VIRTUAL + 40_000)).isEqualTo(WALL + 5_000);
-    assertThat(clock.toVirtual(WALL + 4_999)).isEqualTo(VIRTUAL + 10_000);
+    assertThat(clock.toWall(VIRTUAL + 40_000)).isEqualTo(WALL - 25_000);
+    assertThat(clock.toWall(VIRTUAL)).isEqualTo(WALL - 56_000);
+    assertThat(clock.toVirtual(WALL + 9_000)).isEqualTo(VIRTUAL + 70_000);
+    assertThat(clock.toVirtual(WALL + 4_999)).isEqualTo(VIRTUAL + 69_999);
     assertThat(clock.toVirtual(WALL + 5_000)).isEqualTo(VIRTUAL + 70_000);
   }
 

@@ -107,8 +107,9 @@ class JaegerEndpointsIT {
     JsonNode spans = get("traces/" + id).at("/data/0/spans");
 
     long start = spans.at("/0/startTime").asLong();
+    // The 14 skipped seconds end at the time of the fast-forward.
     assertThat(Instant.ofEpochMilli(start / 1_000))
-        .isBetween(before.minusSeconds(2), Instant.now());
+        .isBetween(before.minusSeconds(14), Instant.now());
     assertThat(spans).hasSameSizeAs(own);
     for (int i = 0; i < own.size(); i++) {
       assertThat(spans.get(i).get("duration").asLong() - own.get(i).get("seconds").asDouble() * 1e6)

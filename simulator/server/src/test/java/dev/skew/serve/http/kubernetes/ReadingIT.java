@@ -134,7 +134,7 @@ class ReadingIT {
   }
 
   @Test
-  void timesAndAgesAreOnTheClockOfTheClient() throws Exception {
+  void skippedTimeCountsInAgesAndInTheDatesOfTheClient() throws Exception {
     Cluster cluster = Cluster.on(server);
     cluster.send("PUT", WEB + "/scale", "{'spec': {'replicas': 3}}");
     cluster.runTo(1800);
@@ -148,9 +148,22 @@ class ReadingIT {
                         "application/json;as=Table;v=v1;g=meta.k8s.io,application/json")));
 
     assertThat(table.at("/columnDefinitions/0/name").asText()).isEqualTo("Last seen");
-    assertThat(table.at("/rows/0/cells/0").asText()).matches("\\d+s");
+    assertThat(table.at("/rows/0/cells/0").asText()).matches("(29|30)m");
     assertThat(Instant.parse(table.at("/rows/0/object/metadata/creationTimestamp").asText()))
-        .isCloseTo(Instant.now(), within(2, ChronoUnit.MINUTES));
+        .isCloseTo(Instant.now().minusSeconds(1800), within(2, ChronoUnit.MINUTES));
+  }
+
+  @Test
+  void skippedTimeMovesDatesWithoutChangingObjects() throws Exception {
+    Cluster cluster = Cluster.on(server);
+    JsonNode before = cluster.get(WEB).get("metadata");
+
+    cluster.runTo(600);
+
+    JsonNode after = cluster.get(WEB).get("metadata");
+    assertThat(after.get("creationTimestamp").asText())
+        .isLessThan(before.get("creationTimestamp").asText());
+    assertThat(after.get("resourceVersion")).isEqualTo(before.get("resourceVersion"));
   }
 
   @Test

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.serve.cli.connect.Forwarder;
+import dev.skew.serve.cli.connect.LoopbackCertificate;
+import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.http.RunningServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -143,6 +147,55 @@ class RealClientsIT {
     assertThat(shell.run("kubectl logs %s -c web --previous".formatted(pod)).err())
         .contains("(BadRequest): previous terminated container \"web\"");
     assertThat(commands()).isEmpty();
+  }
+
+  @Test
+  void kubectlRunsACommandInAPodThroughTheForwarder() throws Exception {
+    LoopbackCertificate certificate = LoopbackCertificate.create();
+    Files.writeString(shell.home().resolve("ca.pem"), certificate.pem());
+    RemoteSandbox remote = new RemoteSandbox(server.uri("/"), "", sandbox, text -> {});
+    try (Forwarder forwarder = new Forwarder(remote, certificate)) {
+      String exec =
+          "timeout 60 kubectl --server=%s --token=%s --certificate-authority=ca.pem exec deploy/web "
+              .formatted(forwarder.clusterUrl(), forwarder.token());
+
+      assertThat(succeed(exec + "-- hostname")).startsWith("web-");
+      assertThat(succeed(exec + "-- date -d @0 '+%Y; $HOME \"a\"'"))
+          .isEqualTo("1970; $HOME \"a\"\n");
+      assertThat(
+              succeed(
+                  "script -qec '"
+                      + exec.replace("timeout", "timeout --foreground")
+                      + "-it -- printenv HOME' /dev/null"))
+          .contains("/root");
+      assertThat(shell.run(exec + "-- sh -c 'exit 7'").exitCode()).isEqualTo(7);
+      assertThat(shell.run(exec + "-- top").err()).contains("executable file not found");
+      assertThat(shell.run("echo text | " + exec + "-i -- cat").err()).contains("remove -i");
+    }
+  }
+
+  @Test
+  void kubectlExplainsEveryKind() throws Exception {
+    assertThat(succeed("kubectl explain deployment.spec.strategy"))
+        .contains("FIELD: strategy <DeploymentStrategy>", "How old pods are replaced", "Recreate");
+    assertThat(succeed("kubectl explain pods --recursive"))
+        .contains("containers\t<[]Container>", "limits\t<map[string]Quantity>");
+    for (String kind :
+        succeed("kubectl api-resources --verbs=watch -o name | cut -d. -f1").lines().toList()) {
+      assertThat(succeed("kubectl explain " + kind)).contains("metadata\t<ObjectMeta>");
+    }
+  }
+
+  @Test
+  void kubectlShowsTheAgesOfTheShellAfterAFastForward() throws Exception {
+    succeed("kubectl rollout restart deployment/orders");
+    server.runTo(sandbox, 240, "");
+    String line = "kubectl get pods -l app=orders";
+
+    String own =
+        server.post(sandbox + "/shell", "{\"line\": \"" + line + "\"}").get("out").asText();
+
+    assertThat(succeed(line)).isEqualTo(own).containsPattern(" [23]m");
   }
 
   @Test

@@ -94,7 +94,8 @@ class AlertmanagerEndpointsIT {
     JsonNode alerts = get("alerts?filter=job%3D%22etcd%22&filter=instance%3D~.%2B");
 
     assertThat(alerts).hasSize(3);
-    assertThat(time(alerts.get(0), "startsAt")).isBetween(before.minusSeconds(1), Instant.now());
+    // The 20 skipped seconds end at the time of the fast-forward.
+    assertThat(time(alerts.get(0), "startsAt")).isBetween(before.minusSeconds(20), Instant.now());
     assertThat(time(alerts.get(0), "endsAt")).isAfter(Instant.now());
     assertThat(get("alerts").findValuesAsText("fingerprint"))
         .isSorted()

@@ -12,9 +12,14 @@ import java.util.Optional;
 /** What the API server shows, to the simulated kubectl and to real clients. */
 public interface ObjectView {
 
-  /** A view for one request, with the dates and ages of a client's clock. */
+  /** A view for one request, with the dates of a client's clock. */
   static ObjectView of(Hosts hosts, RemoteApi.Clock clock) {
     return Kubectl.view(hosts, new Times(hosts.premises(), clock), Map.of());
+  }
+
+  /** The same with the dates of the run. */
+  static ObjectView of(Hosts hosts) {
+    return Kubectl.view(hosts, Map.of());
   }
 
   Hosts hosts();

@@ -75,8 +75,9 @@ record Times(Premises premises, RemoteApi.Clock clock) {
             : virtualNanos);
   }
 
+  /** In virtual time for every reader. */
   String age(long createdNanos) {
-    return duration(clock.nowNanos() - clock.at(date(createdNanos)));
+    return duration(premises.nowNanos() - createdNanos);
   }
 
   /** As {@code duration.HumanDuration} of Kubernetes writes it. */

@@ -48,9 +48,15 @@ final class ObjectCache {
   /**
    * @param knownSince all later changes of the kind are retained
    * @param objects by UID
+   * @param states the same objects with the dates of the run. Those of a client move with each
+   *     fast-forward, which is no change of an object.
    */
   private record Snapshot(
-      long takenNanos, long lifeNanos, long knownSince, Map<String, Resource> objects) {
+      long takenNanos,
+      long lifeNanos,
+      long knownSince,
+      Map<String, Resource> objects,
+      Map<String, Resource> states) {
 
     /** The wall clock can be set back, so a snapshot from the future also expires. */
     boolean hasExpired(long nowNanos) {
@@ -58,7 +64,7 @@ final class ObjectCache {
     }
 
     Snapshot withKnownSince(long version) {
-      return new Snapshot(takenNanos, lifeNanos, version, objects);
+      return new Snapshot(takenNanos, lifeNanos, version, objects, states);
     }
   }
 
@@ -102,25 +108,28 @@ final class ObjectCache {
   /** The current objects. Takes a new snapshot, and records how it differs from the last one. */
   List<Resource> list(Kind kind) {
     long startNanos = clock.nowNanos();
-    Map<String, Resource> current = readByUid(kind);
+    Map<String, Resource> current = readByUid(view(), kind);
+    Map<String, Resource> states = readByUid(ObjectView.of(hosts), kind);
     Snapshot old = snapshots.get(kind);
     if (old == null) {
       current.replaceAll((uid, object) -> stamped(object, Long.toString(version)));
     } else {
       // An object that was replaced under the same name is deleted before its successor is added.
       recordDeletions(old, current.keySet());
-      current.replaceAll((uid, object) -> recordIfChanged(old.objects().get(uid), object));
+      current.replaceAll(
+          (uid, object) ->
+              recordIfChanged(
+                  old.objects().get(uid), object, isSame(old.states().get(uid), states.get(uid))));
     }
     long knownSince = old == null ? version : old.knownSince();
     long restNanos = REST_FACTOR * (clock.nowNanos() - startNanos);
     long lifeNanos = Math.min(Math.max(restNanos, SNAPSHOT_NANOS), MAX_SNAPSHOT_NANOS);
-    snapshots.put(kind, new Snapshot(startNanos, lifeNanos, knownSince, current));
+    snapshots.put(kind, new Snapshot(startNanos, lifeNanos, knownSince, current, states));
     dropOldChanges();
     return List.copyOf(current.values());
   }
 
-  private Map<String, Resource> readByUid(Kind kind) {
-    ObjectView view = view();
+  private static Map<String, Resource> readByUid(ObjectView view, Kind kind) {
     Map<String, Resource> objects = new LinkedHashMap<>();
     for (Resource each : view.list(kind)) {
       Resource served = ServedObjects.of(view, each);
@@ -138,14 +147,14 @@ final class ObjectCache {
   }
 
   /** Returns the object with its resource version, which is new only if the object has changed. */
-  private Resource recordIfChanged(@Nullable Resource before, Resource object) {
-    if (before != null) {
-      Resource same = stamped(object, versionOf(before));
-      if (same.body().equals(before.body())) {
-        return same;
-      }
-    }
-    return recordChange(before, object, /* isDeleted= */ false);
+  private Resource recordIfChanged(@Nullable Resource before, Resource object, boolean isSame) {
+    return before != null && isSame
+        ? stamped(object, versionOf(before))
+        : recordChange(before, object, /* isDeleted= */ false);
+  }
+
+  private static boolean isSame(@Nullable Resource before, @Nullable Resource after) {
+    return before != null && after != null && before.body().equals(after.body());
   }
 
   private Resource recordChange(@Nullable Resource before, Resource object, boolean isDeleted) {
