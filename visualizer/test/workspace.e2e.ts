@@ -11,7 +11,7 @@ import {
   waitForView,
 } from "./browser";
 import { clipped } from "./clipping";
-import { callApi, type CreatedSandbox, sandboxAt } from "./server";
+import { callApi, type CreatedSandbox, runTo, sandboxAt } from "./server";
 import { enter, focusTerminal, screen } from "./terminal";
 
 const SCREENS = [
@@ -96,6 +96,14 @@ test("a trainee works a shop drill in views that fit and give nothing away", asy
     .first()
     .waitFor();
   await inspect(page, "shop-trainee-runbook", false);
+  await button(page, "Open bad-change").click();
+  await button(page, "kubectl rollout undo deployment/$SERVICE").waitFor();
+  await screenshot(page, "shop-trainee-branch");
+  await button(page, "Back to shop-triage").click();
+  await page.getByText("continues in bad-change", { exact: true }).waitFor();
+  await focusTerminal(page);
+  await enter(page, "runbook pod-quota");
+  await button(page, "Back to shop-triage").waitFor();
 
   await box(page, "orders").click();
   expect(new URL(page.url()).search).toBe("?service=orders");
@@ -181,6 +189,29 @@ soakTest("the workspace fits a phone", async ({ open }) => {
   await box(page, "web").waitFor();
   await screenshot(page, "shop-phone");
   expect(await page.locator("main").evaluate((main) => main.scrollWidth)).toBeLessThanOrEqual(390);
+});
+
+test("charts are tall, and markers and terms explain themselves", async ({ open }) => {
+  const created = await sandboxAt("kubernetes/shop-on-kubernetes", 20);
+  const line = "kubectl set env deployment/orders LOG_LEVEL=debug";
+  await callApi(`/api/sandboxes/${created.id}/shell`, created.tokens.trainer, { line });
+  await runTo(created, 90);
+  const page = await open(`/sandboxes/${created.id}/services`, { width: 1440 });
+  const chart = page.getByRole("figure", { name: "Services: errors" });
+
+  await chart
+    .getByRole("button", { name: /^Changes at/ })
+    .first()
+    .hover();
+  await page.getByRole("tooltip", { name: "orders configuration" }).waitFor();
+  expect((await chart.locator(".u-over").boundingBox())?.height).toBeGreaterThan(180);
+
+  await button(page, "p99").first().focus();
+  const meaning = page.getByRole("tooltip", { name: "99th percentile" });
+  await meaning.waitFor();
+  await screenshot(page, "shop-markers");
+  await page.keyboard.press("Escape");
+  await meaning.waitFor({ state: "hidden" });
 });
 
 soakTest("a map of fifty services fits, and zooms in", async ({ open }) => {

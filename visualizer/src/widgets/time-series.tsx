@@ -1,24 +1,19 @@
 import "uplot/dist/uPlot.min.css";
 import { useComputedColorScheme } from "@mantine/core";
 import { useElementSize } from "@mantine/hooks";
-import { useEffect, useEffectEvent, useRef } from "react";
+import { useEffect, useEffectEvent, useRef, useState } from "react";
 import uPlot from "uplot";
 import { readColors, SERIES, seriesColor } from "../base/palette";
 import { quantity } from "../base/quantity";
 import { type Seconds, stopwatch } from "../base/time";
 import { type Span, STEPS } from "../base/time-scale";
+import { ChartFlags, drawMarkers, type Flag, type Marker } from "./chart-markers";
 import styles from "./time-series.module.css";
 
 export interface Line {
   readonly name: string;
   /** One per timestamp; null for a gap. */
   readonly values: readonly (number | null)[];
-}
-
-/** An instant that a chart marks with a vertical line. */
-export interface Marker {
-  readonly at: Seconds;
-  readonly label: string;
 }
 
 const LABEL_WIDTH = 64;
@@ -43,6 +38,7 @@ export function TimeSeries(props: {
   const container = useRef<HTMLDivElement>(null);
   const legend = useRef<HTMLDivElement>(null);
   const chart = useRef<uPlot>(null);
+  const [flags, setFlags] = useState<readonly Flag[]>([]);
   const scheme = useComputedColorScheme();
   const names = lines.map((line) => line.name).join("\n");
 
@@ -53,7 +49,9 @@ export function TimeSeries(props: {
     }
   });
   const mark = useEffectEvent((plot: uPlot) => {
-    drawMarkers(plot, markers ?? []);
+    if (markers) {
+      setFlags(drawMarkers(plot, markers));
+    }
   });
   const fill = useEffectEvent((plot: uPlot) => {
     plot.batch(() => {
@@ -102,6 +100,7 @@ export function TimeSeries(props: {
     <figure className={styles.chart} aria-label={props.label} data-compact={isCompact || undefined}>
       <div ref={box} className={styles.plot}>
         <div ref={container} />
+        <ChartFlags flags={flags} />
       </div>
       <div ref={legend} className={styles.legend} tabIndex={isCompact ? undefined : 0} />
     </figure>
@@ -167,37 +166,6 @@ function options(
       })),
     ],
   };
-}
-
-/** Labels that would overlap go on separate lines. */
-function drawMarkers(plot: uPlot, markers: readonly Marker[]): void {
-  const { ctx, bbox } = plot;
-  const { ink, panel } = readColors(plot.root, ["ink", "panel"]);
-  const line = 13 * uPlot.pxRatio;
-  ctx.save();
-  ctx.font = `${11 * uPlot.pxRatio}px ${getComputedStyle(plot.root).fontFamily}`;
-  ctx.textAlign = "left";
-  ctx.textBaseline = "top";
-  const visible = markers
-    .map(({ at, label }) => ({ label, x: plot.valToPos(at, "x", true) }))
-    .filter(({ x }) => x >= bbox.left && x <= bbox.left + bbox.width);
-  ctx.fillStyle = ink;
-  for (const { x } of visible) {
-    ctx.fillRect(Math.round(x), 0, uPlot.pxRatio, bbox.top + bbox.height);
-  }
-  const ends: number[] = [];
-  for (const { x, label } of visible.toSorted((a, b) => a.x - b.x)) {
-    const { width } = ctx.measureText(label);
-    const left = x + width + 4 > ctx.canvas.width ? x - width - 3 : x + 4;
-    const free = ends.findIndex((end) => end < left);
-    const row = free < 0 ? ends.length : free;
-    ends[row] = left + width + 4;
-    ctx.fillStyle = panel;
-    ctx.fillRect(left, row * line, width, line);
-    ctx.fillStyle = ink;
-    ctx.fillText(label, left, row * line + 1);
-  }
-  ctx.restore();
 }
 
 /** Includes zero and adds 10 % padding. */

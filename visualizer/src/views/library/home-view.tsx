@@ -3,6 +3,7 @@ import { plural } from "../../base/plural";
 import { useScenarios } from "../../state/scenarios";
 import { sweepUrl } from "../../state/sweep";
 import { ErrorMessage } from "../../widgets/error-message";
+import { Term } from "../../widgets/term";
 import styles from "./home.module.css";
 import { ControlOverHttp, ReplayIncident, TrainOnCall, ValidateAlerts } from "./jobs";
 import { RunningSandboxes } from "./running-sandboxes";
@@ -25,8 +26,8 @@ export default function HomeView() {
       <header className={styles.intro}>
         <h1>Rehearse distributed-system failures</h1>
         <p>
-          Each sandbox is a simulated cluster in virtual time. The same scenario and seed reproduce
-          the same run.{" "}
+          Each <Term name="sandbox" /> is a simulated cluster in <Term name="virtual time" />. The
+          same scenario and <Term name="seed" /> reproduce the same run.{" "}
           <Link href="/scenarios">
             Browse all {data ? plural(scenarios.length, "scenario") : "scenarios"}
           </Link>

@@ -41,7 +41,7 @@ export function TrainOnCall(props: { scenarios: Scenarios }) {
           Take the course
         </Button>
         <StartButton start={{ scenario, drill: true }}>Host a drill</StartButton>
-        <StartButton start={{ scenario, drill: true, solo: true, speed: 1 }}>
+        <StartButton start={{ scenario, drill: true, solo: true, selfPaced: true }}>
           Practice solo
         </StartButton>
         <a href={absoluteUrl("/operations")}>Operations handbook</a>

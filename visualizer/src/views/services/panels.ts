@@ -6,7 +6,7 @@ import {
   type PanelHelp,
   type Topic,
 } from "../../widgets/dashboard";
-import type { Marker } from "../../widgets/time-series";
+import type { Marker } from "../../widgets/chart-markers";
 
 /** How a panel is shown. */
 export interface Section extends PanelHelp {

@@ -2,10 +2,12 @@ import { Fragment, useMemo } from "react";
 import type { Seconds } from "../../base/time";
 import { useSeries, useWindow } from "../../state/queries";
 import { useSelectedTime } from "../../state/selected-time";
+import type { Marker } from "../../widgets/chart-markers";
 import type { DashboardPanel, Reading } from "../../widgets/dashboard";
 import { FigureTable } from "../../widgets/figure-table";
 import { MeasuredPanel } from "../../widgets/measured-panel";
-import { type Marker, TimeSeries } from "../../widgets/time-series";
+import { withTerms } from "../../widgets/term";
+import { TimeSeries } from "../../widgets/time-series";
 import { type Comparison, SECTIONS } from "./panels";
 import styles from "./services.module.css";
 
@@ -70,7 +72,7 @@ function Chart(props: {
   );
   return (
     <div className={styles.chart}>
-      <h3>{props.column}</h3>
+      <h3>{withTerms(props.column)}</h3>
       {props.offset !== undefined && lines?.length === 0 && (
         <p className={styles.target}>
           No data at that time. The scenario’s <code>history</code> sets how far back data goes.
