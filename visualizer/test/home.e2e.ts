@@ -19,6 +19,8 @@ test("the home page shows four jobs and the sandboxes, and links to all scenario
     "Control over HTTP",
     "Sandboxes",
   ]);
+  const lesson = page.getByRole("region", { name: "Next lesson" }).getByRole("link");
+  expect(await lesson.getAttribute("href")).toMatch(/course\?lesson=\w/);
 
   await page.getByRole("link", { name: `Browse all ${scenarios.length} scenarios` }).click();
   await page.getByLabel("Search scenarios").waitFor();
@@ -61,13 +63,14 @@ test("a hosted drill starts paused, with a trainee link", async ({ open }) => {
   expect(await page.title()).toContain("split-brain");
 });
 
-soakTest("solo practice starts a running drill in the on-call role", async ({ open }) => {
+soakTest("solo practice starts a self-paced drill in the on-call role", async ({ open }) => {
   const page = await open("/");
 
   await page.getByRole("button", { name: "Practice solo" }).click();
 
   expect(await opened(page, "drill")).toMatchObject({ state: "running", speed: 1 });
   await page.getByText("on call", { exact: true }).waitFor();
+  await page.getByRole("button", { name: "Skip ahead" }).waitFor();
 });
 
 soakTest("the selected incident opens on its timeline", async ({ open }) => {

@@ -6,6 +6,7 @@ import { ErrorMessage } from "../../widgets/error-message";
 import { Term } from "../../widgets/term";
 import styles from "./home.module.css";
 import { ControlOverHttp, ReplayIncident, TrainOnCall, ValidateAlerts } from "./jobs";
+import { NextLesson } from "./next-lesson";
 import { RunningSandboxes } from "./running-sandboxes";
 
 /** The landing page: one card per job, next to the existing sandboxes. */
@@ -33,6 +34,7 @@ export default function HomeView() {
           </Link>
         </p>
       </header>
+      <NextLesson />
       <div className={styles.jobs} aria-busy={!data}>
         <TrainOnCall scenarios={scenarios} />
         <ValidateAlerts />
