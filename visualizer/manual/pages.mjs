@@ -25,7 +25,7 @@ const SECTIONS = {
   Alerts:
     "audit thresholds recorded-traffic rule-tests tuning coverage assumptions distributed-failures alerts routing backtest search promql ci checks/ verdicts/",
   Training:
-    "drills courses generated-incidents agents shell kubectl psql patronictl runbooks page cluster-view assessments",
+    "lessons drills courses generated-incidents agents shell kubectl psql patronictl runbooks page cluster-view assessments",
   Incidents: "import timelines incident-metrics incidents",
   Telemetry: "telemetry dashboards sql",
   Systems: "hosts network time etcd postgres postgres-monitoring mysql store kubernetes",

@@ -9,7 +9,6 @@ setup:
 
 steps:
   - title: List the pods
-    view: services
     text: |
       A deployment runs several copies of a service, each in a pod. A healthy pod is `Running`, shows
       `1/1` under READY, and rarely restarts. Only ready pods get requests.

@@ -23,7 +23,7 @@ export default function LessonLayout(props: {
   const queries = useQueryClient();
   const [size, setSize] = useState<{ step: number; isLarge: boolean }>();
   const { onRewound } = props;
-  const { step, rewinds = props.rewinds } = status ?? {};
+  const { step, stage, rewinds = props.rewinds } = status ?? {};
   const view = status?.page.view ?? "";
 
   useEffect(() => {
@@ -31,6 +31,11 @@ export default function LessonLayout(props: {
       navigate(`/sandboxes/${id}/${view}`, { replace: true });
     }
   }, [id, navigate, step, view]);
+
+  // A command can change the system while its clock stands still.
+  useEffect(() => {
+    void queries.invalidateQueries({ queryKey: [id] });
+  }, [id, queries, stage]);
 
   useEffect(() => {
     if (rewinds !== props.rewinds) {

@@ -41,6 +41,7 @@ class CommandReferenceTest {
           "check",
           "replay",
           "fork",
+          "learn",
           "train",
           "connect",
           "drill",

@@ -192,6 +192,7 @@ class ContractIT {
   private DocumentedCall prepared(DocumentedCall call) {
     return switch (call.route().substring(call.route().lastIndexOf('/'))) {
       case "/recordings" -> withRecording(call);
+      case "/lesson" -> withLesson(call);
       case "/fit" -> withMetrics(call);
       case "/causes" -> withStart(call);
       case "/{trace}" -> withTrace(call);
@@ -241,6 +242,17 @@ class ContractIT {
     server.post(incident + "/answers", "{\"answers\": {\"start\": \"row-1\", \"end\": \"5s\"}}");
     return new DocumentedCall(
         call.route(), call.method(), incident + "/causes", call.body(), call.operation());
+  }
+
+  private DocumentedCall withLesson(DocumentedCall call) {
+    String id =
+        idOf("/api/course/lessons", "{\"lesson\": \"election\", \"trainee\": \"contract\"}");
+    return new DocumentedCall(
+        call.route(),
+        call.method(),
+        "/api/sandboxes/" + id + "/lesson",
+        call.body(),
+        call.operation());
   }
 
   private DocumentedCall withTrace(DocumentedCall call) {

@@ -11,6 +11,7 @@ import dev.skew.testkit.Poll;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.DrillFiles;
+import dev.skew.training.lesson.SmallLesson;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A server with a token, a trusted proxy on 127.0.0.1 and a course of one small drill. */
+/**
+ * A server with a token, a trusted proxy on 127.0.0.1 and a course of one small drill and lesson.
+ */
 record TeamServer(RunningServer server) implements AutoCloseable {
 
   static final String TOKEN = "token-of-the-server";
@@ -45,7 +48,7 @@ record TeamServer(RunningServer server) implements AutoCloseable {
             directory,
             "http.token = %s, auth-proxy { header = %s, trusted = 127.0.0.1 }, %s"
                 .formatted(TOKEN, HEADER, settings),
-            new Course("team", "Team", List.of(drill))));
+            new Course("team", "Team", List.of(drill), List.of(SmallLesson.of(SmallLesson.TEXT)))));
   }
 
   /** Starts a member of the cluster that uses the database. */

@@ -2,6 +2,7 @@ package dev.skew.training.live;
 
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Completion;
+import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.training.progress.Notice;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -14,6 +15,11 @@ public interface Session {
   String CLEAR = "\u001b[H\u001b[2J";
 
   String prompt();
+
+  /** Whether a typed text continues on the next line. */
+  default boolean isUnfinished(String text) {
+    return Shell.isUnfinished(prompt(), text);
+  }
 
   /** Whether the user has exited the shell. */
   boolean hasExited();

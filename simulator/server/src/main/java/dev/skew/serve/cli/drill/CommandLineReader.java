@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads commands from typed or piped input, with a limit on line length. */
@@ -26,8 +27,14 @@ final class CommandLineReader {
    * @param beforeContinuation runs before each continuation line is read
    */
   @Nullable String nextCommand(String prompt, Runnable beforeContinuation) throws IOException {
+    return nextCommand(text -> Shell.isUnfinished(prompt, text), beforeContinuation);
+  }
+
+  /** The same for a session that decides which lines continue. */
+  @Nullable String nextCommand(Predicate<String> isUnfinished, Runnable beforeContinuation)
+      throws IOException {
     String command = next();
-    while (command != null && Shell.isUnfinished(prompt, command)) {
+    while (command != null && isUnfinished.test(command)) {
       beforeContinuation.run();
       String continuation = next();
       if (continuation == null) {

@@ -95,6 +95,12 @@ final class LessonSession implements Session {
     return status.stage() == before.stage() ? "" : LessonText.stage(status);
   }
 
+  /** An apostrophe in an answer opens no quote. */
+  @Override
+  public boolean isUnfinished(String text) {
+    return !text.strip().startsWith("answer ") && lesson.shell().isUnfinished(text);
+  }
+
   @Override
   public String prompt() {
     return lesson.shell().prompt();

@@ -18,7 +18,7 @@ final class SessionInput {
     }
     CommandLineReader lines = new CommandLineReader(console.in());
     while (!session.hasExited()) {
-      String command = lines.nextCommand(session.prompt(), () -> {});
+      String command = lines.nextCommand(session::isUnfinished, () -> {});
       if (command == null) {
         return;
       }

@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.terminal;
 
 import dev.skew.rehearse.shell.interpreter.Completion;
-import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.training.live.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,18 +28,18 @@ record CommandParser(Session session) implements Parser, Completer {
   }
 
   private boolean isUnfinished(String text) {
-    List<String> commands = commands(session.prompt(), text);
-    return Shell.isUnfinished(session.prompt(), commands.get(commands.size() - 1));
+    List<String> commands = commands(session, text);
+    return session.isUnfinished(commands.get(commands.size() - 1));
   }
 
   /** Splits pasted text into the commands that typing it line by line would have run. */
-  static List<String> commands(String prompt, String text) {
+  static List<String> commands(Session session, String text) {
     List<String> commands = new ArrayList<>();
     boolean continues = false;
     for (String line : text.split("\r\n|\r|\n", -1)) {
       String command = continues ? commands.remove(commands.size() - 1) + "\n" + line : line;
       commands.add(command);
-      continues = Shell.isUnfinished(prompt, command);
+      continues = session.isUnfinished(command);
     }
     return commands;
   }

@@ -111,7 +111,7 @@ public final class LineEditor {
 
     interrupted.set(false);
     int exitCode = lastExitCode;
-    for (String command : CommandParser.commands(session.prompt(), text)) {
+    for (String command : CommandParser.commands(session, text)) {
       if (!interrupted.get() && !session.hasExited()) {
         exitCode = session.run(command, this::print, interrupted::get);
       }

@@ -1,0 +1,77 @@
+package dev.skew.training.lesson;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.training.check.LessonCheck;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseLesson;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Plays the built-in lessons, and faulty ones that the same check must reject. */
+class FirstWeekIT {
+
+  static Stream<String> lessons() {
+    return Course.standard().lessons().stream().map(CourseLesson::name);
+  }
+
+  @ParameterizedTest
+  @MethodSource("lessons")
+  void eachStepPassesOnlyWithItsActionAndItsAnswer(String name) {
+    CourseLesson lesson = Course.standard().findLesson(name).orElseThrow();
+    StringBuilder transcript = new StringBuilder();
+
+    Optional<String> failure = LessonCheck.failureOf(lesson, transcript::append);
+
+    assertThat(failure).as("%s", transcript).isEmpty();
+    assertThat(Course.standard().find(lesson.lesson().drill())).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          typed: date           | promql: up            | step 1, Look: it passes without its command
+          typed: date           | typed: uptime         | step 1, Look: run does not meet
+          == 0                  | == 2                  | step 2, Break: a promql query of the step returns nothing
+          label: instance       | label: region         | step 2, Break: the output of run does not show the answer
+          start: 20s            | setup: [{ fault: chaos node crash --nodes etcd-7 }] | setup:
+          """)
+  void aFaultyLessonFails(String before, String after, String failure) throws BadFileException {
+    assertThat(
+            LessonCheck.failureOf(SmallLesson.of(SmallLesson.edited(before, after)), output -> {}))
+        .get()
+        .asString()
+        .startsWith(failure);
+  }
+
+  @Test
+  void theWrongClockOfItsLessonReallyLosesWrites() {
+    Scenario system = Course.standard().findLesson("clocks").orElseThrow().scenario();
+    TimedCommand jump =
+        new TimedCommand(SimTime.MINUTE, "chaos time jump --by +5m --nodes store-2");
+
+    Report healthy = new Simulation().run(RunRequest.of(system, 1), RunListener.NONE);
+    Report skewed =
+        new Simulation()
+            .run(new RunRequest(system, 1, List.of(jump), OptionalLong.empty()), RunListener.NONE);
+
+    assertThat(healthy.violations()).isEmpty();
+    assertThat(skewed.violations()).isNotEmpty();
+  }
+}

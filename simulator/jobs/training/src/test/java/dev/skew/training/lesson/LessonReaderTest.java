@@ -1,0 +1,43 @@
+package dev.skew.training.lesson;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.skew.kernel.text.BadFileException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LessonReaderTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          lesson: small          | lesson: Small One      | 1  | lowercase letters
+          start: 20s             | start: 3h              | 4  | between 0s and 1800s
+          start: 20s             | seed: one              | 4  | whole number
+          start: 20s             | setup: [{ at: 2m, fault: chaos network heal }] | 4 | between 0s and 60s
+          start: 20s             | setup: [{ fault: chaos nod crash }] | 4 | nod
+          done: { typed: date }  | then: Well done.       | 6  | would pass by itself
+          done: { typed: date }  | done: { typd: date }   | 10 | typed
+          done: { typed: date }  | done: { promql: up( }  | 10 | not valid PromQL
+          run: ssh etcd-1 date   | view: cluster          | 6  | requires run
+          did: chaos node crash  | did: kubectl delete    | 15 | start of a chaos command
+          wrong: They cannot.    | right: They cannot.    | 22 | a right one and a wrong one
+          ask: Can they write?   | view: map              | 20 | must be one of
+          """)
+  void anErrorHasItsLineAndRemedy(String before, String after, int line, String remedy) {
+    assertThatThrownBy(() -> Lesson.read("small.yml", SmallLesson.edited(before, after)))
+        .isInstanceOf(BadFileException.class)
+        .hasMessageFindingMatch("small.yml:" + line + ":.*" + remedy);
+  }
+
+  @Test
+  void aFileFromWindowsIsTheSameLesson() throws BadFileException {
+    assertThat(Lesson.read("small.yml", "\uFEFF" + SmallLesson.TEXT.replace("\n", "\r\n")).steps())
+        .map(LessonStep::run)
+        .containsExactly("ssh etcd-1 date", "chaos node crash --nodes etcd-1", "");
+  }
+}

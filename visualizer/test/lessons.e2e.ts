@@ -1,0 +1,100 @@
+import type { Page } from "playwright-core";
+import { expect } from "vitest";
+import { a11yViolations, screenshot, soakTest, test, waitForView } from "./browser";
+import { enter, focusTerminal, screen } from "./terminal";
+
+const panel = (page: Page) => page.getByRole("region", { name: "Lesson", exact: true });
+const button = (page: Page, name: string | RegExp) => panel(page).getByRole("button", { name });
+
+/** For each lesson, the answer to each step: a text, the index of a choice, or none. */
+const WEEK: Record<string, (string | number | null)[]> = {
+  "Read a page and a dashboard": [null, "ErrorBudgetBurn", 1, "orders", null],
+  "Find and roll back a change": ["stock", "v2.1.0", 2, null, null],
+  "Find out why a pod restarts": ["cart", "OOMKilled", 0, null],
+  "Logs, traces and a first query": ["500", "/checkout", "payments", 1, null],
+  "Mitigate, escalate and tell users": ["reviews", 2, null, null, null],
+  "How a cluster elects a leader": ["etcd-0", 1, null, "etcd-2", 1, null],
+  "Quorum writes under a partition": [null, 2, null, null, null, "2", "blue"],
+  "Replication lag and failover": [1, null, 2, "mysql-2", 0],
+  "A clock that loses a write": [2, null, "store-2", 0, 1],
+  "Lossy links, timeouts and a retry storm": [1, "p99", 2, null, "database", null],
+};
+
+async function openLesson(page: Page, trainee: string, title: string): Promise<void> {
+  await page.getByLabel("Trainee", { exact: true }).fill(trainee);
+  await page.getByRole("button", { name: `Open the lesson: ${title}` }).click();
+  await focusTerminal(page);
+}
+
+async function answer(page: Page, given: string | number): Promise<void> {
+  await (typeof given === "number"
+    ? panel(page).getByRole("radio").nth(given).check()
+    : panel(page).getByLabel("Your answer").fill(given));
+  await button(page, /^Check$/).click();
+}
+
+/** Passes a step with nothing but what the panel offers. */
+async function pass(page: Page, step: number, given: string | number | null): Promise<void> {
+  await panel(page).getByText(`Step ${step} of`).waitFor();
+  const command = panel(page).locator("details");
+  if (await command.isVisible()) {
+    await command.locator("summary").click();
+    await command.getByTitle("Paste into the terminal").click();
+    await enter(page, `\nwait >/dev/null; echo end-$((${step}))`, `end-${step}`);
+  }
+  if (given !== null) {
+    await answer(page, given);
+  }
+  await panel(page).getByText("✓ Passed").waitFor();
+}
+
+test("a learner errs, goes back, returns later and finishes a lesson", async ({ open }) => {
+  const title = "How a cluster elects a leader";
+  const trainee = `learner ${Date.now()}`;
+  const page = await open("/course");
+  await openLesson(page, trainee, title);
+
+  await answer(page, "etcd-3");
+  await panel(page).getByRole("alert").getByText("Not quite").waitFor();
+  expect(await a11yViolations(page)).toEqual([]);
+
+  await focusTerminal(page);
+  await enter(page, "chaos node crash --nodes all; sleep 40; echo $((6 * 7))", /^42/);
+  await button(page, "Go back…").click();
+  await page.getByRole("menuitem", { name: "1. Find the leader" }).click();
+  await screen(page).getByText(/^42/).waitFor({ state: "detached" });
+  await page.getByTitle("Elapsed virtual time").getByText("1:00").waitFor();
+  await focusTerminal(page);
+
+  for (const [index, given] of (WEEK[title] ?? []).entries()) {
+    await pass(page, index + 1, given);
+    await button(page, /^(Continue|Finish the lesson)$/).click();
+    if (index === 0) {
+      await panel(page).getByText("Step 2 of").waitFor();
+      await page.goto(new URL("/course", page.url()).href);
+      await openLesson(page, trainee, title);
+    }
+  }
+
+  await page.getByRole("link", { name: "Practice it in a drill" }).click();
+  await page.getByRole("heading", { name: "An etcd member is down" }).waitFor();
+  await page.getByText("1 of 10 finished").waitFor();
+});
+
+for (const [number, [title, answers]] of Object.entries(WEEK).entries()) {
+  soakTest(`the lesson "${title}" needs only what it shows`, async ({ open }) => {
+    const page = await open("/course");
+    await openLesson(page, `week ${Date.now()}`, title);
+    for (const [index, given] of answers.entries()) {
+      // Every lesson has at least four steps, and so appears in both widths and themes.
+      await page.setViewportSize({ width: index % 2 === 0 ? 1440 : 1024, height: 800 });
+      await page.emulateMedia({ colorScheme: index % 4 < 2 ? "light" : "dark" });
+      await pass(page, index + 1, given);
+      await waitForView(page);
+      await screenshot(page, `lesson-${number + 1}-${index + 1}`);
+      expect.soft(await a11yViolations(page)).toEqual([]);
+      await button(page, /^(Continue|Finish the lesson)$/).click();
+    }
+    await panel(page).getByText("You have finished this lesson").waitFor();
+  });
+}
