@@ -17,6 +17,8 @@ public sealed interface Question {
   }
 
   /**
+   * One statement to choose.
+   *
    * @param letter what the learner types for it
    * @param why the reason why it is right or wrong
    */
