@@ -44,12 +44,25 @@ class CourseTest {
   }
 
   @Test
+  void theIndexListsEveryLesson() throws IOException {
+    try (Stream<Path> files = Files.list(Checkout.path("scenarios/course/lessons"))) {
+      assertThat(
+              files
+                  .map(file -> file.getFileName().toString())
+                  .filter(name -> name.endsWith(".yml")))
+          .containsExactlyInAnyOrderElementsOf(
+              course.lessons().stream().map(each -> each.name() + ".yml").toList());
+    }
+  }
+
+  @Test
   void theIndexListsEveryDrillAndEachLevelHasSome() throws IOException {
     try (Stream<Path> files = Files.list(Checkout.path("scenarios/course"))) {
       assertThat(
               files
                   .map(file -> file.getFileName().toString())
-                  .filter(name -> !Set.of("index.txt", "online-shop.yaml").contains(name)))
+                  .filter(
+                      name -> !Set.of("index.txt", "lessons", "online-shop.yaml").contains(name)))
           .containsExactlyInAnyOrderElementsOf(
               course.drills().stream()
                   .flatMap(drill -> Stream.of(drill.name() + ".yaml", drill.name() + ".sh"))
