@@ -40,7 +40,7 @@ steps:
     done:
       did: chaos network partition
       promql: count(etcd_server_has_leader{instance=~"etcd-[04].*"} == 0) == 2
-    then: The three have elected a new leader. etcd-0 no longer heard from a majority, so it stepped down.
+    then: The three have elected a new leader. etcd-0 no longer heard from a majority, so it stepped down. The two keep holding elections that they cannot win, which is why their term rises.
 
   - title: Write to the two
     view: cluster
