@@ -710,9 +710,9 @@ paths:
         current time are those that the sandbox will take unless it gets another command. Its clock does not move.
       security: [{ trainer: [] }]
       parameters:
-        - { name: role, in: query, required: true, description: One of the `groups` of `/map`., schema: { type: string } }
+        - { name: role, in: query, description: "One of the `groups` of `/map` (default: the first).", schema: { type: string } }
         - { name: after, in: query, description: Return the first steps after this virtual time., schema: { type: number, minimum: 0 } }
-        - { name: until, in: query, description: Return the last steps up to this virtual time instead., schema: { type: number, minimum: 0 } }
+        - { name: until, in: query, description: "Return the last steps up to this virtual time instead (default: now).", schema: { type: number, minimum: 0 } }
         - name: follow
           in: query
           description: The steps to include. The default, `auto`, is the first of the others that has any.

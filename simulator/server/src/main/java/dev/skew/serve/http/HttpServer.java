@@ -142,8 +142,7 @@ public final class HttpServer {
                 new ScenarioEndpoints(scenarios).all(),
                 new SandboxEndpoints(sandboxes, archiver, scenarios, factory, rate()).all(pacer),
                 new ApplicableFaultEndpoints(sandboxes, blocking).all(),
-                new CourseEndpoints(archiver, factory, course).all(),
-                new LessonEndpoints(archiver, factory, course).all(),
+                training(archiver, factory, course),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
                 new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all(),
                 new AuditEndpoints(settings.historySources(), blocking).all(),
@@ -164,6 +163,14 @@ public final class HttpServer {
             .flatMap(List::stream)
             .toList();
     this.router = router(sandboxes, peers, metrics, personal.people());
+  }
+
+  private static List<Endpoint> training(
+      RunArchiver archiver, SandboxFactory factory, Course course) {
+    return Stream.concat(
+            new CourseEndpoints(archiver, factory, course).all().stream(),
+            new LessonEndpoints(archiver, factory, course).all().stream())
+        .toList();
   }
 
   private static List<Endpoint> telemetry(Sandboxes sandboxes, Duration queryTime, SqlQueue sql) {
