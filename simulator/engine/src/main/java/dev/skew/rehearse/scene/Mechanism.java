@@ -50,6 +50,8 @@ public interface Mechanism {
   boolean canRead(NodeProcess process);
 
   /**
+   * The current state of a server.
+   *
    * @param key the key to show, in a system that keeps versions by key
    */
   Internals inspect(NodeProcess process, String key, long nowNanos);
@@ -60,6 +62,8 @@ public interface Mechanism {
   }
 
   /**
+   * Called before a server handles an input.
+   *
    * @param message null for a local input, such as a timer
    */
   Narration beforeInput(NodeId node, NodeProcess process, @Nullable Deliver message, long nowNanos);

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 public interface InputObserver {
 
   /**
+   * Announces one input.
+   *
    * @param message null for a timer, a disk request or another local input
    */
   void beforeInput(NodeProcess process, NodeActor.@Nullable Deliver message);

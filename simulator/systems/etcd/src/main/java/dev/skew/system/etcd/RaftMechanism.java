@@ -39,7 +39,7 @@ final class RaftMechanism implements Mechanism {
     EtcdServer server = (EtcdServer) process;
     RaftState state = server.state();
     return new Internals.Voter(
-        timer(state, server.tickNanos()),
+        timer(state, server.counters().tickNanos()),
         Optional.ofNullable(state.vote()),
         state.grantedVotes(),
         terms(state.log()),

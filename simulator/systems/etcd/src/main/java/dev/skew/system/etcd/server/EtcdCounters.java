@@ -181,6 +181,11 @@ public final class EtcdCounters {
     }
   }
 
+  /** The length of one tick of the Raft timers. */
+  public long tickNanos() {
+    return tickNanos;
+  }
+
   /** Observes round-trip times when a probe is due ({@code monitorProbingStatus}). */
   void onTick(long ticks) {
     long perProbe = Math.max(1, PROBE_NANOS / tickNanos);

@@ -249,11 +249,6 @@ public final class EtcdServer implements NodeProcess {
     return machine.store();
   }
 
-  /** The length of one tick of its Raft timers. */
-  public long tickNanos() {
-    return settings.tickNanos();
-  }
-
   public ServerOptions options() {
     return settings.options();
   }
