@@ -40,27 +40,30 @@ record StepEndpoint(Sandboxes sandboxes, BudgetedRunner runner, Executor blockin
   }
 
   CompletionStage<HttpResponse> steps(Call call) {
-    OptionalLong after = call.nanos("after");
-    OptionalLong until = call.nanos("until");
-    if (after.isPresent() == until.isPresent()) {
-      throw HttpProblem.badRequest("specify either after or until, in virtual seconds");
-    }
-    StepQuery query =
-        new StepQuery(
-            call.parameter("role").orElse(""),
-            after.orElseGet(until::getAsLong),
-            after.isPresent(),
-            follow(call.parameter("follow").orElse("auto")),
-            call.parameter("key").orElse(""));
     return sandboxes
         .query(call.id(), Origin::of)
-        .thenApplyAsync(origin -> replay(origin, query), blocking)
+        .thenApplyAsync(origin -> replay(origin, queryOf(call, origin)), blocking)
         .thenApply(
             steps ->
                 Bodies.json(
                     json ->
                         json.putSeconds("windowSeconds", StepQuery.WINDOW_NANOS)
                             .putObjects("steps", steps, SceneJson::writeStep)));
+  }
+
+  /** By default, the latest steps of the first system. */
+  private static StepQuery queryOf(Call call, Origin origin) {
+    OptionalLong after = call.nanos("after");
+    OptionalLong until = call.nanos("until");
+    if (after.isPresent() && until.isPresent()) {
+      throw HttpProblem.badRequest("specify either after or until, not both");
+    }
+    return new StepQuery(
+        call.parameter("role").or(() -> origin.roles().stream().findFirst()).orElse(""),
+        after.orElse(until.orElse(origin.request().endNanos())),
+        after.isPresent(),
+        follow(call.parameter("follow").orElse("auto")),
+        call.parameter("key").orElse(""));
   }
 
   private static Follow follow(String name) {

@@ -87,14 +87,14 @@ class TimelineEndpointsIT {
     assertThat(get("/map?internals=true&at=15", drill.trainer()).findValues("voter"))
         .as("current logs do not belong to a past scene")
         .isEmpty();
-    assertThat(get("/steps?role=etcd&until=15", drill.trainer()).get("steps")).isNotEmpty();
+    assertThat(get("/steps", drill.trainer()).get("steps")).isNotEmpty();
     assertForbidden("/steps?role=etcd&until=15");
   }
 
   @Test
   void aBadQueryForStepsIsRefusedWithTheChoices() {
     Map.of(
-            "role=etcd",
+            "after=1&until=2",
             "either after or until",
             "role=web&after=1",
             "[etcd, store]",
