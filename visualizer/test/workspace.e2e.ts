@@ -52,7 +52,7 @@ async function inspect(page: Page, name: string, withAxe = true): Promise<void> 
 
 /** Visits the views after the workspace by their keys. */
 async function tour(page: Page, role: string, isRestricted: boolean): Promise<void> {
-  const { main, more } = viewsOf({ hasApplication: true, isRestricted });
+  const { main, more } = viewsOf({ hasApplication: true, isRestricted, isLesson: false });
   for (const [i, { name }] of [...main, ...more].slice(1).entries()) {
     await page.locator("main").press(String(i + 2));
     await page.waitForURL(`**/${name}*`);
@@ -102,7 +102,7 @@ test("a trainee works a shop drill in views that fit and give nothing away", asy
   await button(page, "Back to shop-triage").click();
   await page.getByText("continues in bad-change", { exact: true }).waitFor();
   await focusTerminal(page);
-  await enter(page, "runbook pod-quota");
+  await enter(page, "runbook pod-quota", "$QUOTA");
   await button(page, "Back to shop-triage").waitFor();
 
   await box(page, "orders").click();
