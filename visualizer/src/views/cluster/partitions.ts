@@ -74,11 +74,15 @@ export function findPartitioned(nodes: readonly Machine[], links?: Links): Reado
   return new Set(partitioned.map((node) => node.name));
 }
 
+/** For a larger role, the server lists only the cut links that have been used. */
+const MAX_PEERS = 100;
+
 /** Reports that a quarantined node is unreachable are ignored. */
 function linkTest(nodes: readonly Machine[], links: Links): AreLinked {
   const quarantined = new Set(nodes.filter((node) => node.quarantined).map((node) => node.name));
+  const known = nodes.length <= MAX_PEERS ? links : undefined;
   const cuts =
-    links?.filter((link) => link.cut) ?? missesOf(nodes).filter(({ to }) => !quarantined.has(to));
+    known?.filter((link) => link.cut) ?? missesOf(nodes).filter(({ to }) => !quarantined.has(to));
   const peers = new Map(nodes.map((node) => [node.name, new Set<string>()]));
   for (const { from, to } of cuts) {
     peers.get(from)?.add(to);

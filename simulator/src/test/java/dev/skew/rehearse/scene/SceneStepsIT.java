@@ -283,6 +283,19 @@ class SceneStepsIT {
             each -> each.sentence().startsWith("mysql-1 now has no source, and accepts writes"));
   }
 
+  @Test
+  void aCutBetweenReplicasShowsAlthoughTheyNeverTalk() throws ScenarioException {
+    Facts facts =
+        new Facts(
+            MYSQL, 1, new TimedCommand(FAULT_NANOS, "chaos network partition --nodes mysql-2"));
+
+    assertThat(facts.after("mysql", FAULT_NANOS, Follow.WRITES).get(0).links())
+        .filteredOn(TouchedLink::isCut)
+        .extracting(each -> each.from() + " " + each.to())
+        .contains("mysql-1 mysql-2", "mysql-0 mysql-2")
+        .doesNotContain("mysql-0 mysql-1");
+  }
+
   private static <T> T internals(SceneStep step, NodeId node, Class<T> type) {
     return type.cast(Objects.requireNonNull(step.internals().get(node)));
   }

@@ -135,7 +135,7 @@ public final class StepRecorder implements RunListener {
     Premises premises = site.premises();
     List<NodeId> members = group.members();
     List<TouchedLink> links =
-        network.touchedLinks().stream()
+        LinkRecorder.affected(network, List.of(members)).stream()
             .filter(each -> members.contains(each.from()) || members.contains(each.to()))
             .toList();
     Optional<NodeId> sender =

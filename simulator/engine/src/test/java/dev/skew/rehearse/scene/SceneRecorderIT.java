@@ -72,7 +72,7 @@ class SceneRecorderIT {
     public List<Onlooker> onlookers(Cluster cluster) {
       List<Onlooker> all = new ArrayList<>(site.onlookers(cluster));
       scenes = new SceneRecorder(site.premises());
-      links = new LinkRecorder(cluster.network());
+      links = new LinkRecorder(cluster.network(), site.premises());
       all.addAll(List.of(scenes, links));
       return all;
     }

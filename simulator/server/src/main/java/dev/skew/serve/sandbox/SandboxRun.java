@@ -163,7 +163,7 @@ public final class SandboxRun implements AutoCloseable {
       SceneRecorder recorder = new SceneRecorder(site.premises());
       scenes = recorder;
       all.add(recorder);
-      LinkRecorder linkRecorder = new LinkRecorder(cluster.network());
+      LinkRecorder linkRecorder = new LinkRecorder(cluster.network(), site.premises());
       links = linkRecorder;
       all.add(linkRecorder);
       return all;
