@@ -118,7 +118,8 @@ function DiagnosisForm(props: { who: Who; choices: Choices }) {
       )}
       {members.length > 0 && (
         <p className="dim">
-          This covers {members.join(", ")}. Choose the nodes at fault, unless you mean the whole service or the primary of a database.
+          This covers {members.join(", ")}. Choose the nodes at fault, unless you mean the whole
+          service or the primary of a database.
         </p>
       )}
       {problem !== undefined && <p role="alert">{problem}</p>}

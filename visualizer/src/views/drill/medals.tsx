@@ -64,7 +64,7 @@ export function Medals() {
       <Mark what="data loss" mark={score.dataLoss} />
       <Mark what="harm" mark={score.harm} />
       <p className="dim">The lowest of these medals is the result. Bronze is a pass.</p>
-<Diagnoses score={score} refused={drill?.refusedClaims ?? []} />
+      <Diagnoses score={score} refused={drill?.refusedClaims ?? []} />
       <Report />
       {drill?.course?.debrief && <Debrief drill={drill.course} />}
     </section>
@@ -77,7 +77,8 @@ function Diagnoses(props: { score: Schema<"Score">; refused: readonly Schema<"Re
       at,
       text: (
         <>
-          {who}: {claim} <b>{right ? "correct" : "incorrect"}</b> <span className="dim">{explanation}</span>
+          {who}: {claim} <b>{right ? "correct" : "incorrect"}</b>{" "}
+          <span className="dim">{explanation}</span>
         </>
       ),
     })),

@@ -35,10 +35,7 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
           )}
           <Figure name="Time to mitigate" value={time(timeToMitigate)} />
           <Figure name="Time to resolve" value={time(timeToResolve)} />
-          <Figure
-            name="Harm done"
-            value={harm ? harmText(harm) : "not scored"}
-          />
+          <Figure name="Harm done" value={harm ? harmText(harm) : "not scored"} />
         </dl>
       )}
       {usersTold !== undefined && <p>{usersTold}</p>}
@@ -58,7 +55,9 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
 }
 
 function harmText(harm: NonNullable<Schema<"Score">["harm"]>): string {
-if (harm.medal !== "gold") { return harm.medal === "silver" ? "minor" : "significant"; }
+  if (harm.medal !== "gold") {
+    return harm.medal === "silver" ? "minor" : "significant";
+  }
   // Failed requests that cost no point are the price of any repair.
   const { lostWrites, restarts, wrongEscalations, unneededChanges } = harm;
   const counts = [restarts, wrongEscalations, unneededChanges].map((each) => each.length);
