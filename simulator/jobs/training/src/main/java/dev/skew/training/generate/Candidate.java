@@ -7,6 +7,7 @@ import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.ApplicableFaults;
 import dev.skew.rehearse.tune.FaultUse;
 import dev.skew.rehearse.tune.IncidentRecipe;
+import dev.skew.rehearse.tune.IncidentTarget;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
@@ -25,11 +26,17 @@ import java.util.stream.Stream;
  * A fault of a catalog, aimed at a component of a scenario.
  *
  * @param kind the family of the fault in its catalog
- * @param component what a claim names
+ * @param component where it is
+ * @param claimed what a claim names
  * @param buildUp the time that it takes to reach its size
  */
 record Candidate(
-    String kind, IncidentRecipe recipe, FaultClass cause, String component, Duration buildUp) {
+    String kind,
+    IncidentRecipe recipe,
+    FaultClass cause,
+    String component,
+    String claimed,
+    Duration buildUp) {
   private static final int MAX_SUGGESTIONS = 5;
 
   /** The candidates that apply to a scenario, grouped by their kind. */
@@ -109,16 +116,24 @@ record Candidate(
           recipe,
           FaultTypes.causes(command.fault()).get(0),
           fault.target().component(),
+          claimedPlace(fault.target()),
           Duration.ofMillis(fault.fault().use().map(FaultUse::buildUpMillis).orElse(0L)));
     } catch (FaultSyntaxException e) {
       throw new IllegalStateException("an applicable fault is invalid: " + recipe.command(), e);
     }
   }
 
+  /** The name of a data store alone could be queried as ambiguous. */
+  private static String claimedPlace(IncidentTarget target) {
+    return target.kind().equals("database")
+        ? target.values().getOrDefault("nodes", target.component())
+        : target.component();
+  }
+
   /** What someone who knows the cause would type. */
   List<String> response() {
     List<String> lines = new ArrayList<>(recipe.check());
-    lines.add("claim " + cause.label() + " " + component);
+    lines.add("claim " + cause.label() + " " + claimed);
     lines.addAll(recipe.repair());
     return lines;
   }
