@@ -2,7 +2,11 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultProvider;
+import dev.skew.world.fault.spi.Verb;
+import dev.skew.world.plugin.Plugins;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,7 +14,7 @@ import java.util.Optional;
 final class AmbiguousClaims {
   /** These classes can describe a system without naming any part of it. */
   private static final List<String> PLACELESS =
-      List.of("retry-storm", "overload", "etcd-quota", "lost-telemetry");
+      List.of("retry-storm", "overload", "lost-telemetry");
 
   /** These describe a group of servers as a whole. */
   private static final List<FaultClass> OF_GROUP =
@@ -21,11 +25,25 @@ final class AmbiguousClaims {
 
   private AmbiguousClaims() {}
 
+  /** Whether it is the cause of a fault of a whole consensus store, such as a full quota. */
+  private static boolean isOfWholeStore(FaultClass claimed) {
+    return Plugins.of(FaultProvider.class).stream()
+        .filter(
+            each ->
+                each instanceof SystemSchema system
+                    && system.electsLeader()
+                    && !FaultLocations.isDatabase(system.name()))
+        .flatMap(each -> each.faults().stream())
+        .anyMatch(
+            type -> type.verb().nodes() == Verb.Nodes.NONE && type.classes().indexOf(claimed) == 0);
+  }
+
   /** Empty if the claim is clear. */
   static Optional<String> question(Claim claim, Scenario scenario) {
     FaultClass claimed = claim.faultClass();
     if (claimed == null
         || PLACELESS.contains(claimed.label())
+        || isOfWholeStore(claimed)
         || !ModelFeature.REPAIR_SCORING.isIn(scenario.model())) {
       return Optional.empty();
     }

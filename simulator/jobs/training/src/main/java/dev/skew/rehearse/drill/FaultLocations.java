@@ -6,7 +6,9 @@ import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.FaultTypes;
@@ -27,7 +29,6 @@ final class FaultLocations {
 
   private static final String CLIENT = Topology.Role.CLIENT.label();
 
-  private static final List<String> DATABASES = List.of("mysql", "postgres");
   private static final String POD_SUFFIX = "-\\d+|(-[a-z0-9]+)?-[a-z0-9]{5}";
 
   private final Map<String, List<String>> nodesByKind = new TreeMap<>();
@@ -86,9 +87,16 @@ final class FaultLocations {
     return !place.equals(FaultTypes.of(fault).placeOf(fault)) && !resolve(place).isEmpty();
   }
 
-  /** Whether a kind of node has one primary, for which its name can stand in a claim. */
+  /**
+   * Whether a kind of node serves pooled connections from one primary, for which its name can stand
+   * in a claim.
+   */
   static boolean isDatabase(String kind) {
-    return DATABASES.contains(kind);
+    return Plugins.named(SystemSchema.class, kind)
+        .filter(SystemSchema::hasLeader)
+        .flatMap(SystemSchema::target)
+        .filter(target -> target.has(WorkloadTarget.Feature.POOLED))
+        .isPresent();
   }
 
   /** The node name without its index: {@code etcd} for {@code etcd-3}. */

@@ -12,7 +12,6 @@ import dev.skew.world.node.NodeHandle;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Measures which services fail, are slow or run out of connections. It does not change the run. */
@@ -26,7 +25,7 @@ final class ServiceSymptoms {
   private final Cluster cluster;
 
   /** By process. */
-  private Map<NodeHandle, Counts> previous = new IdentityHashMap<>(); // never iterated
+  private IdentityHashMap<NodeHandle, Counts> previous = new IdentityHashMap<>(); // never iterated
 
   record Symptom(FaultClass faultClass, String service) {}
 
@@ -43,7 +42,7 @@ final class ServiceSymptoms {
     List<NodeHandle> servers = new ArrayList<>(cluster.guests().servers());
     cluster.hosts().forEach(host -> servers.add(host.handle()));
     List<Symptom> symptoms = new ArrayList<>();
-    Map<NodeHandle, Counts> current = new IdentityHashMap<>();
+    IdentityHashMap<NodeHandle, Counts> current = new IdentityHashMap<>();
     for (NodeHandle server : servers) {
       Optional<String> service = source.serviceOf(server);
       if (service.isPresent()) {
