@@ -26,6 +26,7 @@ steps:
     answer:
       promql: rate(http_server_request_duration_seconds_count{http_response_status_code!="200"}[1m]) > 0
       label: http_response_status_code
+    then: In the browser, paste the part between the quotes into the Explore view to see it as a chart.
 
   - title: Change the query
     view: explore
@@ -83,5 +84,5 @@ steps:
     explain: Without the variable, orders uses its default of two seconds again. A rollback works too.
     done:
       did: chaos kube
-      promql: sum(rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[30s])) == 0
+      promql: sum(rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[75s])) == 0
     then: Metrics said how much, a trace said where, and a log said why. In a drill, this is `claim bad-setting orders`.

@@ -46,8 +46,8 @@ steps:
     done:
       did: chaos kube
       promql: |
-        sum(rate(http_server_request_duration_seconds_sum{http_route="/products"}[30s]))
-          / sum(rate(http_server_request_duration_seconds_count{http_route="/products"}[30s])) < 0.5
+        sum(rate(http_server_request_duration_seconds_sum{http_route="/products"}[75s]))
+          / sum(rate(http_server_request_duration_seconds_count{http_route="/products"}[75s])) < 0.5
     then: Pages are quick again, although reviews is as slow as before. You have gained time.
 
   - title: Escalate

@@ -60,7 +60,7 @@ steps:
     explain: A revision includes limits, settings and health checks, so a rollback restores those too.
     done:
       did: chaos kube
-      promql: min_over_time(kube_deployment_status_replicas_available{deployment="cart"}[30s]) >= 2
+      promql: min_over_time(kube_deployment_status_replicas_available{deployment="cart"}[75s]) >= 2
     then: |
       Both pods are ready. Use `get` to find what is unhealthy, and `describe` to find out why. If pods
       are missing altogether, `kubectl get events` usually has the reason.

@@ -93,7 +93,7 @@ steps:
     explain: Each request then reaches the database once, so its queue drains.
     done:
       did: chaos service
-      promql: sum(rate(request_timeouts_total[30s])) == 0
+      promql: sum(rate(request_timeouts_total[75s])) == 0
     then: |
       Fewer attempts made more requests succeed. To prevent the next storm, retry at only one layer, and
       limit retries with a budget or a circuit breaker.

@@ -10,7 +10,6 @@ setup:
 
 steps:
   - title: Ask what has changed
-    view: services
     text: |
       Checkouts are failing. Most incidents begin with a change, such as a release or a new setting.
       But teams release all day, so the latest change is not always the cause.
@@ -57,7 +56,7 @@ steps:
     explain: '`undo` returns to the previous revision, or to an older one with `--to-revision`. `status` waits until the change is complete.'
     done:
       did: chaos kube undo
-      promql: sum(rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[30s])) == 0
+      promql: sum(rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[75s])) == 0
     then: The errors have ended. A repair is done when the metrics say so, and not when the command returns.
 
   - title: Name the cause

@@ -177,8 +177,7 @@ public record Tutor(Lesson lesson, LessonState state, LessonRun run) {
             .flatMap(each -> each.choices().stream())
             .map(each -> new LessonStatus.Option(each.letter(), each.text()))
             .toList();
-    String why = choice(state.answer()).map(Question.Choice::why).orElse("");
-    String conclusion = stage.hasPassed() ? (why + "\n\n" + step.then()).strip() : "";
+
     return new LessonStatus.Page(
         step.text(),
         step.view(),
@@ -186,6 +185,15 @@ public record Tutor(Lesson lesson, LessonState state, LessonRun run) {
         step.explain(),
         asked.map(Question::text).orElse(""),
         options,
-        conclusion);
+        stage.hasPassed() ? conclusion() : "");
+  }
+
+  /** Repeats the accepted answer, to which the texts after it refer. */
+  private String conclusion() {
+    String answer =
+        choice(state.answer())
+            .map(each -> each.text() + "\n\n" + each.why())
+            .orElseGet(() -> PORT.matcher(state.answer()).replaceFirst("$1"));
+    return ((answer.isEmpty() ? "" : "Your answer: " + answer) + "\n\n" + step().then()).strip();
   }
 }
