@@ -82,6 +82,19 @@ class ChecklistsIT {
     shell.close();
   }
 
+  @Test
+  void anAlertOfSeveralRunbooksOpensThatOfTheDrill() throws ScenarioException {
+    RunRequest request =
+        RunRequest.of(
+            ScenarioReader.read("calm.yaml", SCENARIO + "drill: { runbook: no-leader }\n"), 1);
+
+    try (SingleUserShell drill =
+        new SingleUserShell(request, 0, RunbookPack.standard(), RunListener.NONE)) {
+      assertThat(drill.type("runbook MemberWithoutLeader").out()).startsWith("no-leader:");
+    }
+    assertThat(shell.type("runbook MemberWithoutLeader").out()).startsWith("split-brain:");
+  }
+
   /** The mark of each step: x for done, ~ for started, &gt; for next, - for not needed. */
   private String marks() {
     return marks(shell);

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The runbooks of a run and the progress through them. Confined to the run's thread; reading does
@@ -85,8 +86,19 @@ public final class Checklists {
 
   /** The runbook for a name, an alert or a {@code runbook_url}. */
   public Optional<Runbook> find(String reference) {
-    return TeamRunbooks.find(runbooks, reference)
-        .or(() -> runbooks.stream().filter(each -> each.alerts().contains(reference)).findFirst());
+    return TeamRunbooks.find(runbooks, reference).or(() -> forAlert(reference));
+  }
+
+  /** Several runbooks can share an alert, and that of the drill fits its system best. */
+  private Optional<Runbook> forAlert(String alert) {
+    Optional<Runbook> ofDrill =
+        monitoring
+            .scenario()
+            .drill()
+            .flatMap(drill -> TeamRunbooks.find(runbooks, drill.runbook()));
+    return Stream.concat(ofDrill.stream(), runbooks.stream())
+        .filter(each -> each.alerts().contains(alert))
+        .findFirst();
   }
 
   /** The progress through a runbook; empty for an unknown name. */
