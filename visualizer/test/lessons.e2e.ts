@@ -69,6 +69,10 @@ test("a learner errs, goes back, returns later and finishes a lesson", async ({ 
   for (const [index, given] of (WEEK[title] ?? []).entries()) {
     await pass(page, index + 1, given);
     await button(page, /^(Continue|Finish the lesson)$/).click();
+    if (index === 2) {
+      await page.getByRole("button", { name: "Next message" }).click();
+      await page.getByText("The election timer of etcd-2 runs out").waitFor();
+    }
     if (index === 0) {
       await panel(page).getByText("Step 2 of").waitFor();
       await page.goto(new URL("/course", page.url()).href);

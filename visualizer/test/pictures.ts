@@ -33,6 +33,23 @@ test("a drill", async ({ open }) => {
   await save(page, "drill");
 });
 
+test("a lesson", async ({ open }) => {
+  const { id } = await callApi<{ id: string }>("/api/course/lessons", "", { lesson: "quorum" });
+  const page = await open(`/sandboxes/${id}`, { width: 1440 });
+  await focusTerminal(page);
+  await enter(page, "etcdctl put color green", "OK");
+  await button(page, "Continue").click();
+  await page.getByLabel("The three, after an election.").check();
+  await button(page, "Check").click();
+  await button(page, "Continue").click();
+  await page.getByText("Step 3 of").waitFor();
+  await focusTerminal(page);
+  await enter(page, "chaos network partition --nodes etcd-0,etcd-4\nwait", "have passed");
+  await button(page, "Continue").waitFor();
+  await page.getByText("at 1:20.0").waitFor();
+  await save(page, "lesson");
+});
+
 test("a replay", async ({ open }) => {
   const postmortem = /```text\n(.*?)\n```/s.exec(doc("guides/replay-incident.md"))?.[1] ?? "";
   const page = await open("/incidents");

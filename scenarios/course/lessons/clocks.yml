@@ -29,8 +29,7 @@ steps:
       ssh store-2 "sudo systemctl stop ntp && sudo date -s '+5 minutes'"
       ```
 
-      Users keep changing one profile. In the browser, press **Next message** to follow their writes to
-      the replicas. Then type `wait`.
+      Users keep changing one profile. Type `wait` to let them.
     run: ssh store-2 "sudo systemctl stop ntp && sudo date -s '+5 minutes'"
     explain: '`date -s` sets the clock. A restored virtual machine or a wrong time server can do the same by accident.'
     done:
@@ -40,6 +39,8 @@ steps:
   - title: Find the lost writes
     view: cluster
     text: |
+      In the browser, press **Next message** a few times to see what the replicas do with a write.
+
       List the latest writes. `time` is when each really happened, and `timestamp` is what its node believed:
 
       ```sh

@@ -61,7 +61,7 @@ steps:
     run: etcdctl --endpoints etcd-1:2379 put color blue
     explain: Any of etcd-1, etcd-2 and etcd-3 works. A follower passes the write to its leader.
     done: { did: chaos etcd put, typed: color blue }
-    then: Three members stored it, so it is committed. Their logs are now longer than those of the other two. To follow a write in the browser, set **Messages to follow** to *Writes*, and press **Next message**.
+    then: Three members stored it, so it is committed. Their logs are now longer than those of the other two. To follow a write in the browser, choose *Writes* in the list beside **Next message**, and press that button.
 
   - title: Find it on the dashboard
     view: truth

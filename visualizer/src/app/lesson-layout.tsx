@@ -1,7 +1,7 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useState } from "react";
 import { useLocation } from "wouter";
-import { useSandbox } from "../state/sandbox";
+import { useClock, useSandbox } from "../state/sandbox";
 import { forgetShell, shellOf } from "../views/drill/shell";
 import { Terminal } from "../views/drill/terminal";
 import { useLessonStatus } from "../views/lesson/lesson";
@@ -24,6 +24,8 @@ export default function LessonLayout(props: {
   const [size, setSize] = useState<{ step: number; isLarge: boolean }>();
   const { onRewound } = props;
   const { step, stage, rewinds = props.rewinds } = status ?? {};
+  const clock = useClock();
+  const pausedAt = clock.state === "paused" ? clock.virtualSeconds : undefined;
   const view = status?.page.view ?? "";
 
   useEffect(() => {
@@ -32,10 +34,10 @@ export default function LessonLayout(props: {
     }
   }, [id, navigate, step, view]);
 
-  // A command can change the system while its clock stands still.
+  // Views poll slowly while the clock is paused, but commands still change the system.
   useEffect(() => {
     void queries.invalidateQueries({ queryKey: [id] });
-  }, [id, queries, stage]);
+  }, [id, pausedAt, queries, stage]);
 
   useEffect(() => {
     if (rewinds !== props.rewinds) {

@@ -118,7 +118,8 @@ function Briefing(props: { drill: Schema<"Briefing">; who: { trainee?: string } 
       <Paragraphs text={briefing} />
       <p className="dim">
         For gold, submit the correct diagnosis within 5 minutes of the page and restore the system
-        within 10, without a wrong claim, data loss or harm.
+        within 10, without a wrong claim, data loss or harm. An exam allows 2 minutes for the
+        diagnosis.
       </p>
       <StartButton request={{ ...props.who, drill: name }} isPrimary>
         Start this drill

@@ -733,6 +733,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooMany" }
 
   /api/sandboxes/{id}/timeline:
     parameters: [{ $ref: "#/components/parameters/id" }]

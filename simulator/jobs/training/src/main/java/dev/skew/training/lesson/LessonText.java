@@ -3,11 +3,11 @@ package dev.skew.training.lesson;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.commonmark.node.AbstractVisitor;
+import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Node;
 import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
-import org.commonmark.renderer.text.LineBreakRendering;
 import org.commonmark.renderer.text.TextContentRenderer;
 
 /** A lesson as the terminal shows it. */
@@ -57,12 +57,20 @@ public final class LessonText {
   public static String plain(String markdown) {
     Node document = Parser.builder().build().parse(markdown);
     document.accept(new LineJoiner());
-    String text =
-        TextContentRenderer.builder()
-            .lineBreakRendering(LineBreakRendering.SEPARATE_BLOCKS)
-            .build()
-            .render(document);
-    return LINE.matcher(text.replaceAll("[\\p{Cc}&&[^\n]]", " ")).replaceAll("$1\n");
+    StringJoiner blocks = new StringJoiner("\n\n");
+    for (Node block = document.getFirstChild(); block != null; block = block.getNext()) {
+      blocks.add(render(block));
+    }
+    return blocks.toString().replaceAll("[\\p{Cc}&&[^\n]]", " ");
+  }
+
+  /** A command stays on its line, so that the learner can copy it. */
+  private static String render(Node block) {
+    if (block instanceof FencedCodeBlock code) {
+      return code.getLiteral().indent(4).stripTrailing();
+    }
+    return LINE.matcher(TextContentRenderer.builder().build().render(block).strip())
+        .replaceAll("$1\n");
   }
 
   /** Removes the line breaks that a paragraph has in its file. */

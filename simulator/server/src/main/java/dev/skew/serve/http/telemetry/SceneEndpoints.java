@@ -20,6 +20,7 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Quotas;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
@@ -53,8 +54,10 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
         Access.ON_CALL.get("/api/sandboxes/{id}/map", this::map),
         Access.ON_CALL.get("/api/sandboxes/{id}/workloads", this::workloads),
         Access.TRAINER.get("/api/sandboxes/{id}/network", this::network),
-        Access.TRAINER.get(
-            "/api/sandboxes/{id}/steps", new StepEndpoint(sandboxes, runner, blocking)::steps));
+        Quotas.Kind.REPLAYS.limit(
+            Access.TRAINER.get(
+                "/api/sandboxes/{id}/steps",
+                new StepEndpoint(sandboxes, runner, blocking)::steps)));
   }
 
   private CompletionStage<HttpResponse> map(Call call) {
