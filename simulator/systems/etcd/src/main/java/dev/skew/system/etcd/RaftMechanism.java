@@ -1,7 +1,6 @@
 package dev.skew.system.etcd;
 
 import dev.skew.kernel.TraceEvent;
-import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.scene.Internals;
 import dev.skew.rehearse.scene.Mechanism;
 import dev.skew.system.etcd.server.EtcdEntries;
