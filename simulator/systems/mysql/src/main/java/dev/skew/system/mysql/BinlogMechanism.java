@@ -1,6 +1,5 @@
 package dev.skew.system.mysql;
 
-import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.scene.Internals.Transactions;
 import dev.skew.rehearse.scene.Mechanism;
 import dev.skew.system.mysql.server.MysqlServer;
