@@ -126,6 +126,7 @@ class DocumentedRepairsIT {
   private static List<Path> documentationFiles() throws IOException {
     List<Path> files = new ArrayList<>(files("docs", ".md"));
     files.addAll(files("scenarios/runbooks", ".yml"));
+    files.addAll(files("scenarios/course/lessons", ".yml"));
     return files;
   }
 
