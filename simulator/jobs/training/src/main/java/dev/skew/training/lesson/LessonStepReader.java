@@ -2,6 +2,7 @@ package dev.skew.training.lesson;
 
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.runbook.Condition;
+import dev.skew.world.fault.spi.FaultTypes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -52,7 +53,7 @@ final class LessonStepReader {
   private static Goal goal(YamlValue done) {
     LessonFields fields = LessonFields.of(done, "typed", "printed", "did", "promql");
     String did = fields.text("did").replaceAll("\\s+", " ");
-    if (!did.isEmpty() && !did.startsWith("chaos ")) {
+    if (!did.isEmpty() && !startsCommand(did)) {
       fields.reject("did", "must be the start of a chaos command, such as chaos network partition");
     }
     Goal goal =
@@ -65,6 +66,12 @@ final class LessonStepReader {
       done.reject("requires typed, printed, did or promql");
     }
     return goal;
+  }
+
+  /** Whether the words before any flags are a command, or a group of commands. */
+  private static boolean startsCommand(String action) {
+    String words = action.split(" --", 2)[0] + " ";
+    return FaultTypes.verbs().stream().anyMatch(verb -> (verb.call() + " ").startsWith(words));
   }
 
   private static Optional<Question> question(LessonFields fields) {

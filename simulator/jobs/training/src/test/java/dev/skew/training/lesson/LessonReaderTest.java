@@ -25,6 +25,7 @@ class LessonReaderTest {
           done: { typed: date }  | done: { promql: up( }  | 10 | not valid PromQL
           run: ssh etcd-1 date   | view: cluster          | 6  | requires run
           did: chaos node crash  | did: kubectl delete    | 15 | start of a chaos command
+          did: chaos node crash  | did: chaos node cras   | 15 | start of a chaos command
           wrong: They cannot.    | right: They cannot.    | 22 | a right one and a wrong one
           ask: Can they write?   | view: map              | 20 | must be one of
           """)
