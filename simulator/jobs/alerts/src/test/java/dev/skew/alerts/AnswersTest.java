@@ -1,14 +1,16 @@
 package dev.skew.alerts;
 
-import dev.skew.alerts.context.OptionStyle;
-import dev.skew.runs.input.ScenarioFile;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import dev.skew.rehearse.scenario.Model;
-import dev.skew.runs.input.BadInputException;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.skew.alerts.context.OptionStyle;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.ScenarioFile;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
 class AnswersTest {
   private static final String SYSTEM =
       """
