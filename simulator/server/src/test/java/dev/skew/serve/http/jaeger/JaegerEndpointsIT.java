@@ -9,6 +9,7 @@ import dev.skew.serve.http.RunningServer;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Collections;
@@ -108,8 +109,10 @@ class JaegerEndpointsIT {
 
     long start = spans.at("/0/startTime").asLong();
     // The 14 skipped seconds end at the time of the fast-forward.
-    assertThat(Instant.ofEpochMilli(start / 1_000))
-        .isBetween(before.minusSeconds(14), Instant.now());
+    Instant end = Instant.parse(RunningServer.json(send("")).get("date").asText());
+    Duration age = Duration.between(Instant.parse(own.at("/0/start").asText()), end);
+    assertThat(Instant.ofEpochMilli(start / 1_000).plus(age))
+        .isBetween(before.minusSeconds(2), Instant.now());
     assertThat(spans).hasSameSizeAs(own);
     for (int i = 0; i < own.size(); i++) {
       assertThat(spans.get(i).get("duration").asLong() - own.get(i).get("seconds").asDouble() * 1e6)

@@ -95,7 +95,16 @@ class AlertmanagerEndpointsIT {
 
     assertThat(alerts).hasSize(3);
     // The 20 skipped seconds end at the time of the fast-forward.
-    assertThat(time(alerts.get(0), "startsAt")).isBetween(before.minusSeconds(20), Instant.now());
+    JsonNode own =
+        RunningServer.json(server.send("GET", sandbox.path() + "/alerts", "", sandbox.trainer()))
+            .get("alerts")
+            .valueStream()
+            .filter(each -> each.get("labels").equals(alerts.at("/0/labels")))
+            .findFirst()
+            .orElseThrow();
+    long ageMillis = Math.round(1_000 * (20 - own.get("firedAt").asDouble()));
+    assertThat(time(alerts.get(0), "startsAt").plusMillis(ageMillis))
+        .isBetween(before.minusSeconds(1), Instant.now());
     assertThat(time(alerts.get(0), "endsAt")).isAfter(Instant.now());
     assertThat(get("alerts").findValuesAsText("fingerprint"))
         .isSorted()
