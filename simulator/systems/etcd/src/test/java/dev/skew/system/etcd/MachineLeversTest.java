@@ -26,6 +26,27 @@ class MachineLeversTest {
   }
 
   @Test
+  void eachFillingDiskIsDoubled() {
+    assertThat(
+            TestLevers.of(
+                    SYSTEM + "hosts: {byNode: {etcd-0: {disk: 20GiB}}}",
+                    "chaos host log-growth --rate 1MiB/s --nodes etcd-0,etcd-1")
+                .choices())
+        .startsWith("hosts.byNode.etcd-0.disk=40GiB hosts.byNode.etcd-1.disk=200GiB");
+  }
+
+  @Test
+  void steppingIsOfferedIfThePollIsAlreadyShort() {
+    assertThat(
+            TestLevers.of(
+                    SYSTEM + "clocks: {default: {ntp: {minPoll: 16s, maxPoll: 16s}}}",
+                    "chaos time jump --by +5m --nodes etcd-0")
+                .choices())
+        .containsExactly(
+            "clocks.default.ntp.daemon=chrony clocks.default.ntp.chrony.makeStep.limit=-1");
+  }
+
+  @Test
   void aDiskThatIsFullAtAnySizeHasNoLever() {
     assertThat(TestLevers.of(SYSTEM, "chaos node disk --fault full --nodes etcd-0").keys())
         .isEmpty();

@@ -64,23 +64,25 @@ final class ClockLevers {
           .offer(
               true, "Synchronizes the clocks.", "A wrong time source then affects all machines.");
     }
-    return Lever.of(NTP)
-        .offer(
-            Lever.Choice.of(
-                    NTP + ".maxPoll",
-                    SHORT_POLL,
-                    "Notices a wrong clock sooner.",
-                    "More load on the time sources, which public ones may refuse.")
-                .and(NTP + ".minPoll", SHORT_POLL))
-        .offer(
-            Lever.Choice.of(
-                    NTP + ".daemon",
-                    "chrony",
-                    "Lets chrony step a wrong clock at any time.",
-                    "Time can jump backward under running programs.")
-                .and(NTP + ".chrony.makeStep.limit", -1)
-                .and(NTP + ".maxPoll", SHORT_POLL)
-                .and(NTP + ".minPoll", SHORT_POLL))
-        .offeredIf(ntp.maxPoll().compareTo(SHORT_POLL) > 0);
+    Lever.Choice stepping =
+        Lever.Choice.of(
+                NTP + ".daemon",
+                "chrony",
+                "Lets chrony step a wrong clock at any time.",
+                "Time can jump backward under running programs.")
+            .and(NTP + ".chrony.makeStep.limit", -1);
+    if (ntp.maxPoll().compareTo(SHORT_POLL) <= 0) {
+      return Lever.of(NTP).offer(stepping);
+    }
+    Lever.Choice polling =
+        new Lever.Choice(
+            List.of(),
+            "Notices a wrong clock sooner.",
+            "More load on the time sources, which public ones may refuse.");
+    return Lever.of(NTP).offer(withShortPoll(polling)).offer(withShortPoll(stepping));
+  }
+
+  private static Lever.Choice withShortPoll(Lever.Choice choice) {
+    return choice.and(NTP + ".maxPoll", SHORT_POLL).and(NTP + ".minPoll", SHORT_POLL);
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /** The resources of the machines on which a process takes too much. */
 record ResourceLevers(FaultHit hit, HostSettings hosts) {
@@ -22,42 +23,49 @@ record ResourceLevers(FaultHit hit, HostSettings hosts) {
     Lever stop = Lever.ofVerbs(HostAction.Stop.class, HostAction.Restart.class);
     if (fault instanceof HostFault.LogGrowth || fault instanceof HostFault.InodeLeak) {
       return List.of(
-          resource("disk", HostSpec::diskBytes)
-              .offer(
-                  Quantities.size(2 * first().diskBytes()),
-                  "Doubles the disk.",
-                  "More storage. " + ONLY_DELAYS),
-          resource("dataDisk", HostSpec::dataDiskBytes)
-              .offer(
-                  Quantities.size(first().diskBytes()),
+          resource(
+              "disk",
+              HostSpec::diskBytes,
+              host -> Quantities.size(2 * host.diskBytes()),
+              "Doubles the disk.",
+              "More storage. " + ONLY_DELAYS),
+          resource(
+                  "dataDisk",
+                  HostSpec::dataDiskBytes,
+                  host -> Quantities.size(host.diskBytes()),
                   "Keeps the server's data on a filesystem of its own.",
                   "One more volume for each machine.")
-              .offeredIf(first().dataDiskBytes() == 0),
+              .offeredIf(machines().allMatch(host -> host.dataDiskBytes() == 0)),
           Lever.ofVerbs(
               HostAction.FreeDisk.class, HostAction.Truncate.class, HostAction.Remove.class),
           stop);
     }
     if (fault instanceof HostFault.MemoryLeak) {
       return List.of(
-          resource("memory", HostSpec::memoryBytes)
-              .offer(
-                  Quantities.size(2 * first().memoryBytes()),
-                  "Doubles the memory.",
-                  "Larger machines. " + ONLY_DELAYS),
-          resource("restart", HostSpec::restart)
-              .offer(
-                  "{onFailure: true, delay: 1s, maxDelay: 5s}",
+          resource(
+              "memory",
+              HostSpec::memoryBytes,
+              host -> Quantities.size(2 * host.memoryBytes()),
+              "Doubles the memory.",
+              "Larger machines. " + ONLY_DELAYS),
+          resource(
+                  "restart",
+                  HostSpec::restart,
+                  host -> "{onFailure: true, delay: 1s, maxDelay: 5s}",
                   "Restarts a killed server within seconds.",
                   "A server that keeps failing restarts in a tight loop.")
-              .offeredIf(
-                  !first().restart().onFailure() || first().restart().maxDelay().toSeconds() > 5),
+              .offeredIf(machines().anyMatch(ResourceLevers::restartsSlowly)),
           stop);
     }
     if (fault instanceof HostFault.CpuHog) {
       return List.of(
-          resource("cores", HostSpec::cores)
-              .offer(2 * first().cores(), "Doubles the CPUs.", "Larger machines.")
-              .offeredIf(first().cores() <= 64),
+          resource(
+                  "cores",
+                  HostSpec::cores,
+                  host -> 2 * host.cores(),
+                  "Doubles the CPUs.",
+                  "Larger machines.")
+              .offeredIf(machines().allMatch(host -> host.cores() <= 64)),
           stop);
     }
     if (fault instanceof HostFault.DescriptorLeak leak) {
@@ -75,28 +83,47 @@ record ResourceLevers(FaultHit hit, HostSettings hosts) {
   }
 
   private Lever limit(String name, ToIntFunction<HostSpec> value, String subject) {
-    return resource(name, value::applyAsInt)
-        .offer(
-            4 * value.applyAsInt(first()),
-            "Quadruples the limit of " + subject + ".",
-            "More kernel memory. " + ONLY_DELAYS);
+    return resource(
+        name,
+        value::applyAsInt,
+        host -> 4 * value.applyAsInt(host),
+        "Quadruples the limit of " + subject + ".",
+        "More kernel memory. " + ONLY_DELAYS);
   }
 
   /**
-   * The keys of a resource: the default, unless a machine overrides it, and those of the machines.
+   * Offers to change the default of a resource or, if a machine overrides it, that of each machine.
    */
-  private Lever resource(String name, Function<HostSpec, Object> value) {
-    List<String> nodes = hit.nodes().stream().map(node -> node.id().name()).toList();
+  private Lever resource(
+      String name,
+      Function<HostSpec, Object> current,
+      Function<HostSpec, Object> offered,
+      String meaning,
+      String price) {
     List<String> keys = new ArrayList<>();
-    if (nodes.stream()
-        .allMatch(node -> value.apply(hosts.of(node)).equals(value.apply(hosts.standard())))) {
-      keys.add("hosts.default." + name);
+    Lever.Choice choice = new Lever.Choice(List.of(), meaning, price);
+    for (String node : nodes()) {
+      String key = "hosts.byNode." + node + "." + name;
+      keys.add(key);
+      choice = choice.and(key, offered.apply(hosts.of(node)));
     }
-    nodes.forEach(node -> keys.add("hosts.byNode." + node + "." + name));
-    return Lever.of(keys.toArray(String[]::new));
+    if (machines().map(current).allMatch(current.apply(hosts.standard())::equals)) {
+      String key = "hosts.default." + name;
+      keys.add(0, key);
+      choice = Lever.Choice.of(key, offered.apply(hosts.of(nodes().get(0))), meaning, price);
+    }
+    return Lever.of(keys.toArray(String[]::new)).offer(choice);
   }
 
-  private HostSpec first() {
-    return hosts.of(hit.nodes().get(0).id().name());
+  private static boolean restartsSlowly(HostSpec host) {
+    return !host.restart().onFailure() || host.restart().maxDelay().toSeconds() > 5;
+  }
+
+  private List<String> nodes() {
+    return hit.nodes().stream().map(node -> node.id().name()).toList();
+  }
+
+  private Stream<HostSpec> machines() {
+    return nodes().stream().map(hosts::of);
   }
 }
