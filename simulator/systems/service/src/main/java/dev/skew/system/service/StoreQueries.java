@@ -4,6 +4,7 @@ import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.simulation.StorePort;
@@ -48,7 +49,7 @@ final class StoreQueries {
 
   /** The number of keys. With many of them, later writes do not hide one that was lost. */
   static int keysIn(Scenario scenario) {
-    if (!ModelFeature.ALL_WORKLOAD_KEYS.isIn(scenario.model())) {
+    if (!ModelFeature.ALL_WORKLOAD_KEYS.isIn(scenario.model()) || keepsSiblings(scenario)) {
       return USUAL_KEYS;
     }
     String target = SystemSchema.of(ServiceSystem.ROLE).target().orElseThrow().name();
@@ -56,6 +57,12 @@ final class StoreQueries {
         .filter(each -> each.targetName().equals(target))
         .mapToInt(each -> each.keys().count())
         .reduce(USUAL_KEYS, Math::max);
+  }
+
+  private static boolean keepsSiblings(Scenario scenario) {
+    return !scenario.topology().withRole("store").isEmpty()
+        && scenario.machinery().store().keyspaces().stream()
+            .anyMatch(each -> each.versioning() == StoreSettings.Versioning.VECTOR_CLOCK);
   }
 
   /** A use for each instance of each edge whose callee is not a service. */

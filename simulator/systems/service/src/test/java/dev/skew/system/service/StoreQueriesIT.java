@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.simulation.LiveRun;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
@@ -108,6 +109,15 @@ class StoreQueriesIT {
     assertThat(report.violations())
         .anyMatch(each -> each.toString().matches("(?s).* to app/\\d+ were lost.*"));
     assertThat(report.expectations().get(0).failsTheRun()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mysql, 5000", "store, 1000"})
+  void allKeysAreUsedUnlessForgottenContextsWouldLeaveSiblings(String store, int keys) {
+    assertThat(
+            StoreQueries.keysIn(
+                TestScenarios.read(shop(store).replace("count: 20", "count: 5000"))))
+        .isEqualTo(keys);
   }
 
   @Test
