@@ -20,6 +20,8 @@ record MentionedCommands(Map<String, Commands.Installed> tools, Set<String> mess
   private static final Pattern MESSAGE =
       Pattern.compile("(?s)(?:'[^']*+'|\"(?:\\\\.|[^\"])*+\"|\\\\.|[^;&|\n])*+[;&|\n]?");
 
+  private static final Pattern OPENING_QUOTE = Pattern.compile("['\"]");
+
   private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s;&|()'\"]+");
 
   /**
@@ -33,7 +35,8 @@ record MentionedCommands(Map<String, Commands.Installed> tools, Set<String> mess
       String command = prefix(COMMAND, line, position);
       String name = BETWEEN_WORDS.split(command.strip(), 2)[0];
       boolean isMessage = messageTools.contains(name);
-      if (!asksForHelp(BETWEEN_WORDS.splitAsStream(command).toList())) {
+      String arguments = isMessage ? OPENING_QUOTE.split(command, 2)[0] : command;
+      if (!asksForHelp(BETWEEN_WORDS.splitAsStream(arguments).toList())) {
         kept.append(isMessage ? name + ";" : command);
       }
       position += isMessage ? prefix(MESSAGE, line, position).length() : command.length();

@@ -12,9 +12,23 @@ class MentionedCommandsTest {
   private final MentionedCommands mentions = new MentionedCommands(Map.of(), Set.of("say"));
 
   @ParameterizedTest
-  @ValueSource(strings = {"a b", "'a; b'", "\"it's \\\"a\\\" | b\"", "a \\& b", "'a\nb'", "'a\\'"})
+  @ValueSource(
+      strings = {
+        "a b",
+        "'try etcdctl --help'",
+        "'a; b'",
+        "\"it's \\\"a\\\" | b\"",
+        "a \\& b",
+        "'a\nb'",
+        "'a\\'"
+      })
   void theTextOfAMessageIsRemoved(String text) {
     assertThat(mentions.removeFrom("ls; say " + text + "; df")).isEqualTo("ls;say; df");
+  }
+
+  @Test
+  void aRequestForHelpIsNoMessage() {
+    assertThat(mentions.removeFrom("say --help")).isEmpty();
   }
 
   @Test
