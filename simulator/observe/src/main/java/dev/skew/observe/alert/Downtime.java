@@ -38,6 +38,16 @@ public record Downtime(List<Period> periods) {
     return periodAt(server, atMillis).isPresent();
   }
 
+  /** Whether a server is down at any time between two others, both included. */
+  public boolean isDownWithin(Server server, long fromMillis, long toMillis) {
+    return periods.stream()
+        .anyMatch(
+            each ->
+                each.server == server
+                    && each.fromMillis <= toMillis
+                    && fromMillis < each.untilMillis);
+  }
+
   private Optional<Period> periodAt(Server server, long atMillis) {
     for (Period each : periods) {
       if (each.server == server && each.fromMillis <= atMillis && atMillis < each.untilMillis) {

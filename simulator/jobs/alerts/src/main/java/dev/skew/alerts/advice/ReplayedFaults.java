@@ -61,15 +61,20 @@ public record ReplayedFaults(Monitoring run, Adoption adoption, List<ApplicableF
     ReplayedValues values =
         new ReplayedValues(run, run.millisAt(faultNanos), run.millisAt(endNanos));
     try {
-      return whyNotExercised(adoption.of(rule), values)
-          .map(
-              reason ->
-                  run.downtime().isDown(Downtime.Server.PROMETHEUS, run.millisAt(endNanos))
-                      ? "Prometheus is down during the incident, so it evaluates no rule"
-                      : "not exercised: " + reason);
+      return whyNotExercised(adoption.of(rule), values).map(reason -> withDowntime(reason, values));
     } catch (PromqlException e) {
       return Optional.of("the query for its value failed: " + e.getMessage());
     }
+  }
+
+  private String withDowntime(String reason, ReplayedValues values) {
+    Downtime.Server prometheus = Downtime.Server.PROMETHEUS;
+    if (run.downtime().isDown(prometheus, values.endMillis())) {
+      return "Prometheus is down during the incident, so it evaluates no rule";
+    }
+    return run.downtime().isDownWithin(prometheus, values.faultMillis(), values.endMillis())
+        ? "Prometheus is down for a part of the replay, and apart from that, " + reason
+        : "not exercised: " + reason;
   }
 
   private Optional<String> whyNotExercised(AdoptedAlert alert, ReplayedValues values)

@@ -56,6 +56,16 @@ class ReplayedFaultsTest {
     assertThat(reasons.get(1)).contains("the replay lowers " + LIMIT, "has no value");
   }
 
+  @Test
+  void anOutageOfPrometheusIsNamedEvenIfItEnds() {
+    assertThat(
+            reasons(
+                "monitoring stop --server prometheus --duration 1m",
+                LIMIT + " < 1",
+                LIMIT + " < 2"))
+        .allMatch(reason -> reason.startsWith("Prometheus is down for a part of the replay"));
+  }
+
   private static List<String> reasons(String fault, String first, String second) {
     Scenario scenario = Tunings.parse(SYSTEM.formatted(fault));
     RuleSet rules =
