@@ -10,7 +10,7 @@ import styles from "./incidents.module.css";
 import { AttachFile, type ItemFile, namesFile } from "./item-files";
 import { ItemButtons, ItemForms, PathSettings } from "./item-suggestions";
 import { AnalysisState, Warnings } from "./messages";
-import { type Outcome, Outcomes } from "./outcomes";
+import { Outcomes } from "./outcomes";
 import type { SavedRules } from "./saved-rules";
 
 interface Props {
@@ -21,13 +21,11 @@ interface Props {
 
 const MAX_ITEMS = 5;
 
-const isRanked = (outcomes: readonly Outcome[]) =>
-  outcomes.some(({ rank }) => typeof rank === "number");
+type Result = NonNullable<Schema<"IncidentWhatIf">["result"]>;
 
 /** The items of the latest comparison, unless it was a search. */
-function lastItems(outcomes: readonly Outcome[]): string[] {
-  const items = outcomes.slice(1).map(({ item }) => item);
-  return isRanked(outcomes) || items.length > MAX_ITEMS ? [] : items;
+function lastItems({ whatHelps, outcomes }: Result): string[] {
+  return whatHelps === true ? [] : (outcomes ?? []).slice(1).map(({ item }) => item);
 }
 
 function sourceOfPages({ request, firstPage }: SavedRules): string {
@@ -44,7 +42,7 @@ export function ActionItems({ incident, saved, isShown }: Props) {
   const result = analysis.status?.result;
   const [typed, setTyped] = useState<string>();
   const [files, setFiles] = useState<readonly ItemFile[]>([]);
-  const text = typed ?? lastItems(result?.outcomes ?? []).join("\n");
+  const text = typed ?? (result ? lastItems(result).join("\n") : "");
   const items = text.split("\n").flatMap((line) => line.trim() || []);
   const setItems = (next: readonly string[]) => {
     setTyped([...new Set(next)].join("\n"));
@@ -131,9 +129,9 @@ export function ActionItems({ incident, saved, isShown }: Props) {
   );
 }
 
-function Comparison({ result }: { result: NonNullable<Schema<"IncidentWhatIf">["result"]> }) {
+function Comparison({ result }: { result: Result }) {
   const outcomes = result.outcomes ?? [];
-  const isSearch = lastItems(outcomes).length === 0;
+  const isSearch = result.whatHelps === true;
   // Any other verdict only repeats the table.
   const verdict = isSearch ? result.verdict : undefined;
   return (

@@ -37,4 +37,6 @@ test("a cause is added or removed, and the others keep their sizes and order", (
   expect(toggleCause("a size=5% + b +", "c")).toBe("a size=5% + b & c");
   expect(toggleCause("a size=5% & b lead=1m + c", "a")).toBe("b lead=1m + c");
   expect(toggleCause("a for=90s + b for=2m", "b")).toBe("a for=90s");
+  expect(toggleCause("a + b & c", "b")).toBe("a + c");
+  expect(toggleCause("a & b & c", "b")).toBe("a & c");
 });

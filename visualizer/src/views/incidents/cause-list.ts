@@ -62,9 +62,20 @@ export function namedCauses(text: string): string[] {
   return linksOf(text).flatMap((link) => nameOf(link) ?? []);
 }
 
+/** A fault that began together with a removed one takes its place in the order. */
+function without(name: string, links: readonly string[]): string[] {
+  return links.flatMap((link, index) => {
+    const previous = links[index - 1] ?? "";
+    if (nameOf(link) === name) {
+      return [];
+    }
+    return nameOf(previous) === name && !previous.startsWith("&") ? link.replace(/^&/, "+") : link;
+  });
+}
+
 /** Removes a fault from the text, or adds it as beginning together with the last one. */
 export function toggleCause(text: string, name: string): string {
-  const others = linksOf(text).filter((link) => ![name, undefined].includes(nameOf(link)));
-  const links = namedCauses(text).includes(name) ? others : [...others, `& ${name}`];
+  const named = linksOf(text).filter((link) => nameOf(link) !== undefined);
+  const links = namedCauses(text).includes(name) ? without(name, named) : [...named, `& ${name}`];
   return links.join(" ").replace(/^[+,&]\s*/, "");
 }

@@ -5179,6 +5179,7 @@ components:
             verdict: { type: string }
             check: { $ref: "#/components/schemas/IncidentCheck" }
             sooner: { type: number, description: "In seconds; 0 for action items." }
+            whatHelps: { type: [boolean, "null"], description: "Whether the settings on the cause's path were tried. Null or omitted in results stored by version 1.0.0." }
             outcomes:
               type: [array, "null"]
               description: The replay as it happened, and then each action item. Null for `sooner`.

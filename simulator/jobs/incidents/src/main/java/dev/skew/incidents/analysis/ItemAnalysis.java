@@ -82,7 +82,8 @@ final class ItemAnalysis {
         List.of(),
         List.of(),
         warnings,
-        outcomes);
+        outcomes,
+        questions.findsHelp());
   }
 
   private List<ItemOutcome> outcomes(ItemTrials trials) {

@@ -136,7 +136,10 @@ final class ItemTrials {
   private ItemResult compare(ItemVariant variant, List<RunFigures> before, List<Trial> trials) {
     List<RunFigures> after = trials.stream().map(Trial::figures).toList();
     MeanFigures happened = new MeanFigures(before);
-    boolean usesRecord = replacesBuiltInRules(variant.item()) || happened.pageDelay().isEmpty();
+    // A change to the system that sets off a simulated rule says nothing about the recorded page.
+    boolean usesRecord =
+        replacesBuiltInRules(variant.item())
+            || (variant.changesPaging() && happened.pageDelay().isEmpty());
     PageComparison pages =
         new PageComparison(
             happened, new MeanFigures(after), usesRecord ? recordedPage : Optional.empty());

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param check of the run as it happened
  * @param duration of both runs, in virtual seconds
  * @param outcomes null unless action items are compared instead
+ * @param whatHelps whether the settings on the path of the cause were tried; null in results of
+ *     version 1.0.0
  */
 public record WhatIf(
     long seed,
@@ -47,7 +49,8 @@ public record WhatIf(
     List<Difference> measures,
     List<Curve> curves,
     List<String> warnings,
-    @Nullable List<ItemOutcome> outcomes) {
+    @Nullable List<ItemOutcome> outcomes,
+    @Nullable Boolean whatHelps) {
 
   /** A shift is run beside the incident as it happened. */
   static final int RUNS = 2;
@@ -214,7 +217,8 @@ public record WhatIf(
             .toList(),
         SimulatedCurves.of(first, second),
         warnings,
-        null);
+        null,
+        false);
   }
 
   private static String verdict(

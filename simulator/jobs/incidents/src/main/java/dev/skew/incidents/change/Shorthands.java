@@ -11,6 +11,7 @@ import dev.skew.rehearse.scenario.CallGraph;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The usual action items, which find their own place in a scenario. */
@@ -119,7 +120,7 @@ final class Shorthands {
           service + " is a StatefulSet, which cannot start an extra pod");
       List<ObjectNode> rollouts =
           edit.document().items("/timeline").stream()
-              .filter(entry -> isBadRollout(commandOf(entry)))
+              .filter(entry -> commandsOf(entry).anyMatch(this::isBadRollout))
               .toList();
       refuseIf(
           rollouts.isEmpty(),
@@ -129,13 +130,21 @@ final class Shorthands {
         refuseIf(
             MachineHits.membersOf(service, edit.replay()).size() == 1,
             service + " has only one machine, so a canary would reach all of its requests");
-        rollouts.forEach(entry -> entry.put("fault", commandOf(entry) + " --canary 1"));
+        rollouts.forEach(this::stopAtOneMachine);
       }
       deployments.forEach(Canary::stopAtOnePod);
     }
 
-    private static String commandOf(ObjectNode entry) {
-      return entry.path("fault").asText().strip();
+    private static Stream<String> commandsOf(ObjectNode entry) {
+      return Stream.of(entry.path("fault").asText().strip().split("\\s+&&\\s+", -1));
+    }
+
+    private void stopAtOneMachine(ObjectNode entry) {
+      entry.put(
+          "fault",
+          commandsOf(entry)
+              .map(command -> isBadRollout(command) ? command + " --canary 1" : command)
+              .collect(Collectors.joining(" && ")));
     }
 
     private boolean isBadRollout(String command) {

@@ -39,7 +39,7 @@ public record AnswersText(TextOutput out, IncidentDocument incident) {
 
   private void items(WhatIf whatIf, List<ItemOutcome> outcomes) {
     List<ItemOutcome> givenUp = outcomes.stream().filter(ItemOutcome::wasScreenedOut).toList();
-    if (outcomes.size() == 1 || !givenUp.isEmpty() || outcomes.get(1).rank() != null) {
+    if (Boolean.TRUE.equals(whatIf.whatHelps())) {
       heading("What would have helped?");
       out.quote("  " + whatIf.verdict());
     }

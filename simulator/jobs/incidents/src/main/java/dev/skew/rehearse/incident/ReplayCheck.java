@@ -270,24 +270,39 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
       ImpactRecorder run,
       List<Comparison> rows,
       String subject) {
-    long lengthNanos = impact.endNanos().orElse(run.endNanos()) - impact.startNanos();
-    long usualNanos =
-        Math.max(
-            MIN_TOLERANCE_NANOS,
-            Math.min(MAX_TOLERANCE_NANOS, (long) (DURATION_TOLERANCE * lengthNanos)));
-    // Otherwise any brief fault would match a short incident.
-    long toleranceNanos =
-        Math.min(usualNanos + 5 * period.spacingNanos(), Math.abs(lengthNanos) / 3);
+    long toleranceNanos = toleranceNanos(impact, period, run);
     List<Finding> findings =
         List.of(
             shift(rows.get(0), period.startNanos() - impact.startNanos(), toleranceNanos),
-            end(rows.get(1), impact, period, toleranceNanos, run.firstRepairNanos()),
+            end(rows.get(1), impact, period, run),
             size(rows.get(2), impact, period, subject));
     return conclude(
         findings,
         showsLatency(period, impact.latency().isPresent())
             ? subject + " take " + duration(period.medianNanos().getAsLong())
             : describe(Optional.of(period), subject));
+  }
+
+  private static long toleranceNanos(RecordedImpact impact, Period period, ImpactRecorder run) {
+    long lengthNanos = impact.endNanos().orElse(run.endNanos()) - impact.startNanos();
+    long usualNanos =
+        Math.max(
+            MIN_TOLERANCE_NANOS,
+            Math.min(MAX_TOLERANCE_NANOS, (long) (DURATION_TOLERANCE * lengthNanos)));
+    // Otherwise any brief fault would match a short incident.
+    return Math.min(usualNanos + 5 * period.spacingNanos(), Math.abs(lengthNanos) / 3);
+  }
+
+  /** Whether the replay of a recorded impact ends clearly before the first repair. */
+  public static boolean recoversAlone(ImpactRecorder run) {
+    RecordedImpact impact = run.recorded().orElseThrow();
+    return UserRequests.of(run.requests(), impact.latency())
+        .period()
+        .filter(Period::isOver)
+        .filter(
+            period ->
+                period.endNanos() + toleranceNanos(impact, period, run) < run.firstRepairNanos())
+        .isPresent();
   }
 
   private static ReplayCheck conclude(List<Finding> findings, String description) {
@@ -323,15 +338,15 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
   }
 
   private static Finding end(
-      Comparison row, RecordedImpact impact, Period period, long toleranceNanos, long repairNanos) {
+      Comparison row, RecordedImpact impact, Period period, ImpactRecorder run) {
+    long toleranceNanos = toleranceNanos(impact, period, run);
     if (impact.endNanos().isEmpty()) {
       return new Finding(row, "");
     }
     long shiftNanos = period.endNanos() - impact.endNanos().getAsLong();
     if (period.isOver()) {
       Finding shifted = shift(row, shiftNanos, toleranceNanos);
-      boolean recoversAlone = shiftNanos < 0 && period.endNanos() + toleranceNanos < repairNanos;
-      return recoversAlone
+      return shiftNanos < 0 && recoversAlone(run)
           ? new Finding(shifted.row, shifted.difference + ", because the system recovers by itself")
           : shifted;
     }

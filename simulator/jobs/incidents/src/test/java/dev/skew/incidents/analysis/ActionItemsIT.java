@@ -96,6 +96,21 @@ class ActionItemsIT {
   }
 
   @Test
+  void aChangeToTheSystemIsNotComparedWithTheRecordedPage() throws Exception {
+    var replay =
+        withRule(
+            MACHINES,
+            "alert: Many, labels: { severity: page }, expr: 'count(app_build_info{version=\"v2.2.0\"}) > 4'");
+    ItemRun first = ItemRun.of(replay, replay.asItHappened(), 1, new Simulation());
+
+    ItemResult result =
+        new ItemTrials(first, Optional.of(3_600.0), false, new Simulation())
+            .test(ActionItem.parse("replicas web=6"));
+
+    assertThat(result.gains()).contains("pages sooner: no other rule pages");
+  }
+
+  @Test
   void aTeamsOwnSeverityPages() throws Exception {
     String rule =
         "alert: New, labels: { severity: my-team }, expr: 'app_build_info{version=\"v2.2.0\"}'";
@@ -409,8 +424,9 @@ class ActionItemsIT {
   private static List<ItemOutcome> compare(
       ItemReplay replay, List<ActionItem> items, boolean findsHelp, SimulationRunner runner) {
     var questions = new ItemQuestions(items, findsHelp, false, false, new PageReference.Recorded());
-    return Objects.requireNonNull(
-        new ItemAnalysis(WITHOUT_PAGE, replay, questions).run(1, runner).outcomes());
+    WhatIf result = new ItemAnalysis(WITHOUT_PAGE, replay, questions).run(1, runner);
+    assertThat(result.whatHelps()).isEqualTo(findsHelp);
+    return Objects.requireNonNull(result.outcomes());
   }
 
   private static List<ItemOutcome> compare(String scenario, String... items) {

@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScenarioEditTest {
   private static final String SHOP =
@@ -98,6 +99,21 @@ class ScenarioEditTest {
   void aCommandRunsAtItsTime(String time, int seconds) {
     assertThat(edit(time + " chaos network heal").scenario().timeline().get(1).window().from())
         .hasSeconds(seconds);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s && chaos network heal", "chaos network heal && sleep 5s && %s"})
+  void aCanaryLimitsTheReleaseWhereverItIsInALine(String line) {
+    String release = "chaos service release --service stock --version v3.0.0 --fail 50%";
+    String text =
+        SHOP.replace("service: stock }", "service: stock, count: 2 }")
+            .replace("chaos node crash --nodes stock-0", line.formatted(release));
+    ScenarioEdit edit = new ScenarioEdit(text, TestScenarios.read(text), Duration.ZERO);
+
+    new Shorthands.Canary("stock").applyTo(edit);
+
+    assertThat(edit.scenario())
+        .isEqualTo(TestScenarios.read(text.replace(release, release + " --canary 1")));
   }
 
   @Test

@@ -180,6 +180,17 @@ class ReplayCheckTest {
   }
 
   @Test
+  void anImpactThatEndsWithItsFaultIsNoRecoveryByItself() throws ScenarioException {
+    ImpactRecorder run = new ImpactRecorder(Optional.of(errors("checkout", 0.35)), List.of());
+    Scenario brief = ScenarioReader.read("test.yaml", SHOP.formatted("rate: 4/s", "45s", FAILURE));
+
+    new Simulation().run(RunRequest.of(brief, 1), run);
+
+    assertThat(run.observed().orElseThrow().endNanos()).isLessThan(run.firstRepairNanos());
+    assertThat(ReplayCheck.recoversAlone(run)).isFalse();
+  }
+
+  @Test
   void latencyIsComparedByItsMedian() throws ScenarioException {
     String slow = SHOP.formatted("rate: 4/s", "5m", "service slow --service checkout --factor 20");
 

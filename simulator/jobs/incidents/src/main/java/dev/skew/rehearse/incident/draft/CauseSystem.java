@@ -20,9 +20,11 @@ import org.jspecify.annotations.Nullable;
  * they need.
  *
  * @param service the affected one
- * @param parts that of the cause which hurts the users comes last
+ * @param parts each follows those that it builds on
+ * @param mainPart that of the cause which hurts the users
  */
-record CauseSystem(String service, Base base, List<SystemPart> parts) {
+record CauseSystem(
+    String service, Base base, List<SystemPart> parts, Optional<SystemPart> mainPart) {
 
   /** The application to which parts are added. */
   enum Base {
@@ -44,6 +46,15 @@ record CauseSystem(String service, Base base, List<SystemPart> parts) {
 
   /** One import asks for the same list several times. */
   private static volatile @Nullable Listing lastListing;
+
+  /** Keeps the first mention of each part. The last one mentioned is the main part. */
+  private CauseSystem(String service, Base base, List<SystemPart> mentioned) {
+    this(
+        service,
+        base,
+        mentioned.stream().distinct().toList(),
+        mentioned.stream().reduce((first, last) -> last));
+  }
 
   /**
    * The first system to which all causes apply.
@@ -82,7 +93,6 @@ record CauseSystem(String service, Base base, List<SystemPart> parts) {
         causes.stream()
             .flatMap(cause -> partFor(cause, service, failedShare).stream())
             .flatMap(SystemPart::withFoundations)
-            .distinct()
             .toList();
     CauseSystem small = small(service, parts);
     CauseSystem full = new CauseSystem(service, Base.FULL, List.of());
@@ -108,7 +118,7 @@ record CauseSystem(String service, Base base, List<SystemPart> parts) {
     if (parts.stream().noneMatch(SystemPart::hasPods)) {
       all.add(0, SystemPart.named(MACHINES));
     }
-    return new CauseSystem(service, Base.SMALL, all.stream().distinct().toList());
+    return new CauseSystem(service, Base.SMALL, all);
   }
 
   private boolean canRun(List<String> causes, double failedShare) {
@@ -176,10 +186,6 @@ record CauseSystem(String service, Base base, List<SystemPart> parts) {
             .toList();
     return TeamScenario.read(
         "application.yaml", parts.isEmpty() ? documents.get(0) : SectionMerge.of(documents));
-  }
-
-  private Optional<SystemPart> mainPart() {
-    return parts.stream().reduce((first, last) -> last);
   }
 
   private double dependentShare(double failedShare) {

@@ -52,9 +52,7 @@ record TrialSummary(ImpactRecorder run, ReplayCheck check, Mechanism fault) {
   private String earlyEnd(Observed seen) {
     return "the impact lasts only "
         + seconds(seen.endNanos() - seen.startNanos())
-        + (seen.endNanos() < run.firstRepairNanos()
-            ? ", because the system recovers by itself"
-            : "");
+        + (ReplayCheck.recoversAlone(run) ? ", because the system recovers by itself" : "");
   }
 
   private static String wrongSize(RecordedImpact record, Observed seen) {

@@ -10,6 +10,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.rehearse.tune.Causes;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +159,15 @@ class CauseSystemTest {
   void theSystemIsSizedForAWeaknessAndNotForItsTrigger() throws Exception {
     assertThat(draft("postgres-address-cached + postgres-zone-failover").yaml())
         .contains("POST /items, share: 30%");
+  }
+
+  @Test
+  void theLastCauseSizesTheSystemEvenIfAnEarlierOneNeedsItsPart() {
+    CauseSystem chain =
+        CauseSystem.forCauses(
+            "shop", List.of("mysql-primary-down", "etcd-member-down", "mysql-primary-down"), 0.3);
+
+    assertThat(chain.causeWithoutRecovery()).contains("mysql-manual-failover");
   }
 
   @Test
