@@ -15,8 +15,8 @@ test("the home page shows four jobs and the sandboxes, and links to all scenario
   await page.locator(`a[href*="${id}"]`).waitFor();
 
   expect(await page.locator("main h2").allInnerTexts()).toEqual([
-    "Train on-call engineers",
     "Validate alerts",
+    "Train on-call engineers",
     "Replay an incident",
     "Control over HTTP",
     "Sandboxes",
@@ -121,7 +121,7 @@ soakTest("the example request and every link work", async ({ open }) => {
     const href = (await link.getAttribute("href")) ?? "";
     expect((await fetch(new URL(href, SERVER))).status, href).toBe(200);
   }
-  await page.getByRole("link", { name: "Evaluate alert rules" }).click();
+  await page.getByRole("link", { name: "History" }).click();
   await page.getByRole("button", { name: "Evaluate", exact: true }).waitFor();
 });
 

@@ -44,7 +44,8 @@ test("a lesson", async ({ open }) => {
   await button(page, "Continue").click();
   await page.getByText("Step 3 of").waitFor();
   await focusTerminal(page);
-  await enter(page, "chaos network partition --nodes etcd-0,etcd-4\nwait", "have passed");
+  await enter(page, "chaos network partition --nodes etcd-0,etcd-4", "etcd-0, etcd-4");
+  await enter(page, "wait", "have passed");
   await button(page, "Continue").waitFor();
   await page.getByText("at 1:20.0").waitFor();
   await save(page, "lesson");

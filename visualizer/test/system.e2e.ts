@@ -27,7 +27,7 @@ services:
 
 test("a dropped folder is drafted, corrected, downloaded and mapped", async ({ open }) => {
   const page = await open("/");
-  await page.getByRole("link", { name: "Draft your system" }).click();
+  await page.getByRole("link", { name: "Audit your monitoring" }).click();
   await page.getByText("Drop files or a folder here").waitFor();
   await screenshot(page, "system-empty");
 

@@ -27,6 +27,7 @@ export default function HomeView() {
       <header className={styles.intro}>
         <h1>Rehearse distributed-system failures</h1>
         <p>
+          Skew simulates clocks that drift, links that lose packets, quorums and leader elections.
           Each <Term name="sandbox" /> is a simulated cluster in <Term name="virtual time" />. The
           same scenario and <Term name="seed" /> reproduce the same run.{" "}
           <Link href="/scenarios">
@@ -36,8 +37,8 @@ export default function HomeView() {
       </header>
       <NextLesson />
       <div className={styles.jobs} aria-busy={!data}>
-        <TrainOnCall scenarios={scenarios} />
         <ValidateAlerts />
+        <TrainOnCall scenarios={scenarios} />
         <ReplayIncident scenarios={scenarios} />
         <ControlOverHttp />
       </div>

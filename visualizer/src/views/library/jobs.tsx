@@ -30,7 +30,7 @@ export function TrainOnCall(props: { scenarios: Scenarios }) {
   return (
     <Job
       title="Train on-call engineers"
-      summary="Trainees get paged, diagnose hidden faults from dashboards and a terminal, and finish with a score and a debrief."
+      summary="Start with the lessons on clocks, quorums and elections. Then get paged, diagnose hidden faults, and finish with a score and a debrief."
     >
       <ScenarioPicker
         label="Drill"
@@ -80,19 +80,24 @@ export function ValidateAlerts() {
   return (
     <Job
       title="Validate alerts"
-      summary="Test your Prometheus alerting rules against injected faults before you rely on them in production."
+      summary="Check your Prometheus alerts in three steps before you rely on them."
     >
-      <ul className={styles.points}>
-        <li>Measure recall, time to detect and false positives.</li>
-        <li>Get recommended thresholds.</li>
-        <li>Find outages that trigger no page.</li>
-      </ul>
+      <ol className={styles.points}>
+        <li>
+          <Link href="/system">Audit</Link>: find alerts that cannot notify anyone.
+        </li>
+        <li>
+          <Link href="/rules">History</Link>: see what they caught, and choose thresholds.
+        </li>
+        <li>
+          <Link href="/system">Coverage map</Link>: find failures that page nobody.
+        </li>
+      </ol>
       <div className={styles.actions}>
-        <Button component={Link} href="/rules" size="xs">
-          Evaluate alert rules
+        <Button component={Link} href="/system" size="xs">
+          Audit your monitoring
         </Button>
         <StartButton start={{ scenario: STARTER, view: "alerts" }}>Watch alerts fire</StartButton>
-        <Link href="/system">Draft your system</Link>
       </div>
     </Job>
   );
@@ -103,7 +108,7 @@ export function ReplayIncident(props: { scenarios: Scenarios }) {
   return (
     <Job
       title="Replay an incident"
-      summary="Reproduce an outage from a public postmortem, then fork the run to see how a different response would have turned out."
+      summary="Turn your postmortem into a replay, and test today's rules and your action items on it. Or try a public incident."
     >
       <ScenarioPicker
         label="Incident"
@@ -114,12 +119,12 @@ export function ReplayIncident(props: { scenarios: Scenarios }) {
         onChange={setScenario}
       />
       <div className={styles.actions}>
-        <StartButton isPrimary start={{ scenario, view: "timeline" }}>
-          Replay incident
-        </StartButton>
+        <Button component={Link} href="/incidents" size="xs">
+          Import a postmortem
+        </Button>
+        <StartButton start={{ scenario, view: "timeline" }}>Replay incident</StartButton>
         <HostIncident key={scenario} incident={baseName({ name: scenario })} />
         <Link href={`/editor?from=${encodeURIComponent(scenario)}`}>Edit a copy</Link>
-        <Link href="/incidents">Import a postmortem</Link>
       </div>
     </Job>
   );
@@ -229,17 +234,13 @@ function ScenarioPicker(props: {
   );
 }
 
-function StartButton(props: {
-  start: Omit<StartOptions, "seed">;
-  isPrimary?: boolean;
-  children: string;
-}) {
+function StartButton(props: { start: Omit<StartOptions, "seed">; children: string }) {
   const start = useStart();
   return (
     <>
       <Button
         size="xs"
-        variant={props.isPrimary ? "filled" : "default"}
+        variant="default"
         loading={start.isPending}
         onClick={() => {
           start.mutate({ ...props.start, seed: SEED });

@@ -40,7 +40,7 @@ export default function SystemView() {
       }}
     >
       <title>System · Skew</title>
-      <h1>Draft your system</h1>
+      <h1>Audit your monitoring and draft your system</h1>
       <Files state={state} />
       {files.length > 0 && <AuditResult query={audit} />}
       <div className={styles.columns}>
