@@ -103,8 +103,8 @@ class ActionAndHooksIT {
         export HOME=$PWD PRE_COMMIT_HOME=$PWD/cache GIT_CONFIG_GLOBAL=$PWD/gitconfig
         git config --global user.name test; git config --global user.email test@example.org
         git init -q hooks; cp '%s' hooks
-        (cd hooks; git add -A; git commit -qm hooks; git tag "v$(skew --version | cut -d ' ' -f 2)")
-        git init -q project; cd project; cp ../config .pre-commit-config.yaml
+        (cd hooks; git add -A; git commit -qm hooks)
+        git init -q project; cd project; sed "s/COMMIT/$(git ls-remote ../hooks HEAD | cut -f 1)/" ../config > .pre-commit-config.yaml
         pre-commit install -t pre-commit -t pre-push
         cp ../good rules.yml; git add -A; git commit -m good
         cp ../bad rules.yml; git commit -am bad || echo refused
