@@ -32,6 +32,9 @@ import dev.skew.serve.cli.drill.McpCommand;
 import dev.skew.serve.cli.drill.ScoreCommand;
 import dev.skew.serve.cli.drill.ShellCommand;
 import dev.skew.serve.cli.drill.TrainCommand;
+import dev.skew.serve.cli.help.CompletionCommand;
+import dev.skew.serve.cli.help.HelpLayout;
+import dev.skew.serve.cli.hint.MisplacedFile;
 import dev.skew.serve.cli.input.Export;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.QueryTime;
@@ -72,13 +75,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The entry point: wires the commands and runs the requested one. */
 public final class Main {
@@ -132,7 +136,7 @@ public final class Main {
     commands.put("test-rules", TestRulesCommand::new);
     commands.put("warm-up", WarmUpCommand::new);
     commands.put("help", CommandLine.HelpCommand::new);
-    commands.put("generate-completion", AutoComplete.GenerateCompletion::new);
+    commands.put("generate-completion", CompletionCommand::new);
   }
 
   public static void main(String[] arguments) {
@@ -206,12 +210,13 @@ public final class Main {
     }
   }
 
-  private CommandLine commandLine(String... arguments) {
+  CommandLine commandLine(String... arguments) {
     CommandLine commandLine = new CommandLine(skew);
     commandsToLoad(arguments).forEach(name -> commandLine.addSubcommand(name, create(name)));
     addStandardOptions(commandLine);
-    SkewCommand.groupByJob(commandLine);
+
     commandLine.getSubcommands().values().forEach(this::addStandardOptions);
+    HelpLayout.install(commandLine);
     CommandLine chaos = commandLine.getSubcommands().get("chaos");
     if (chaos != null) {
       chaos.setUnmatchedOptionsArePositionalParams(true); // they belong to the fault
@@ -224,11 +229,12 @@ public final class Main {
     commandLine.registerConverter(Mode.class, Main::promqlMode);
     commandLine.registerConverter(Model.class, ModelOption::parse);
     commandLine.registerConverter(Export.class, Export::parse);
-    commandLine.setUsageHelpWidth(100);
+    commandLine.setExecutionStrategy(this::execute);
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setColorScheme(Help.defaultColorScheme(console.colors() ? Ansi.ON : Ansi.OFF));
     commandLine.setParameterExceptionHandler(this::handleUsageError);
-    commandLine.setExecutionExceptionHandler((e, command, parsed) -> handleFailure(e));
+    commandLine.setExecutionExceptionHandler(
+        (e, command, parsed) -> withAdvice(handleFailure(e), parsed));
     return commandLine;
   }
 
@@ -253,11 +259,34 @@ public final class Main {
     commandLine.getCommandSpec().mixinStandardHelpOptions(true).versionProvider(version);
   }
 
+  private int execute(ParseResult parsed) {
+    return withAdvice(new CommandLine.RunLast().execute(parsed), parsed);
+  }
+
+  /** After bad input, names the right command for a file that belongs to another. */
+  private int withAdvice(int exitCode, ParseResult parsed) {
+    if (exitCode == ExitCode.BAD_INPUT && parsed.hasSubcommand()) {
+      new MisplacedFile(parsed.subcommand().commandSpec(), services.program())
+          .advice()
+          .ifPresent(this::advise);
+    }
+    return exitCode;
+  }
+
+  private void advise(String advice) {
+    console.printfError("%n%s%n", advice);
+  }
+
   private int handleUsageError(ParameterException e, String... arguments) {
     String command = e.getCommandLine().getCommandSpec().qualifiedName();
     console.err().println(e.getMessage());
     console.printfError(
         "Try: %s%s --help%n", services.program(), command.substring("skew".length()));
+    if (e instanceof UnmatchedArgumentException surplus && !surplus.isUnknownOption()) {
+      new MisplacedFile(e.getCommandLine().getCommandSpec(), services.program())
+          .adviceOnSurplus(surplus.getUnmatched())
+          .ifPresent(this::advise);
+    }
     return ExitCode.BAD_INPUT;
   }
 

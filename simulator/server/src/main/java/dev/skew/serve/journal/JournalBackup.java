@@ -3,6 +3,7 @@ package dev.skew.serve.journal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -66,6 +67,12 @@ public final class JournalBackup {
     } catch (IOException e) {
       throw notWritable(journal.directory, e);
     }
+  }
+
+  /** Whether the start of a file is that of an SQLite database with a journal's schema. */
+  public static boolean resemblesBackup(byte[] head) {
+    String text = new String(head, StandardCharsets.ISO_8859_1);
+    return text.startsWith("SQLite format 3") && text.contains("journal_version");
   }
 
   private Optional<Path> moveAside() throws IOException {

@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** docs/reference/cli.md matches the commands' help; {@code -Dupdate=true} regenerates it. */
 class CommandReferenceTest {
@@ -34,37 +37,37 @@ class CommandReferenceTest {
 
   private static final List<String> COMMANDS =
       List.of(
-          "run",
-          "list",
-          "show",
+          "audit",
+          "tune",
           "init",
-          "check",
-          "replay",
-          "fork",
           "learn",
           "train",
+          "import",
+          "serve",
+          "run",
+          "check",
+          "list",
+          "backtest",
+          "test-rules",
+          "search",
           "connect",
           "drill",
           "score",
           "mcp",
-          "search",
-          "serve",
+          "show",
+          "shell",
+          "query",
+          "sql",
+          "dashboard",
+          "fork",
+          "replay",
+          "chaos",
           "people",
           "backup",
           "restore",
-          "chaos",
-          "audit",
-          "tune",
-          "backtest",
-          "import",
           "debt",
           "maturity",
           "fidelity",
-          "query",
-          "sql",
-          "shell",
-          "dashboard",
-          "test-rules",
           "promql-test",
           "generate-completion");
 
@@ -83,21 +86,87 @@ class CommandReferenceTest {
     Stream<String> listed =
         overview
             .lines()
-            .filter(line -> line.matches("  [a-z].*"))
+            .filter(line -> line.matches("  (?!skew )[a-z].*"))
             .map(line -> line.strip().split(" ", 2)[0]);
 
     assertThat(listed).containsExactlyInAnyOrderElementsOf(withHelp());
   }
 
   @Test
-  void theOverviewGroupsCommandsByJob() {
+  void theOverviewStartsWithTheJobs() {
     assertThat(help("--help"))
-        .doesNotContain("Commands:")
-        .containsPattern("Describe your system:\\R  init ")
-        .containsPattern("Validate alerts:\\R  audit .*\\R  tune .*\\R  backtest ")
-        .containsSubsequence("Train on-call engineers:", "  connect ", "Run a server:", "  serve ");
+        .startsWith("Skew is a deterministic simulation")
+        .containsSubsequence(
+            "Validate alerts:",
+            "Train on-call engineers:",
+            "Replay an incident:",
+            "Control over HTTP:",
+            "Everyday commands:",
+            "  backtest ");
     assertThat(help("help")).isEqualTo(help("--help"));
     assertThat(help("run", "--help")).doesNotContain("Validate alerts:");
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void helpStartsWithOneLineOfPurposeAndAnExample(String command) {
+    assertThat(help(command, "--help"))
+        .containsPattern("\\A.+\\.\n\nExamples?:\n(  .+\n)+  skew " + command);
+  }
+
+  @ParameterizedTest
+  @MethodSource("withHelp")
+  void everyExampleParses(String command) {
+    String opening = help(command, "--help").split("\nUsage:", 2)[0];
+    List<String> examples = opening.lines().filter(line -> line.startsWith("  skew ")).toList();
+
+    assertThat(examples)
+        .isNotEmpty()
+        .allSatisfy(line -> new Terminal(new FakeRunner()).parse(arguments(line)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void everyOptionOfALongListIsInOneGroup(String command) {
+    String help = help(command, "--help");
+    int ungrouped = help.indexOf("General options:");
+
+    assertThat(ownOptions(help)).doesNotHaveDuplicates();
+    if (ungrouped < 0) {
+      assertThat(ownOptions(help))
+          .as("options without any @OptionGroup")
+          .hasSizeLessThanOrEqualTo(8);
+    } else {
+      assertThat(ownOptions(help.substring(ungrouped))).as("options in no @OptionGroup").isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("withHelp")
+  void helpFitsIn100Columns(String command) {
+    assertThat(help(command, "--help").lines()).isNotEmpty().allMatch(line -> line.length() <= 100);
+  }
+
+  /** The words after the program's name, up to a comment or a redirection. */
+  private static String[] arguments(String line) {
+    return Pattern.compile("'[^']*'|\\S+")
+        .matcher(line.split(" [#>] ", 2)[0])
+        .results()
+        .skip(1)
+        .map(word -> word.group().replace("'", ""))
+        .toArray(String[]::new);
+  }
+
+  private static List<String> ownOptions(String help) {
+    return help.lines()
+        .filter(line -> line.startsWith("  -"))
+        .map(line -> line.strip().split("[ ,]", 2)[0])
+        .filter(name -> !List.of("-h", "-V", "--debug").contains(name))
+        .toList();
+  }
+
+  private static List<String> commands() {
+    return COMMANDS;
   }
 
   private static List<String> withHelp() {

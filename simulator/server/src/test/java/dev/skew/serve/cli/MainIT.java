@@ -35,7 +35,7 @@ class MainIT {
     Answer asCommand = terminal.type("help", command);
 
     assertThat(asOption.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(asOption.out()).startsWith("Usage: skew " + command);
+    assertThat(asOption.out()).contains("Usage:\n  skew " + command);
     assertThat(asCommand.out()).isEqualTo(asOption.out());
   }
 
@@ -60,7 +60,9 @@ class MainIT {
     Answer answer = terminal.type();
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("Missing command").contains("Try: ./skew --help");
+    assertThat(answer.out())
+        .startsWith("Skew is ")
+        .contains("skew audit", "Everyday commands:", "skew --help");
   }
 
   @Test

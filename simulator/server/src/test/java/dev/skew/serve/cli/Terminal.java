@@ -3,6 +3,7 @@ package dev.skew.serve.cli;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.Services;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 
 /** Runs command lines in process and captures their output. */
@@ -73,6 +75,19 @@ public final class Terminal {
   }
 
   public Answer type(String... arguments) {
+    return capture(main -> main.run(arguments));
+  }
+
+  /** Parses a command line without running it, and throws if it is invalid. */
+  void parse(String... arguments) {
+    capture(
+        main -> {
+          main.commandLine(arguments).parseArgs(arguments);
+          return ExitCode.MET;
+        });
+  }
+
+  private Answer capture(ToIntFunction<Main> action) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     AtomicLong clockNanos = new AtomicLong();
@@ -95,7 +110,7 @@ public final class Terminal {
             isInteractive,
             isInteractive,
             isInteractive ? 80 : 0);
-    int exitCode = new Main(services, console).run(arguments);
+    int exitCode = action.applyAsInt(new Main(services, console));
     return new Answer(
         exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }

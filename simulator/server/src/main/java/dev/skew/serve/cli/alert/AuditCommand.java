@@ -13,6 +13,8 @@ import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.HistoryConnection;
 import dev.skew.setup.source.RenderedChart;
 import dev.skew.setup.source.Rendering;
@@ -41,6 +43,15 @@ import picocli.CommandLine.Parameters;
           + " reaches. It needs no set-up and simulates nothing. The exit code is 1 for errors and"
           + " warnings. See docs/audit.md."
     })
+@Example(purpose = "Audit the repository in the working directory", line = "skew audit")
+@Example(
+    purpose = "Also compare it with a running Prometheus",
+    line = "skew audit . http://localhost:9090")
+@OptionGroup(title = "Everyday options", names = "--verbose --format --output")
+@OptionGroup(title = "Helm charts", names = "--render --values --namespace")
+@OptionGroup(
+    title = "Connection to Prometheus",
+    names = "--bearer-token-file --user --password-file --header --ca-file --timeout --retries")
 public final class AuditCommand extends CliCommand {
   private static final Predicate<String> IS_URL =
       Pattern.compile("(?is)[a-z][a-z0-9+.-]+://.*").asMatchPredicate();
@@ -62,13 +73,15 @@ public final class AuditCommand extends CliCommand {
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
-      description = "text (default), json, markdown or sarif.")
+      description = "Output format: text, json, markdown or sarif (default: text).")
   private Format format = Format.TEXT;
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FILE",
-      description = "Write the report in that format to a file, and print it as text.")
+      description =
+          "Write the report to this file in the format of --format, and also print it as "
+              + "text.")
   private @Nullable Path output;
 
   @Option(
@@ -81,7 +94,10 @@ public final class AuditCommand extends CliCommand {
       description = "Render local charts with your helm, without downloads.")
   private boolean renders;
 
-  @Option(names = "--values", paramLabel = "FILE", description = "Further values for --render.")
+  @Option(
+      names = "--values",
+      paramLabel = "FILE",
+      description = "Additional Helm values file for --render. Repeatable.")
   private List<Path> values = List.of();
 
   @Option(

@@ -15,6 +15,8 @@ import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,17 @@ import picocli.CommandLine.Parameters;
           + " selectors have no data is reported as not tested. Exits with code 1 if no rule"
           + " could be tested."
     })
+@Example(
+    purpose = "Read the last week from Prometheus",
+    line = "skew backtest rules.yml --prometheus http://localhost:9090 --from 7d")
+@OptionGroup(
+    title = "Everyday options",
+    names = "--prometheus --history --from --to --zone --routing --all --format")
+@OptionGroup(title = "Known incidents", names = "--incidents --incident --exclude-file")
+@OptionGroup(title = "Evaluation", names = "--interval --profile --use-recorded --no-cache")
+@OptionGroup(
+    title = "Connection to Prometheus",
+    names = "--bearer-token-file --user --password-file --header --ca-file --timeout --retries")
 public final class BacktestCommand extends CliCommand {
 
   @Parameters(

@@ -87,7 +87,7 @@ final class HistoryOptions {
   @Option(
       names = "--exclude-file",
       paramLabel = "FILE",
-      description = "Like --incidents, but only for a list.")
+      description = "Like --incidents, but reads only a list with one incident per line.")
   private @Nullable Path excludeFile;
 
   @Option(

@@ -13,14 +13,16 @@ final class SearchOptions {
       names = "--page-budget",
       paramLabel = "RATE",
       description =
-          "False pages that one rule may cause on the history (default: 2/week). If given, a noisy rule is loosened even without an incident to check it.")
+          "False pages that one rule may cause (default: 2/week). If you set this, a noisier "
+              + "rule is loosened even if no known incident shows that it would still fire.")
   private @Nullable String budget;
 
   @Option(
       names = "--holdout",
       paramLabel = "PERCENT",
       description =
-          "The last part of the history, which checks a setting and takes no part in its choice (default: 33%%).")
+          "Share of the history, at its end, that is set aside to check the recommended "
+              + "settings (default: 33%%).")
   private @Nullable String holdout;
 
   SearchPolicy read() {

@@ -15,6 +15,7 @@ import dev.skew.runs.input.RuleDirectory;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.help.Example;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -34,6 +35,10 @@ import picocli.CommandLine.Parameters;
       "As in promtool, all groups are evaluated together at the evaluation_interval of the test"
           + " file. The exit code is 1 if a test fails."
     })
+@Example(
+    purpose = "Run the tests of a built-in rule file",
+    line = "skew test-rules tests/truth-health")
+@Example(purpose = "Run your own", line = "skew test-rules rules.test.yml")
 public final class TestRulesCommand extends CliCommand {
 
   @Parameters(

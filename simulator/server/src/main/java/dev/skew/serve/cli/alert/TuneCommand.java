@@ -33,6 +33,8 @@ import dev.skew.serve.cli.console.Interruption;
 import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Threads;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.job.TuningOutcome;
 import dev.skew.setup.project.Project;
 import java.nio.file.Files;
@@ -54,10 +56,52 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "tune",
     description = {
-      "Evaluate alert rules on your history and simulated faults, and recommend changes.",
+      "Test alert rules on your history and on simulated faults, and recommend changes.",
       "",
-      "Gives each alert a verdict, lists the changes to make, and shows which alerts page for each fault and how soon. With --system, or without arguments in a project, it leads with the failures of your system that page nobody. Without that or --scenario, topologies and faults are chosen from the metrics that the rules read. Thresholds and 'for' durations are selected on the first half of the seeds and validated on the second half. With --prometheus or --history, each rule is also scored on your recorded incidents, and settings are chosen on the earlier part of the history and checked on the later part."
+      "Gives each alert a verdict, and lists the changes to make. A new threshold or "
+          + "'for' duration is chosen on one part of the data and checked on the rest.",
+      "",
+      "With --prometheus or --history, the rules are scored on your recorded metrics and "
+          + "incidents. See docs/thresholds.md.",
+      "",
+      "With --system, or without arguments in a project (a directory that skew init "
+          + "wrote), it prints the coverage map: which failures of your system page someone, "
+          + "and how soon. See docs/coverage.md.",
+      "",
+      "Without a system or --scenario, Skew plans which systems and faults to simulate "
+          + "from the metrics that the rules read. This is the automatic plan. See "
+          + "docs/tuning.md."
     })
+@Example(
+    purpose = "Find noisy rules in the last 30 days of your metrics",
+    line = "skew tune rules.yml --prometheus http://localhost:9090 --from 30d")
+@Example(
+    purpose = "Map the failures that page nobody, in the directory where you ran skew init",
+    line = "skew tune --report map.html")
+@Example(
+    purpose = "Test rules on simulated faults, and write a corrected copy",
+    line = "skew tune rules.yml --write tuned.yml")
+@OptionGroup(title = "Everyday options", names = "--write --report --routing --details --format")
+@OptionGroup(
+    title = "Your recorded history",
+    names =
+        "--prometheus --history --from --to --incidents --incident --exclude-file --zone "
+            + "--page-budget --holdout --use-recorded")
+@OptionGroup(
+    title = "Coverage map of your system",
+    names = "--system --faults --set --time-budget --exhaustive")
+@OptionGroup(
+    title = "Checks in CI",
+    names = "--require --against --allow-untested --allow-assumed --allow-undelivered --export")
+@OptionGroup(
+    title = "What is simulated",
+    names =
+        "--dry-run --save-plan --scenario --per-entry --seeds --quiet-seeds --routine "
+            + "--profile --no-adopt --model")
+@OptionGroup(title = "Where it runs", names = "--jobs --cache --no-cache --server --token")
+@OptionGroup(
+    title = "Connection to Prometheus",
+    names = "--bearer-token-file --user --password-file --header --ca-file --timeout --retries")
 public final class TuneCommand extends CliCommand {
 
   @Parameters(
@@ -79,7 +123,9 @@ public final class TuneCommand extends CliCommand {
   @Option(
       names = "--routine",
       paramLabel = "RATES",
-      description = "Weekly rates of routine events, such as rolling-restart=2,pause=0, or off.")
+      description =
+          "How often per week harmless events occur, which should not page, such as "
+              + "rolling-restart=2,pause=0; 'off' simulates none.")
   private @Nullable String routine;
 
   @Option(
@@ -92,7 +138,8 @@ public final class TuneCommand extends CliCommand {
       names = "--against",
       paramLabel = "RULES",
       description =
-          "Baseline rules or, with --system, a baseline system to compare with on the same seeds. Repeatable.")
+          "Compare with these earlier rules on the same seeds. With --system, it can also be "
+              + "an earlier version of the system. Repeatable.")
   private List<Path> against = new ArrayList<>();
 
   @Option(
@@ -126,7 +173,8 @@ public final class TuneCommand extends CliCommand {
   @Option(
       names = "--allow-assumed",
       description =
-          "Let rules count for --require although the meaning of their metrics is assumed, and take assumed settings of the system as true.")
+          "Let --require rely on what Skew has assumed: the meaning of metrics that it does "
+              + "not know, and unconfirmed settings of your system.")
   private boolean allowsAssumed;
 
   @Option(

@@ -29,7 +29,8 @@ final class TuneScenarios {
       names = "--system",
       paramLabel = "FILE",
       description =
-          "Your own system, as a scenario file or built-in name. Runs faults of the catalogs on it instead of its timeline, and prints the coverage map.")
+          "Print the coverage map of this system: a scenario file or built-in name. Skew "
+              + "chooses the faults and ignores the scenario's timeline.")
   private @Nullable Path system;
 
   @Option(
@@ -50,7 +51,8 @@ final class TuneScenarios {
       paramLabel = "NAME",
       split = ",",
       description =
-          "Run only these faults of the automatic plan or, with --system, those of these components. With --system, all runs every fault of the catalogs that applies.")
+          "Run only these faults; --dry-run lists the names. With --system, the name of a "
+              + "component selects its faults, and 'all' selects every fault that applies.")
   private List<String> faults = new ArrayList<>();
 
   @Option(

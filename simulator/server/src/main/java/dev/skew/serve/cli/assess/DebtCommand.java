@@ -16,6 +16,7 @@ import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Threads;
+import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.input.ModelOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
           + "conflicts, manual fixes, lost updates and their cost per day, with 95 %% "
           + "confidence intervals."
     })
+@Example(purpose = "Price a built-in decision", line = "skew debt carts-last-write-wins")
 public final class DebtCommand extends CliCommand {
 
   @Parameters(paramLabel = "FILE", description = "Decision file or built-in name.")

@@ -7,6 +7,7 @@ import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Threads;
+import dev.skew.serve.cli.help.Example;
 import dev.skew.system.etcd.fidelity.FidelityReport;
 import dev.skew.system.etcd.fidelity.RecordingException;
 import dev.skew.system.etcd.fidelity.RecordingSet;
@@ -32,6 +33,9 @@ import picocli.CommandLine.Parameters;
           + "0 if the differences are consistent with sampling error and every checked "
           + "behavior is reproduced."
     })
+@Example(
+    purpose = "Repeat the experiments that crash a member of a three-node cluster",
+    line = "skew fidelity --only crash3")
 public final class FidelityCommand extends CliCommand {
 
   private static final int MAX_SEEDS = 10_000;

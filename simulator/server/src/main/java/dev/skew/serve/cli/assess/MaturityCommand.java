@@ -7,6 +7,7 @@ import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.training.maturity.Answers;
 import dev.skew.training.maturity.MaturityReport;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Option;
           + "evidence and falls back to the team's self-assessment. Without a server, "
           + "only --answers is scored."
     })
+@Example(purpose = "Score a self-assessment", line = "skew maturity --answers answers.yaml")
 public final class MaturityCommand extends CliCommand {
 
   @Mixin private RemoteOptions remote = new RemoteOptions();

@@ -7,6 +7,8 @@ import dev.skew.serve.cli.connect.ToolFiles;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.server.PrivateServer;
 import dev.skew.serve.cli.server.RemoteOptions;
@@ -35,13 +37,23 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "connect",
     description = {
-      "Play a drill with your own kubectl, k9s, promtool, amtool, Grafana or agent.",
+      "Play a drill with your own tools, such as kubectl, k9s, amtool or Grafana.",
       "",
       "Starts a drill, or joins a sandbox with --sandbox or a link. Writes a separate kubeconfig,"
           + " prints the addresses of Prometheus, Alertmanager and Jaeger, and serves them until"
           + " the drill ends. It needs no server, and never uses your own kubeconfig. Exits with 0"
           + " if you earn a medal. See docs/own-tools.md."
     })
+@Example(
+    purpose = "Start a drill, and print how to connect to it",
+    line = "skew connect pages-unavailable")
+@OptionGroup(title = "Everyday options", names = "--surprise --seed --course --report --dir")
+@OptionGroup(title = "Scripts and agents", names = "--step --format")
+@OptionGroup(title = "Progress", names = "--trainee --progress")
+@OptionGroup(
+    title = "Monitoring of the simulated system",
+    names = "--rules --routing --profile --history")
+@OptionGroup(title = "On a Skew server", names = "--server --sandbox --token --abandon")
 public final class ConnectCommand extends CliCommand {
 
   private static final Pattern LINK = Pattern.compile("(?i)https?://.*");
@@ -87,14 +99,16 @@ public final class ConnectCommand extends CliCommand {
       names = "--seed",
       paramLabel = "N",
       description =
-          "Repeat an incident without recording it (default: a fresh seed, or 1 for a scenario).")
+          "Repeat the incident that had this seed. The result does not count toward your "
+              + "progress (default: a fresh seed, or 1 for a scenario).")
   private @Nullable Long seed;
 
   @Option(
       names = "--step",
       paramLabel = "DURATION",
       description =
-          "Pause the clock, and charge this much virtual time for each change, such as 15s.")
+          "Stop the clock, and advance it by this much, such as 15s, for each change that you"
+              + " make.")
   private @Nullable String step;
 
   @Option(

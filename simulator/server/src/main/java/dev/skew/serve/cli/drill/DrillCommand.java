@@ -10,6 +10,8 @@ import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
@@ -39,20 +41,34 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "drill",
     description = {
-      "Run an on-call drill and score detection, resolution, data loss and harm.",
+      "Score a scripted response to one drill, or host a drill for a team.",
       "",
-      "A script supplies diagnoses (claims) and operator actions, one per line, such"
-          + " as '2m10s claim partition etcd-3,etcd-4' or '3m ssh store-1 sudo systemctl"
-          + " restart ntp'. Exits with 0 if the drill earns a medal. See docs/drills.md for"
-          + " claims, hints and scoring. The drill runs until it is resolved or past the bronze"
-          + " bound, whatever the scenario's duration.",
+      "To play a drill yourself, use skew train.",
       "",
-      "With --host, SCENARIO becomes a game day; see docs/guides/run-a-game-day.md.",
+      "A script has one diagnosis (a claim) or action on each line, such as '2m10s claim "
+          + "partition etcd-3,etcd-4' or '3m ssh store-1 sudo systemctl restart ntp'. The drill"
+          + " runs until the incident is resolved or it is too late for a bronze medal. "
+          + "Detection, resolution, data loss and harm are scored. Exits with 0 if the response"
+          + " earns a medal. See docs/drills.md.",
       "",
-      "With --server, SCENARIO starts a live drill. Trainees use --claim and --hint."
-          + " With none of the three, the command prints the current score (requires the"
-          + " trainer token)."
+      "With --server, SCENARIO starts a live drill, in which trainees use --claim and "
+          + "--hint. Without SCENARIO, --claim or --hint, the command prints the current score,"
+          + " which requires the trainer's token. For --host, see "
+          + "docs/guides/run-a-game-day.md."
     })
+@Example(
+    purpose = "Score a built-in script, and write its debrief",
+    line =
+        "skew drill clock-skew-injection --script clock-skew-injection --report " + "debrief.html")
+@Example(purpose = "Host a game day on a running server", line = "skew drill member-down --host")
+@OptionGroup(
+    title = "Everyday options",
+    names = "--script --responder --report --postmortem --format")
+@OptionGroup(title = "The incident", names = "--seed --generate --fault --recording --model")
+@OptionGroup(title = "On a Skew server", names = "--host --claim --hint --server --sandbox --token")
+@OptionGroup(
+    title = "Monitoring of the simulated system",
+    names = "--rules --routing --profile --history")
 public final class DrillCommand extends CliCommand {
 
   @Parameters(
@@ -80,8 +96,8 @@ public final class DrillCommand extends CliCommand {
       names = "--responder",
       paramLabel = "FILE",
       description =
-          "Shell script that starts at the first page and runs at 15 s a command, instead of"
-              + " --script. It finds the page in $ALERT, $NODE and $NODES.")
+          "Shell script to run at the first page, instead of --script. Each command takes 15s"
+              + " of virtual time. $ALERT, $NODE and $NODES describe the page.")
   private @Nullable Path responder;
 
   @Option(

@@ -7,6 +7,7 @@ import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.training.course.Course;
 import dev.skew.training.input.CourseReader;
@@ -30,10 +31,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "learn",
     description = {
-      "Take the next lesson of the on-call course in this terminal.",
+      "Take a guided on-call lesson, without a time limit or a score.",
       "",
-      "A lesson is a few short steps on a simulated system, without a time limit or a score. It needs no server. Exits with 0 if you finish it. See docs/lessons.md."
+      "A lesson is a few short steps on a simulated system, in this terminal. It needs no"
+          + " server. Exits with 0 if you finish it. After the lessons, continue with skew "
+          + "train. See docs/lessons.md."
     })
+@Example(purpose = "Take your next lesson", line = "skew learn")
+@Example(purpose = "See all lessons and your progress", line = "skew learn --list")
 public final class LearnCommand extends CliCommand {
 
   @Parameters(

@@ -10,6 +10,7 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Threads;
+import dev.skew.serve.cli.help.Example;
 import dev.skew.training.PlaySelection;
 import dev.skew.training.exam.Exam;
 import dev.skew.training.exam.ResultsFile;
@@ -32,6 +33,9 @@ import picocli.CommandLine.Option;
           + " has the on-call role, and virtual time passes only in its tool calls. When the client"
           + " leaves, the results are printed on standard error. See docs/agents.md."
     })
+@Example(
+    purpose = "The command to configure in your MCP client",
+    line = "skew mcp --results results.json")
 public final class McpCommand extends CliCommand {
   @Mixin private DrillSelection selection = new DrillSelection();
 

@@ -36,8 +36,8 @@ final class RemoteDrill {
       names = "--claim",
       paramLabel = "DIAGNOSIS",
       description =
-          "Submit a diagnosis in a live drill as 'CLASS NODES', or"
-              + " 'nothing' if the cluster is healthy.")
+          "Submit a diagnosis in a live drill: the kind of fault and its nodes, such as "
+              + "'partition node-1,node-2', or 'nothing' if the system is healthy.")
   private @Nullable String claim;
 
   @Option(names = "--hint", description = "Request a hint in a live drill (adds a time penalty).")

@@ -9,6 +9,8 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Threads;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.training.Play;
 import dev.skew.training.PlaySelection;
 import dev.skew.training.ScoreJob;
@@ -30,11 +32,17 @@ import picocli.CommandLine.Option;
 @Command(
     name = "score",
     description = {
-      "Score a responder script on the drills of a course, over several seeds.",
+      "Score a responder script on all drills of a course, over several seeds.",
       "",
       "Prints the cause and the medal of each play, the reasons for any result below gold, and"
           + " the share of gold. Exits with 0 if every play earns a medal. See docs/agents.md."
     })
+@Example(purpose = "Score your script", line = "skew score --responder mine.sh")
+@Example(
+    purpose = "Score the course's own solution to one drill",
+    line = "skew score --reference --drills member-down --seeds 1..2")
+@OptionGroup(title = "What to score", names = "--responder --reference --no-response --results")
+@OptionGroup(title = "Drills and output", names = "--drills --course --seeds --jobs --format")
 public final class ScoreCommand extends CliCommand {
   @Option(
       names = "--responder",
@@ -42,7 +50,7 @@ public final class ScoreCommand extends CliCommand {
       description = "Shell script that starts at the first page, as for skew drill.")
   private @Nullable Path script;
 
-  @Option(names = "--reference", description = "Score each drill's reference responder.")
+  @Option(names = "--reference", description = "Score the solution that comes with each drill.")
   private boolean isReference;
 
   @Option(names = "--no-response", description = "Score doing nothing.")

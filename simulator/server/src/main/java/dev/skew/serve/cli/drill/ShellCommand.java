@@ -18,6 +18,8 @@ import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RunSource;
@@ -43,7 +45,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "shell",
     description = {
-      "Open an on-call shell with simulated etcdctl, kubectl, ntpq and more.",
+      "Explore any run with simulated kubectl, psql, etcdctl and other tools.",
       "",
       "Runs the scenario up to --at and pauses between commands. Commands are read"
           + " from standard input or -c; nothing is executed on your machine. Type 'help'"
@@ -52,6 +54,18 @@ import picocli.CommandLine.Option;
       "With --server, the shell connects to a sandbox, whose trainer controls virtual"
           + " time. In a drill, it also accepts 'claim CLASS NODES' and 'hint'."
     })
+@Example(
+    purpose = "Open a shell 30 seconds into a scenario",
+    line = "skew shell --scenario shop --at 30s")
+@Example(
+    purpose = "Run one command",
+    line = "skew shell --scenario truth-crisis --seed 42 --at 2m -c runbook")
+@OptionGroup(title = "Everyday options", names = "--scenario --recording --at -c --runbook")
+@OptionGroup(title = "Simulation", names = "--seed --model")
+@OptionGroup(
+    title = "Monitoring of the simulated system",
+    names = "--rules --routing --profile --history")
+@OptionGroup(title = "On a Skew server", names = "--server --sandbox --token")
 public final class ShellCommand extends CliCommand {
 
   @Mixin private RunSource source = new RunSource();

@@ -4,6 +4,8 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.server.RemoteOptions;
@@ -36,12 +38,24 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "train",
     description = {
-      "Play the next drill of the on-call course in this terminal, or an incident that is generated for your scenario.",
+      "Play a drill in this terminal: get paged, repair the system, and see your score.",
       "",
       "Shows a briefing, pages you, and scores your response. The drill runs in real time with a"
           + " fresh seed and needs no server. Exits with 0 if you earn a medal. See"
           + " docs/guides/train-on-call.md, and docs/courses.md for your own drills."
     })
+@Example(purpose = "Play your next drill", line = "skew train")
+@Example(purpose = "See all drills and your results", line = "skew train --list")
+@Example(
+    purpose = "Play an incident that is generated for a scenario, here the built-in shop",
+    line = "skew train shop")
+@OptionGroup(title = "Everyday options", names = "--list --surprise --seed")
+@OptionGroup(title = "Generated incidents", names = "--fault --save --no-project")
+@OptionGroup(title = "Progress", names = "--trainee --progress --overview")
+@OptionGroup(
+    title = "Monitoring of the simulated system",
+    names = "--rules --routing --profile --history")
+@OptionGroup(title = "On a Skew server", names = "--server --token --abandon")
 public final class TrainCommand extends CliCommand {
 
   @Parameters(
@@ -64,7 +78,9 @@ public final class TrainCommand extends CliCommand {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Repeat an earlier incident. The result is not recorded.")
+      description =
+          "Repeat the incident that had this seed. The result does not count toward your "
+              + "progress.")
   private @Nullable Long seed;
 
   @Option(
@@ -82,7 +98,8 @@ public final class TrainCommand extends CliCommand {
   @Option(
       names = "--save",
       description =
-          "Write the incident of a scenario to the directory drills beside it, instead of playing it.")
+          "Instead of playing the generated incident, save it as a drill in drills/ beside "
+              + "the scenario.")
   private boolean saves;
 
   @Option(

@@ -7,7 +7,8 @@ public final class AdoptOption {
   @Option(
       names = "--no-adopt",
       description =
-          "Match the rules against the profile as it is, without adopting the names that they select.")
+          "Do not give the simulation the namespaces, jobs and metrics that your rules "
+              + "select; use only the names in the profile.")
   private boolean isOff;
 
   public boolean adopts() {

@@ -37,7 +37,9 @@ public final class AlertAndExportOptions {
   @Option(
       names = "--ignore-alert",
       paramLabel = "NAME",
-      description = "Do not count this alert as a page in longest-unpaged-outage. Repeatable.")
+      description =
+          "Do not count this alert as a page in the expectation longest-unpaged-outage. "
+              + "Repeatable.")
   private List<String> ignored = List.of();
 
   @Option(

@@ -58,13 +58,13 @@ public final class HistoryConnection {
   @Option(
       names = "--timeout",
       paramLabel = "DURATION",
-      description = "Time limit for each request (default: 1m).")
+      description = "Time limit for each request to Prometheus (default: 1m).")
   private @Nullable String timeout;
 
   @Option(
       names = "--retries",
       paramLabel = "N",
-      description = "Retries of a failed request (default: " + DEFAULT_RETRIES + ").")
+      description = "Retries of a failed request to Prometheus (default: " + DEFAULT_RETRIES + ").")
   private int retries = DEFAULT_RETRIES;
 
   public boolean isGiven() {

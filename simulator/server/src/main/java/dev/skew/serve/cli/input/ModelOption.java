@@ -12,7 +12,9 @@ public final class ModelOption {
   @Option(
       names = "--model",
       paramLabel = "N",
-      description = "Simulation model version (default: the scenario's model key, or the latest).")
+      description =
+          "Version of the simulation model; an older one reproduces the runs of an older "
+              + "release (default: the scenario's model key, or the latest).")
   private @Nullable Model model;
 
   /** The selected model, or null if the scenario decides. */

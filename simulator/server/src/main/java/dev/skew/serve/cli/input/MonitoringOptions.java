@@ -57,7 +57,8 @@ public final class MonitoringOptions {
       paramLabel = "DURATION",
       converter = HistoryConverter.class,
       description =
-          "Healthy monitoring data before the run, such as 3d; at most 30d (default: the scenario's history key).")
+          "Give the run this much healthy metric history, for rules that look far back, such "
+              + "as 3d; at most 30d (default: the scenario's history key).")
   private @Nullable Duration history;
 
   /** Reads the value of {@code --history}. */

@@ -18,7 +18,9 @@ public final class ProfileOption {
       names = "--profile",
       paramLabel = "FILE",
       description =
-          "Monitoring profile file or built-in name, such as kube-prometheus: job names, target labels and scrape settings (default: the scenario's monitoring key).")
+          "Job names, target labels and scrape settings of the simulated Prometheus: a "
+              + "profile file or a built-in name, such as kube-prometheus (default: the scenario's "
+              + "monitoring key).")
   private @Nullable Path file;
 
   /** Read once, because the file may be a pipe. */

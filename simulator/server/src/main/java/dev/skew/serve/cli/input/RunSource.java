@@ -18,7 +18,10 @@ public sealed class RunSource permits RunSelection {
 
   @ArgGroup private Source source = new Source();
 
-  @Option(names = "--seed", paramLabel = "N", description = "Seed for --scenario (default: 1).")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Random seed of the simulated run (default: 1).")
   private @Nullable Long seed;
 
   @Mixin private ModelOption model = new ModelOption();
@@ -28,7 +31,7 @@ public sealed class RunSource permits RunSelection {
     @Option(
         names = "--recording",
         paramLabel = "FILE",
-        description = "Recording written by run --record.")
+        description = "Recording written by skew run --record.")
     private @Nullable Path recording;
 
     @Option(

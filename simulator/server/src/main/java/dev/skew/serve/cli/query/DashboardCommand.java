@@ -17,6 +17,8 @@ import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ConsoleInk;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RunSelection;
@@ -37,6 +39,14 @@ import picocli.CommandLine.Parameters;
       "Every value comes from a query over scraped metrics; --format json includes the queries."
           + " With --rules or --routing, the alerts and notifications are shown too."
     })
+@Example(
+    purpose = "Show the services during a retry storm",
+    line = "skew dashboard services --scenario retry-storm --at 100s")
+@OptionGroup(title = "Everyday options", names = "--scenario --recording --at --before --format")
+@OptionGroup(title = "Simulation", names = "--seed --model")
+@OptionGroup(
+    title = "Monitoring of the simulated system",
+    names = "--rules --routing --profile --history")
 public final class DashboardCommand extends CliCommand {
 
   private static final String ALL = "all";

@@ -7,6 +7,7 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.help.Example;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,9 @@ import picocli.CommandLine.Parameters;
           + " Native histograms and experimental functions are skipped and counted; annotations"
           + " (expect warn, expect info) are not compared."
     })
+@Example(
+    purpose = "Run a script in a checkout of Prometheus",
+    line = "skew promql-test promql/promqltest/testdata/literals.test")
 public final class PromqlTestCommand extends CliCommand {
 
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "Test scripts.")

@@ -20,6 +20,8 @@ import dev.skew.runs.input.RuleFiles;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.OpenMetricsFile;
@@ -55,6 +57,18 @@ import picocli.CommandLine.TypeConversionException;
           + " Times are RFC 3339 or Unix timestamps. JSON output has one line per expression, in"
           + " the format of the data field of the Prometheus HTTP API."
     })
+@Example(
+    purpose = "Count the targets that are up 30 seconds into a scenario",
+    line = "skew query 'sum by (job) (up)' --scenario shop --at 30s")
+@OptionGroup(
+    title = "Everyday options",
+    names = "--scenario --recording --openmetrics --at --format")
+@OptionGroup(title = "Evaluation", names = "--time --start --end --step --expressions --mode")
+@OptionGroup(title = "Simulation", names = "--seed --model")
+@OptionGroup(
+    title = "Monitoring of the simulated system",
+    names = "--rules --routing --profile --history")
+@OptionGroup(title = "On a Skew server", names = "--server --sandbox --token")
 public final class QueryCommand extends CliCommand {
 
   private static final long MAX_EVALUATIONS = 100_000;

@@ -12,6 +12,8 @@ import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.result.SqlJson;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.Export;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.RunSelection;
@@ -38,6 +40,14 @@ import picocli.CommandLine.Parameters;
           + " TABLES lists the tables, DESCRIBE lists a table's columns, and SHOW REPLICA STATUS"
           + " lists the replicas."
     })
+@Example(
+    purpose = "List the tables",
+    line = "skew sql 'SHOW TABLES' --scenario truth-crisis --at 20s")
+@OptionGroup(
+    title = "Everyday options",
+    names = "--scenario --recording --at --value --export --format")
+@OptionGroup(title = "Simulation", names = "--seed --model")
+@OptionGroup(title = "On a Skew server", names = "--server --sandbox --token")
 public final class SqlCommand extends CliCommand {
 
   private static final String STANDARD_INPUT = "-";

@@ -18,6 +18,8 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RecordingFile;
@@ -39,11 +41,22 @@ import picocli.CommandLine.Option;
 @Command(
     name = "fork",
     description = {
-      "Branch a run at a given time and compare the branch with the baseline.",
+      "Change a run from a given time on, and compare the result with the original.",
       "",
       "Verifies that both runs are identical up to the fork. Exits 0 if the branch "
           + "meets the scenario's expectations."
     })
+@Example(
+    purpose = "See what turning off retries would have changed",
+    line = "skew fork --scenario retry-storm --at 50s --with 'chaos service retries --count 0'")
+@OptionGroup(
+    title = "Everyday options",
+    names = "--scenario --recording --at --with --without --alerts --format")
+@OptionGroup(title = "Simulation", names = "--seed --model")
+@OptionGroup(
+    title = "Monitoring of the simulated system",
+    names = "--rules --routing --profile --history")
+@OptionGroup(title = "On a Skew server", names = "--server --sandbox --token")
 public final class ForkCommand extends CliCommand {
 
   @Mixin private RunSource source = new RunSource();

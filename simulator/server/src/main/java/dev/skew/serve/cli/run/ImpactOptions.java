@@ -29,7 +29,9 @@ final class ImpactOptions {
   @Option(
       names = "--severity",
       paramLabel = "SIZE",
-      description = "Share of its requests that failed, or their latency, such as 35%% or 2s.")
+      description =
+          "Share of the affected service's requests that failed, such as 35%%, or their "
+              + "latency, such as 2s.")
   private @Nullable String severity;
 
   @Option(
@@ -41,13 +43,15 @@ final class ImpactOptions {
   @Option(
       names = "--impact-end",
       paramLabel = "TIME",
-      description = "When it ended: a time, a row, or its length such as 25m.")
+      description = "When the impact ended: a time, a row, or a duration such as 25m.")
   private @Nullable String end;
 
   @Option(
       names = "--ended-by",
       paramLabel = "ACTION",
-      description = "What ended it: rollback, restart, scaling, failover, fix, provider or itself.")
+      description =
+          "What ended the incident: rollback, restart, scaling, failover, fix, provider or "
+              + "itself.")
   private @Nullable String ending;
 
   @Option(

@@ -32,6 +32,8 @@ import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
@@ -51,16 +53,50 @@ import picocli.CommandLine.Option;
 @Command(
     name = "import",
     description = {
-      "Import an incident, and draft a scenario from it or compare it with a run.",
+      "Replay a real incident from its postmortem, chat export or metrics.",
       "",
-      "Reads and merges postmortems, spreadsheets, JSONL and the exports of Slack, Grafana, "
-          + "PagerDuty and Prometheus (see docs/import.md). With --write, drafts a scenario from the "
-          + "timeline and any metrics. With "
-          + "--scenario or --recording, injects the timeline's faults and compares its "
-          + "metrics with the run. Otherwise, validates and prints the timeline.",
+      "Reads and merges postmortems, spreadsheets, JSONL and the exports of Slack, "
+          + "Grafana, PagerDuty and Prometheus, and prints their timeline. With --write, drafts"
+          + " a scenario from the timeline and any metrics. With --scenario or --recording, "
+          + "injects the timeline's faults into that run and compares it with the incident.",
       "",
-      "With --write or --scenario, it can also check your rules, test action items, and move the response."
+      "With --write or --scenario, it can also check your rules, test action items, and "
+          + "show what an earlier response would have changed. See docs/import.md."
     })
+@Example(
+    purpose = "See the timeline that Skew reads in a postmortem",
+    line = "skew import postmortem.md")
+@Example(
+    purpose = "Draft a scenario that replays the incident",
+    line = "skew import postmortem.md --write incident.yaml")
+@Example(
+    purpose = "Check whether your rules would have paged sooner",
+    line = "skew import postmortem.md --scenario incident.yaml --check-rules --rules rules.yml")
+@OptionGroup(
+    title = "Everyday options",
+    names = "--write --scenario --report --force --no-input --format")
+@OptionGroup(
+    title = "Facts of the incident",
+    names =
+        "--affected --cause --causes --impact-start --impact-end --severity --phases "
+            + "--status --ended-by")
+@OptionGroup(
+    title = "What would have helped",
+    names =
+        "--check-rules --first-page --suggest-items --what-helps --what-if --shift --move "
+            + "--save-check")
+@OptionGroup(title = "Reading the timeline", names = "--zone --date --incident")
+@OptionGroup(
+    title = "Metrics of the incident",
+    names = "--metrics --prometheus --from --to --match --fit-runs")
+@OptionGroup(title = "The drafted scenario", names = "--on --no-project --drill --command --sooner")
+@OptionGroup(title = "Simulation", names = "--recording --begins --seed --model")
+@OptionGroup(
+    title = "Monitoring of the simulated system",
+    names = "--rules --routing --profile --history")
+@OptionGroup(
+    title = "Connection to Prometheus",
+    names = "--bearer-token-file --user --password-file --header --ca-file --timeout --retries")
 public final class ImportCommand extends CliCommand {
 
   @Mixin private TimelineInput files = new TimelineInput();

@@ -38,7 +38,7 @@ final class MetricsOptions {
   @Option(
       names = "--prometheus",
       paramLabel = "URL",
-      description = "Read the metrics from this Prometheus-compatible server instead.")
+      description = "Read the metrics from this Prometheus-compatible server instead of a file.")
   private @Nullable String url;
 
   @Option(
@@ -58,14 +58,16 @@ final class MetricsOptions {
   @Option(
       names = "--match",
       paramLabel = "LABEL=REGEX",
-      description = "Ignore series that have this label with another value. Repeatable.")
+      description =
+          "Ignore series whose LABEL does not match, as in cluster=prod. Series without the "
+              + "label are kept. Repeatable.")
   private List<String> matches = new ArrayList<>();
 
   @Option(
       names = "--fit-runs",
       paramLabel = "N",
       description =
-          "Maximum number of simulations for fitting; 1 only compares (default: "
+          "Maximum number of simulations to fit the draft to the metrics; 1 only compares (default: "
               + Fitter.DEFAULT_RUNS
               + ").")
   private @Nullable Integer runs;

@@ -31,7 +31,9 @@ final class QuestionOptions {
 
   @Option(
       names = "--what-helps",
-      description = "Try the settings on the path of the cause, and rank those that help.")
+      description =
+          "Try changes to the settings that bear on the cause, and rank the changes that "
+              + "reduce the impact.")
   private boolean findsHelp;
 
   @Option(
@@ -75,7 +77,8 @@ final class QuestionOptions {
       names = "--report",
       paramLabel = "FILE",
       description =
-          "Chart the replay, and write it with the record and all results as an HTML page.")
+          "Write an HTML report with charts of the replay, the recorded incident and all "
+              + "results.")
   private @Nullable Path page;
 
   Questions questions() {

@@ -18,6 +18,8 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.TextResults;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RecordingFile;
@@ -35,12 +37,20 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description = {
-      "Replay a recording and verify that it reproduces the run.",
+      "Verify that a recording made by Skew reproduces its simulated run.",
       "",
-      "Compares the trace hash at every virtual second. A truncated recording is replayed up to"
-          + " its last intact checkpoint. Exits with 0 if all checkpoints match, and 1 if the"
-          + " replay diverges."
+      "To replay a real incident from its postmortem, use skew import.",
+      "",
+      "Repeats the run, and compares it with the recording's checkpoint for every virtual"
+          + " second. A truncated recording is replayed up to its last intact checkpoint. Exits"
+          + " with 0 if all checkpoints match, and 1 if the replay diverges."
     })
+@Example(purpose = "Record a run", line = "skew run partition-tolerance --record run.recording")
+@Example(purpose = "Verify the recording", line = "skew replay run.recording")
+@OptionGroup(title = "Everyday options", names = "--alerts --trace --format")
+@OptionGroup(
+    title = "Monitoring of the simulated system",
+    names = "--rules --routing --profile --history")
 public final class ReplayCommand extends CliCommand {
 
   @Parameters(

@@ -29,6 +29,8 @@ import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.TextResults;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.AlertAndExportOptions;
 import dev.skew.serve.cli.input.FaultOption;
 import dev.skew.serve.cli.input.ModelOption;
@@ -53,7 +55,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "run",
     description = {
-      "Run a scenario and check its expectations.",
+      "Simulate a scenario and check its expectations.",
       "",
       "The same scenario and seed produce the same history and trace hash on every machine. A"
           + " terminal shows a one-screen summary; --verbose gives the full report, and so does"
@@ -61,6 +63,18 @@ import picocli.CommandLine.Parameters;
           + " A sweep (--seeds) reports runs in seed order and prints the command that reproduces"
           + " the first failure."
     })
+@Example(purpose = "Run a built-in scenario", line = "skew run partition-tolerance")
+@Example(
+    purpose = "See which alerts fire, and write a report with charts",
+    line = "skew run stuck-rollout --alerts --report report.html")
+@OptionGroup(
+    title = "Everyday options",
+    names = "--alerts --report --seed --until --verbose --format")
+@OptionGroup(title = "Simulation", names = "--seeds --jobs --fault --model")
+@OptionGroup(
+    title = "Monitoring of the simulated system",
+    names = "--rules --routing --profile --history --ignore-alert")
+@OptionGroup(title = "Files to write", names = "--record --export --trace")
 public final class RunCommand extends CliCommand {
 
   @Parameters(
@@ -77,7 +91,7 @@ public final class RunCommand extends CliCommand {
   @Option(
       names = "--jobs",
       paramLabel = "J",
-      description = "Parallel runs in a sweep (default: number of CPUs).")
+      description = "Parallel runs with --seeds (default: number of CPUs).")
   private @Nullable Integer jobs;
 
   @Option(
@@ -134,7 +148,7 @@ public final class RunCommand extends CliCommand {
         names = "--seed",
         paramLabel = "N",
         defaultValue = "1",
-        description = "Seed of a single run (default: ${DEFAULT-VALUE}).")
+        description = "Random seed; the same seed gives the same run (default: ${DEFAULT-VALUE}).")
     private long single = 1;
 
     @Option(names = "--seeds", paramLabel = "A..B", description = "Run every seed from A to B.")

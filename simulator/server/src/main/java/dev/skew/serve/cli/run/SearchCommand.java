@@ -16,6 +16,8 @@ import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.AlertAndExportOptions;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
@@ -37,12 +39,23 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "search",
     description = {
-      "Find minimal fault schedules that violate a property.",
+      "Try random faults to find outages that page nobody, or broken guarantees.",
       "",
       "Injects different faults in each run, and shrinks each violation to a "
           + "scenario and seed that reproduce it. With --rules, looks for alerting blind "
           + "spots: SLO violations that last longer than --grace without a page."
     })
+@Example(
+    purpose = "Find outages that your rules miss",
+    line = "skew search --rules rules.yml --runs 100")
+@Example(
+    purpose = "Find faults that break an invariant",
+    line = "skew search careless-failover --promise invariant --runs 200")
+@OptionGroup(title = "Everyday options", names = "--promise --runs --grace --out --format")
+@OptionGroup(
+    title = "Monitoring of the simulated system",
+    names = "--rules --routing --profile --history")
+@OptionGroup(title = "Simulation", names = "--seed --jobs --model")
 public final class SearchCommand extends CliCommand {
 
   @Parameters(

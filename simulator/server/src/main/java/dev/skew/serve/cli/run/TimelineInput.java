@@ -12,6 +12,7 @@ import dev.skew.rehearse.incident.metrics.MetricsException;
 import dev.skew.rehearse.incident.sheet.MetricsSheet;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.hint.FileRecognizer;
 import dev.skew.serve.cli.input.TimelineFiles;
 import dev.skew.serve.cli.input.ZoneConverter;
 import java.io.IOException;
@@ -41,7 +42,9 @@ final class TimelineInput {
   @Parameters(
       paramLabel = "FILE",
       arity = "0..*",
-      description = "Timeline files, directories of them, or a built-in name.")
+      description =
+          "Postmortems, exports or other timeline files, directories of them, or a built-in "
+              + "name such as github-2018.")
   private List<Path> arguments = new ArrayList<>();
 
   @Option(
@@ -138,6 +141,7 @@ final class TimelineInput {
     if (isEmpty()) {
       return List.of(IncidentContent.withoutTimeline("incident"));
     }
+    rejectScenarios();
     List<TimelineFile> files = TimelineFiles.read(arguments, incident);
     TimelineReader.Result found =
         TimelineReader.read(
@@ -157,6 +161,15 @@ final class TimelineInput {
               .formatted(name(), all.size(), String.join(", ", names)));
     }
     return all.get(0);
+  }
+
+  /** The times in a scenario and its comments would be read as rows. */
+  private void rejectScenarios() {
+    for (Path file : arguments) {
+      if (FileRecognizer.isValidScenario(file)) {
+        throw new BadInputException(file + ": not a postmortem or an incident timeline");
+      }
+    }
   }
 
   private List<Timeline> selected(List<Timeline> all) {

@@ -22,6 +22,8 @@ import dev.skew.runs.input.FileKind;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.AdoptOption;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
@@ -56,6 +58,15 @@ import picocli.CommandLine.Parameters;
       "Only course drills are run: each cause must page, last without a response, and earn its"
           + " reference responder gold, or the exit code is 1. See docs/courses.md."
     })
+@Example(purpose = "Check rules and their routing", line = "skew check rules.yml alertmanager.yml")
+@Example(
+    purpose = "Check the project that skew init wrote to the working directory",
+    line = "skew check")
+@OptionGroup(title = "Everyday options", names = "--verbose --format")
+@OptionGroup(
+    title = "Alert rules",
+    names = "--rules --routing --system --profile --scrape --no-adopt")
+@OptionGroup(title = "Scenarios and drills", names = "--no-play --model")
 public final class CheckCommand extends CliCommand {
 
   private static final Set<String> KINDS = Set.of("rules", "scenario");

@@ -21,9 +21,10 @@ final class CheckedSystem {
       names = "--system",
       paramLabel = "FILE",
       description =
-          "Scenario file or built-in name that describes your system. An alert that cannot fire"
-              + " because it selects a name that the system lacks is a finding (default: the only"
-              + " scenario among the files, for which it is a note).")
+          "Your system, as a scenario file or built-in name. An alert that cannot fire "
+              + "because it selects a name that the system lacks then fails the check. Without this"
+              + " option, a single scenario among the files is used, and such an alert only gets a "
+              + "note.")
   private @Nullable Path file;
 
   /** Read once, because the file may be a pipe. */

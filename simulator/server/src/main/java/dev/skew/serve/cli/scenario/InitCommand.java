@@ -9,6 +9,8 @@ import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.setup.DraftJob;
 import dev.skew.setup.DraftReport;
 import dev.skew.setup.project.ExampleProject;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "init",
     description = {
-      "Create a starter project, or a scenario of your own system.",
+      "Draft a simulation of your system from its files, or create a starter project.",
       "",
       "Writes scenario.yaml, rules.yml and .github/workflows/skew.yml. With --from, drafts"
           + " scenario.yaml and profile.yml from your files, runs the draft briefly, and lists"
@@ -35,6 +37,15 @@ import picocli.CommandLine.Parameters;
       "",
       "In that directory, check, tune, run, train, import and serve find these files."
     })
+@Example(
+    purpose = "Draft your system from the repository in the working directory",
+    line = "skew init --from .")
+@Example(purpose = "Create a starter project in a new directory", line = "skew init starter")
+@OptionGroup(title = "Everyday options", names = "--from --set --env --match --format")
+@OptionGroup(title = "Helm charts and kustomizations", names = "--render --values --namespace")
+@OptionGroup(
+    title = "Connection to Prometheus",
+    names = "--bearer-token-file --user --password-file --header --ca-file --timeout --retries")
 public final class InitCommand extends CliCommand {
 
   @Parameters(

@@ -34,7 +34,9 @@ final class InitInputs {
   @Option(
       names = "--match",
       paramLabel = "LABEL=REGEX",
-      description = "Ignore series that have this label with another value. Repeatable.")
+      description =
+          "Ignore series whose LABEL does not match, as in cluster=prod. Series without the "
+              + "label are kept. Repeatable.")
   private List<String> matches = new ArrayList<>();
 
   @Option(
@@ -53,13 +55,13 @@ final class InitInputs {
   @Option(
       names = "--values",
       paramLabel = "FILE",
-      description = "Further values for the charts. Repeatable.")
+      description = "Additional Helm values file. Repeatable.")
   private List<Path> values = new ArrayList<>();
 
   @Option(
       names = "--namespace",
       paramLabel = "NAME",
-      description = "The namespace of the charts (default: the name of the first).")
+      description = "Namespace of the charts (default: the name of the first chart).")
   private String namespace = "";
 
   @Mixin private HistoryConnection connection = new HistoryConnection();

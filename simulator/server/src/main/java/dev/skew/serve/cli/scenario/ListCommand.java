@@ -11,6 +11,7 @@ import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.help.Example;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,6 +35,8 @@ import picocli.CommandLine.Parameters;
       "Commands accept these names in place of a file. The part after the last slash is enough if"
           + " it is unique. A file in the working directory takes precedence."
     })
+@Example(purpose = "List scenarios, drills and rules", line = "skew list")
+@Example(purpose = "List the built-in incidents", line = "skew list incidents")
 public final class ListCommand extends CliCommand {
   private static final String DRILLS = "drills";
   private static final String INCIDENTS = "incidents";

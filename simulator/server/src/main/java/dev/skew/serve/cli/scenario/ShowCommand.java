@@ -6,6 +6,7 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.BuiltIns;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.help.Example;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,8 +24,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Print a built-in scenario, rule file or other file.",
       "",
-      "Redirect the output to get a copy to edit: skew show truth-crisis > crisis.yaml"
+      "The file goes to standard output. skew list shows the names."
     })
+@Example(purpose = "Copy a scenario to edit it", line = "skew show shop > shop.yaml")
 public final class ShowCommand extends CliCommand {
 
   @Parameters(paramLabel = "NAME", description = "A name from skew list.")

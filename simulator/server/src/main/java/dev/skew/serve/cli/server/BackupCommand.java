@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigException;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.journal.JournalBackup;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalSettings;
@@ -16,10 +17,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Back up a server's file journal.",
+      "Back up a server's stored data (its journal) to a file.",
       "",
       "The server can keep running. For PostgreSQL, use pg_dump; see docs/hosting.md."
     })
+@Example(purpose = "Back up ./skew-data", line = "skew backup skew-backup.db")
 public final class BackupCommand extends CliCommand {
 
   @Parameters(paramLabel = "FILE", description = "File to create.")

@@ -3,6 +3,7 @@ package dev.skew.serve.cli.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.help.Example;
 import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,13 @@ import picocli.CommandLine.Parameters;
     description = {
       "Inject or clear a fault in a sandbox on a server.",
       "",
-      "The syntax is the same as in a scenario's timeline, for example: skew chaos network"
-          + " partition --nodes 40%%. See docs/faults.md for all faults."
+      "A sandbox is a simulation that runs on a server (skew serve). The syntax is the "
+          + "same as in a scenario's timeline. See docs/faults.md."
     })
+@Example(
+    purpose = "Cut off 40% of the nodes in the server's only sandbox",
+    line = "skew chaos network partition --nodes 40%")
+@Example(purpose = "End the partition", line = "skew chaos network heal")
 public final class ChaosCommand extends CliCommand {
 
   @Mixin private RemoteOptions remote = new RemoteOptions();

@@ -17,7 +17,9 @@ final class ConfigOptions {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description = "Directory for the journal (default: SKEW_DATA, or ./skew-data).")
+      description =
+          "Directory for the server's stored data, the journal (default: SKEW_DATA, or "
+              + "./skew-data).")
   private @Nullable Path data;
 
   @Option(

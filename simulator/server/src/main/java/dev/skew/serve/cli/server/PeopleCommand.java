@@ -5,6 +5,7 @@ import dev.skew.kernel.text.JsonText;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.people.People;
 import java.net.URI;
 import java.util.List;
@@ -23,6 +24,8 @@ import picocli.CommandLine.Parameters;
       "",
       "A new token is printed once, on standard output. See docs/people.md."
     })
+@Example(purpose = "Add a trainee", line = "skew people set ann@example.org trainee")
+@Example(purpose = "Create a token for her", line = "skew people token ann@example.org")
 public final class PeopleCommand extends CliCommand {
 
   private static final List<String> FORMS =

@@ -27,7 +27,9 @@ public final class RemoteOptions {
   @Option(
       names = "--sandbox",
       paramLabel = "ID",
-      description = "Sandbox ID (default: SKEW_SANDBOX, or the server's only sandbox).")
+      description =
+          "ID of the sandbox, a simulation on the server (default: SKEW_SANDBOX, or the "
+              + "server's only sandbox).")
   private @Nullable String sandbox;
 
   @Option(

@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigException;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.journal.JournalBackup;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalSettings;
@@ -16,10 +17,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Restore a server's file journal from a backup.",
+      "Restore a server's stored data (its journal) from a backup.",
       "",
       "Stop the server first, and run this as its user. The previous journal is moved aside."
     })
+@Example(purpose = "Restore ./skew-data", line = "skew restore skew-backup.db")
 public final class RestoreCommand extends CliCommand {
 
   @Parameters(paramLabel = "FILE", description = "File that skew backup wrote.")

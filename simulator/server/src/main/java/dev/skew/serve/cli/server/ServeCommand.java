@@ -7,6 +7,8 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.http.Server;
@@ -35,6 +37,10 @@ import picocli.CommandLine.Option;
           + " SKEW_PORT; the first one wins. The manual is served at /manual/, and the API"
           + " reference at /docs."
     })
+@Example(purpose = "Serve on http://127.0.0.1:8321", line = "skew serve")
+@OptionGroup(title = "Everyday options", names = "--port --data --config")
+@OptionGroup(title = "Your own content", names = "--course --scenarios --runbooks --no-project")
+@OptionGroup(title = "Hosting for a team", names = "--host --token --external-url --cluster")
 public final class ServeCommand extends CliCommand {
 
   @Option(

@@ -1,0 +1,26 @@
+package dev.skew.serve.cli.help;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Repeatable;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** Options that a command's help lists together. It has no effect on parsing. */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+@Repeatable(OptionGroup.All.class)
+public @interface OptionGroup {
+
+  String title();
+
+  /** One name of each option, separated by spaces, the most used first. */
+  String names();
+
+  /** Holds the repeated annotations. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @Target(ElementType.TYPE)
+  @interface All {
+    OptionGroup[] value();
+  }
+}
