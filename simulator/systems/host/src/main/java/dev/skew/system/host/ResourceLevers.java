@@ -22,40 +22,10 @@ record ResourceLevers(FaultHit hit, HostSettings hosts) {
     Fault fault = hit.fault();
     Lever stop = Lever.ofVerbs(HostAction.Stop.class, HostAction.Restart.class);
     if (fault instanceof HostFault.LogGrowth || fault instanceof HostFault.InodeLeak) {
-      return List.of(
-          resource(
-              "disk",
-              HostSpec::diskBytes,
-              host -> Quantities.size(2 * host.diskBytes()),
-              "Doubles the disk.",
-              "More storage. " + ONLY_DELAYS),
-          resource(
-                  "dataDisk",
-                  HostSpec::dataDiskBytes,
-                  host -> Quantities.size(host.diskBytes()),
-                  "Keeps the server's data on a filesystem of its own.",
-                  "One more volume for each machine.")
-              .offeredIf(machines().allMatch(host -> host.dataDiskBytes() == 0)),
-          Lever.ofVerbs(
-              HostAction.FreeDisk.class, HostAction.Truncate.class, HostAction.Remove.class),
-          stop);
+      return disks(stop);
     }
     if (fault instanceof HostFault.MemoryLeak) {
-      return List.of(
-          resource(
-              "memory",
-              HostSpec::memoryBytes,
-              host -> Quantities.size(2 * host.memoryBytes()),
-              "Doubles the memory.",
-              "Larger machines. " + ONLY_DELAYS),
-          resource(
-                  "restart",
-                  HostSpec::restart,
-                  host -> "{onFailure: true, delay: 1s, maxDelay: 5s}",
-                  "Restarts a killed server within seconds.",
-                  "A server that keeps failing restarts in a tight loop.")
-              .offeredIf(machines().anyMatch(ResourceLevers::restartsSlowly)),
-          stop);
+      return memory(stop);
     }
     if (fault instanceof HostFault.CpuHog) {
       return List.of(
@@ -80,6 +50,44 @@ record ResourceLevers(FaultHit hit, HostSettings hosts) {
           limit("maxConnections", HostSpec::maxConnections, "tracked connections"), stop);
     }
     return fault instanceof HostFault ? List.of(stop) : List.of();
+  }
+
+  private List<Lever> disks(Lever stop) {
+    return List.of(
+        resource(
+            "disk",
+            HostSpec::diskBytes,
+            host -> Quantities.size(2 * host.diskBytes()),
+            "Doubles the disk.",
+            "More storage. " + ONLY_DELAYS),
+        resource(
+                "dataDisk",
+                HostSpec::dataDiskBytes,
+                host -> Quantities.size(host.diskBytes()),
+                "Keeps the server's data on a filesystem of its own.",
+                "One more volume for each machine.")
+            .offeredIf(machines().allMatch(host -> host.dataDiskBytes() == 0)),
+        Lever.ofVerbs(
+            HostAction.FreeDisk.class, HostAction.Truncate.class, HostAction.Remove.class),
+        stop);
+  }
+
+  private List<Lever> memory(Lever stop) {
+    return List.of(
+        resource(
+            "memory",
+            HostSpec::memoryBytes,
+            host -> Quantities.size(2 * host.memoryBytes()),
+            "Doubles the memory.",
+            "Larger machines. " + ONLY_DELAYS),
+        resource(
+                "restart",
+                HostSpec::restart,
+                host -> "{onFailure: true, delay: 1s, maxDelay: 5s}",
+                "Restarts a killed server within seconds.",
+                "A server that keeps failing restarts in a tight loop.")
+            .offeredIf(machines().anyMatch(ResourceLevers::restartsSlowly)),
+        stop);
   }
 
   private Lever limit(String name, ToIntFunction<HostSpec> value, String subject) {

@@ -2,8 +2,13 @@ package dev.skew.system.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.lever.Levers;
 import dev.skew.rehearse.lever.TestLevers;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.TestScenarios;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PostgresLeversTest {
   private static final String SYSTEM =
@@ -48,6 +53,16 @@ class PostgresLeversTest {
                     "chaos node crash --nodes postgres-0")
                 .keys())
         .containsExactly("postgres.patroni.enabled");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"checksOwner: false, 1", "checksOwner: true, 0", "enabled: false, 0"})
+  void lostWritesHaveACaveatOnlyIfAFormerLeaderCanTakeTheKeyBack(String setting, int caveats) {
+    Scenario scenario =
+        TestScenarios.read(
+            SYSTEM + "name: a\nduration: 1m\npostgres: {patroni: {" + setting + "}}");
+
+    assertThat(Levers.caveatsOnLostWrites(scenario)).hasSize(caveats);
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.SystemSchema;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.StorePort;
 import dev.skew.rehearse.simulation.StorePorts;
 import dev.skew.world.application.Pool;
@@ -60,7 +61,11 @@ final class StoreQueries {
   }
 
   private static boolean keepsSiblings(Scenario scenario) {
-    return !scenario.topology().withRole("store").isEmpty()
+    boolean hasKeyspaces =
+        WorkloadTarget.all().stream()
+            .filter(each -> each.has(WorkloadTarget.Feature.KEYSPACES))
+            .anyMatch(each -> !scenario.topology().withRole(each.role()).isEmpty());
+    return hasKeyspaces
         && scenario.machinery().store().keyspaces().stream()
             .anyMatch(each -> each.versioning() == StoreSettings.Versioning.VECTOR_CLOCK);
   }
