@@ -16,6 +16,7 @@ import dev.skew.alerts.threshold.SearchPolicy;
 import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.alerts.trial.RunCache;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.WrappedText;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.Model;
@@ -216,20 +217,24 @@ final class TuneCase {
     return print(TuneFormat.TEXT);
   }
 
-  Printed print(TuneFormat format) throws IOException {
+  TuneReport report() throws IOException {
     Workers workers =
         new Workers(task -> new Thread(task).start(), Runtime.getRuntime().availableProcessors());
-    TuneReport report =
-        job().run(new TestCaller().context(workers), RunCache.NONE, TuneListener.NONE);
+    return job().run(new TestCaller().context(workers), RunCache.NONE, TuneListener.NONE);
+  }
+
+  Printed print(TuneFormat format) throws IOException {
+    TuneReport report = report();
     TuneSections content = new TuneSections(report, isDetailed, false);
-    return new Printed(
-        Printer.plainText(printer -> format.write(report, content, printer)), report.isMet());
+    String text = Printer.plainText(printer -> format.write(report, content, printer));
+    return new Printed(format == TuneFormat.TEXT ? WrappedText.joined(text) : text, report.isMet());
   }
 
   /** The plan as text, without running it. */
   String plan() throws IOException {
     TuningPlan plan = job().plan().orElseThrow();
-    return Printer.plainText(printer -> new TuneText(printer).write(TuneSections.plan(plan)));
+    return WrappedText.joined(
+        Printer.plainText(printer -> new TuneText(printer).write(TuneSections.plan(plan))));
   }
 
   private TuneTarget target() {

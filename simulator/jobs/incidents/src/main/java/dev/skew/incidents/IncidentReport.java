@@ -6,6 +6,7 @@ import dev.skew.incidents.document.IncidentDocument;
 import dev.skew.incidents.report.AnswersText;
 import dev.skew.incidents.report.ComparisonReport;
 import dev.skew.incidents.report.DraftReport;
+import dev.skew.incidents.report.IncidentOpening;
 import dev.skew.incidents.report.TextOutput;
 import dev.skew.incidents.report.TimelineText;
 import dev.skew.kernel.Checks;
@@ -63,6 +64,8 @@ public record IncidentReport(
 
   /** Takes the file to which the draft was written. Without one, only its metrics are described. */
   public void writeText(TextOutput out, Optional<Path> draftFile) {
+    opening(draftFile).writeTo(out);
+    out.println("");
     draft.ifPresent(each -> each.writeText(out, draftFile));
     comparison.ifPresent(each -> each.writeText(out));
     if (analyzed.isPresent()) {
@@ -74,6 +77,21 @@ public record IncidentReport(
       text.write(answers);
     }
     comparison.ifPresent(each -> each.writeFooter(out));
+  }
+
+  private IncidentOpening opening(Optional<Path> draftFile) {
+    IncidentOpening opening = new IncidentOpening();
+    draft.ifPresent(each -> draftFile.ifPresent(file -> opening.draft(file, each)));
+    if (comparison.isPresent()) {
+      comparison.get().check().ifPresentOrElse(opening::check, opening::unchecked);
+    } else {
+      answers.check().map(Check::comparison).ifPresent(opening::check);
+    }
+    draft.ifPresent(each -> opening.metrics(each, draftFile.isPresent()));
+    if (analyzed.isPresent() || comparison.isPresent()) {
+      opening.answers(answers);
+    }
+    return opening;
   }
 
   /** Requires a {@link #document}. */

@@ -9,6 +9,7 @@ import dev.skew.incidents.read.TimelineFile;
 import dev.skew.incidents.read.TimelineReader;
 import dev.skew.incidents.source.IncidentContent;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.WrappedText;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
@@ -87,6 +88,6 @@ public final class TestIncidents {
   public static String text(IncidentReport report) {
     List<String> lines = new ArrayList<>();
     report.writeText(lines::add, Optional.empty());
-    return String.join("\n", lines);
+    return WrappedText.joined(String.join("\n", lines));
   }
 }

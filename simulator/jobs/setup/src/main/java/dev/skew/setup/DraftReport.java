@@ -1,8 +1,12 @@
 package dev.skew.setup;
 
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.kernel.text.LineWrap;
+import dev.skew.kernel.text.Opening;
+import dev.skew.kernel.text.Paint;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.setup.draft.Corrections;
@@ -67,7 +71,28 @@ public record DraftReport(
         .put("evidence", edge.evidence());
   }
 
-  /** The report as text. The lines quote the inputs, so they can contain control characters. */
+  /** Whether the draft works, and what to confirm. The caller adds the commands to run next. */
+  public Opening opening() {
+    Opening opening = new Opening();
+    opening.result(Paint.STRONG, conclusion());
+    opening.result(
+        "The end of " + Starter.SCENARIO_FILE + " lists all that it assumes and leaves out.");
+    if (!notes.findings().isEmpty()) {
+      opening.fix("Read %s below.".formatted(Sentences.count(notes.findings().size(), "finding")));
+    }
+    int questions = Math.min(MAX_QUESTIONS_IN_TEXT, notes.questions().size());
+    if (questions > 0) {
+      opening.fix(
+          "Confirm or correct %s below, on which the results depend."
+              .formatted(Sentences.count(questions, "assumption")));
+    }
+    return opening;
+  }
+
+  /**
+   * The details that follow the opening. The lines quote the inputs, so they can contain control
+   * characters.
+   */
   public List<String> lines() {
     List<String> lines = new ArrayList<>(List.of("read " + read));
     lines.addAll(changes.lines());
@@ -76,10 +101,12 @@ public record DraftReport(
         lines,
         hasOptional ? "Calls (? marks those that requests can do without)" : "Calls",
         draft.graph().lines());
-    addSection(lines, "Findings", notes.findings());
+    addSection(
+        lines,
+        "Findings",
+        notes.findings().stream().flatMap(each -> wrapped(each, 2).stream()).toList());
     addSection(lines, "Confirm these, or repeat the command with the correction", questionLines());
-    lines.add("");
-    lines.add(conclusion());
+
     return lines;
   }
 
@@ -95,20 +122,26 @@ public record DraftReport(
     List<Notes.Question> questions = notes.questions();
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < Math.min(MAX_QUESTIONS_IN_TEXT, questions.size()); i++) {
-      lines.add("%d. %s".formatted(i + 1, questions.get(i).text()));
+      lines.addAll(wrapped("%d. %s".formatted(i + 1, questions.get(i).text()), 5));
       lines.add("   " + questions.get(i).remedy());
     }
     return lines;
   }
 
+  /** Leaves room for the indentation of a section. */
+  private static List<String> wrapped(String text, int indent) {
+    return LineWrap.lines(text, LineWrap.COLUMNS - 2, indent);
+  }
+
   private String conclusion() {
-    String pointer =
-        "The end of " + Starter.SCENARIO_FILE + " lists all that it assumes and leaves out.";
-    if (!wasRun() || !draft.isHealthy()) {
-      return pointer;
+    if (!wasRun()) {
+      return "The draft is a built-in system, and was not run.";
     }
     String subject = changes.merges().isEmpty() ? "The draft" : "The draft, without your edits,";
-    return subject + " is healthy until its fault. " + pointer;
+    return subject
+        + (draft.isHealthy()
+            ? " is healthy until its fault."
+            : " is not healthy, even before its fault.");
   }
 
   /** A draft from rules alone is a built-in system, which has no graph and is not run. */

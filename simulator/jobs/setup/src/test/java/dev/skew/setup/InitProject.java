@@ -9,6 +9,7 @@ import dev.skew.alerts.history.PrometheusClient;
 import dev.skew.alerts.history.RemoteEndpoint;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.WrappedText;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -89,7 +90,11 @@ public record InitProject(Path directory, List<String> corrections, List<LabelMa
   }
 
   static String text(DraftReport report) {
-    return String.join("\n", report.lines()) + "\n";
+    return WrappedText.joined(
+        String.join("\n", report.opening().lines())
+            + "\n\n"
+            + String.join("\n", report.lines())
+            + "\n");
   }
 
   /** The report of a healthy draft, followed by the notes in its scenario, each on one line. */

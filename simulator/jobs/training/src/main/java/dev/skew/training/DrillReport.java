@@ -92,10 +92,10 @@ public final class DrillReport {
   public List<String> lines(DrillText.MedalStyle style) {
     List<String> lines = new ArrayList<>();
     DrillText text = new DrillText(lines::add, style);
-    text.scorecard(score);
+    text.write(score);
     text.failures(played);
     text.debrief(explanation(), played.path(), referencePath());
-    text.overallMedal(score);
+    lines.add("");
     Report run = played.report();
     lines.add(run.scenario() + ", seed " + run.seed() + ", trace hash " + run.traceHash());
     return lines;

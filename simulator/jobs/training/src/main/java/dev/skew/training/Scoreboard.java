@@ -4,15 +4,19 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.LineWrap;
+import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.shell.Columns;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,7 +59,7 @@ public record Scoreboard(String responder, int total, List<Play> plays) {
     return (double) count(Play.Result.GOLD) / total;
   }
 
-  /** One row per play, each followed by its reasons, and the totals. */
+  /** The totals and what to do, and then one row per play with its reasons. */
   public List<String> lines() {
     if (total == 0) {
       return List.of(responder + ": no plays");
@@ -68,14 +72,44 @@ public record Scoreboard(String responder, int total, List<Play> plays) {
       rows.add(List.of(drill, Objects.toString(each.seed(), "-"), cause, each.result().label()));
     }
     Iterator<String> aligned = Columns.align(rows, 2, false).lines().iterator();
-    List<String> lines = new ArrayList<>(List.of(aligned.next()));
+    List<String> lines = new ArrayList<>(opening().lines());
+    lines.addAll(List.of("", aligned.next()));
     for (Play each : plays) {
       lines.add(aligned.next());
-      each.reasons().forEach(reason -> lines.add("    " + reason));
+      each.reasons().forEach(reason -> lines.addAll(LineWrap.lines("    " + reason)));
     }
-    lines.add("");
-    lines.add(totals());
     return lines;
+  }
+
+  private Opening opening() {
+    Opening opening = new Opening();
+    opening.result(totals());
+    plays.stream()
+        .sorted(Comparator.comparing(Play::result).reversed())
+        .flatMap(each -> action(each).stream())
+        .forEach(opening::fix);
+    if (total > plays.size()) {
+      opening.step("Start the remaining " + Sentences.count(total - plays.size(), "play") + ".");
+    }
+    if (!opening.hasActions()) {
+      opening.step("Nothing to fix in the responder: every play earned gold.");
+    }
+    return opening;
+  }
+
+  private static Optional<String> action(Play play) {
+    String name = play.drill() + (play.seed() == null ? "" : ", seed " + play.seed());
+    return switch (play.result()) {
+      case GOLD -> Optional.empty();
+      case SILVER, BRONZE, FAIL ->
+          Optional.of(
+              "Improve the response to %s (%s); the reasons are below."
+                  .formatted(name, play.result().label()));
+      case NO_PAGE ->
+          Optional.of("Make an alert page in " + name + ", so that the responder starts.");
+      case ABANDONED -> Optional.of("Find out why the agent did not finish " + name + ".");
+      case CRASHED -> Optional.of("Report the failure of the simulation in " + name + ".");
+    };
   }
 
   private String totals() {

@@ -3,6 +3,7 @@ package dev.skew.training;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.skew.kernel.text.WrappedText;
 import dev.skew.runs.parallel.Workers;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
@@ -42,10 +43,11 @@ class ScoreJobTest {
 
     Scoreboard board = new Scoreboard("x", 4, List.of(gold, crashed, Play.noPage(assignment)));
 
-    assertThat(board.lines())
+    assertThat(WrappedText.joined(String.join("\n", board.lines())).lines())
         .contains("    internal error: java.lang.IllegalStateException: broken")
-        .endsWith(
-            "x: gold in 25.0% of 4 plays (1 gold, 0 silver, 0 bronze, 0 fail, 1 no-page, 1 crashed, 1 not-started)");
+        .startsWith(
+            "x: gold in 25.0% of 4 plays (1 gold, 0 silver, 0 bronze, 0 fail, 1 no-page, 1 crashed, 1 not-started)",
+            "", "What to do", "  - Report the failure of the simulation in orders-fail, seed 1.");
     assertThat(board.passes()).isFalse();
   }
 

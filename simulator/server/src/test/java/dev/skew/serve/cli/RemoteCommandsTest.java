@@ -117,7 +117,9 @@ class RemoteCommandsTest {
     assertThat(runSuggested(printed, "skew drill --claim", "ghosts").err()).contains("ghosts");
     assertThat(runSuggested(printed, "skew chaos", "").exitCode()).isEqualTo(ExitCode.MET);
     Answer score = runSuggested(printed, "skew drill --server", "");
-    assertThat(score.out()).contains("chaos node pause --nodes 1", "detection").endsWith("fail\n");
+    assertThat(score.out())
+        .contains("chaos node pause --nodes 1", "detection")
+        .containsSubsequence("Result: fail\n", "What to do", "Improve the grade for detection");
     assertThat(score.exitCode()).isEqualTo(ExitCode.FAILED);
   }
 

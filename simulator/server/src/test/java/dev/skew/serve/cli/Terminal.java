@@ -1,5 +1,6 @@
 package dev.skew.serve.cli;
 
+import dev.skew.kernel.text.WrappedText;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.cli.console.Console;
@@ -121,6 +122,11 @@ public final class Terminal {
 
   /** The exit code and output of a command line. */
   public record Answer(int exitCode, String out, String err) {
+
+    /** With each wrapped sentence of a report on one line. */
+    public Answer unwrapped() {
+      return new Answer(exitCode, WrappedText.joined(out), err);
+    }
 
     public boolean showsAStackTrace() {
       return STACK_FRAME.matcher(out + err).find();

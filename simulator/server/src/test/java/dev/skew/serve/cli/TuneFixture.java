@@ -27,7 +27,8 @@ public final class TuneFixture extends CaseFiles {
     for (String word : line.split(" ", -1)) {
       words.add(word.matches(".*(\\.ya?ml|/)") ? file(word).toString() : word);
     }
-    return terminal.type(words.toArray(String[]::new));
+    Answer answer = terminal.type(words.toArray(String[]::new));
+    return words.get(0).equals("tune") ? answer.unwrapped() : answer;
   }
 
   public JsonNode json(String line) throws IOException {

@@ -143,6 +143,19 @@ public final class CheckedRules {
     return findings;
   }
 
+  /** The number of alerts that cannot be exercised, and of skipped rules. */
+  public long untestable() {
+    return alerts.size() - testable + all.skipped().size();
+  }
+
+  /** The alerts that would not be delivered at any time in the next year. */
+  public List<String> undelivered(Routing routing, long nowMillis) {
+    return alerts.stream()
+        .filter(each -> deliveryCheck(routing, each).whyNeverDelivered(each, nowMillis).isPresent())
+        .map(CheckedRules::title)
+        .toList();
+  }
+
   /** Prints the coverage of each alert and the proposed profile. */
   public void printCoverage(PrintStream out, boolean verbose) {
     if (alerts.isEmpty()) {

@@ -82,9 +82,7 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
     if (!map.isPartial() && gaps.stream().anyMatch(MapSections::lacksRemedy)) {
       section.addParagraph(NO_CATCHER);
     }
-    if (!gaps.isEmpty()) {
-      report.commands().ifPresent(commands -> addCommands(section, gaps, commands));
-    }
+
     return section;
   }
 
@@ -148,15 +146,6 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
           "Repeat the command with your answers. In a project, skew init --set writes them into the scenario.");
     }
     return section;
-  }
-
-  /** Shows how to watch the worst gap, and how to practice the worst one that has a drill. */
-  private static void addCommands(TuneSection section, List<Failure> gaps, MapCommands commands) {
-    section.addParagraph("Watch one: " + commands.watch(gaps.get(0).name()));
-    gaps.stream()
-        .flatMap(gap -> commands.drill(gap).stream())
-        .findFirst()
-        .ifPresent(command -> section.addParagraph("Drill one: " + command));
   }
 
   /** Prints the rules that would catch some failures, except those that an earlier table has. */

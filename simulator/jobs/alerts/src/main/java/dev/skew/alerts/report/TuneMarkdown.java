@@ -1,5 +1,7 @@
 package dev.skew.alerts.report;
 
+import dev.skew.kernel.text.Opening;
+import dev.skew.runs.page.MarkdownText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,11 +35,22 @@ final class TuneMarkdown {
     summary.stream()
         .skip(1)
         .forEach(line -> page.text.append("- ").append(escaped(line)).append('\n'));
+    page.actions(TuneOpening.of(report));
     content.answer(true).forEach(each -> page.add("\n### %s\n", each, ""));
     content
         .brief()
         .forEach(each -> page.add("\n<details><summary>%s</summary>\n", each, "\n</details>\n"));
     return page.text.toString();
+  }
+
+  private void actions(Opening opening) {
+    if (opening.hasActions()) {
+      text.append("\n### ").append(Opening.HEADING).append("\n\n");
+    }
+    for (Opening.Action each : opening.actions()) {
+      String command = each.hasCommand() ? " " + MarkdownText.code(each.command()) : "";
+      append(List.of("- " + escaped(each.text()) + command + "\n"), MAX_SECTION_CHARACTERS);
+    }
   }
 
   private void add(String heading, TuneSection section, String end) {

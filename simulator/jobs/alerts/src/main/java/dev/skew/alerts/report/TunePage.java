@@ -33,6 +33,8 @@ final class TunePage {
             report.title(),
             "summary",
             TuneSummary.of(report),
+            "todo",
+            TuneOpening.of(report).actions(),
             "map",
             map.stream().map(MapPage::values).toList(),
             "answer",

@@ -51,16 +51,6 @@ final class TuneRecommendations {
       section.addParagraph(
           "The evidence supports no other threshold, 'for' duration or added rule.");
     }
-    if (!showsAll && tuning.map().isPresent() && !tuning.additions().isEmpty()) {
-      section
-          .paragraphs()
-          .add(
-              0,
-              "Add %s; --write does so."
-                  .formatted(
-                      MapText.listing(
-                          tuning.additions().stream().map(each -> each.rule().name()).toList())));
-    }
     return section;
   }
 

@@ -2,6 +2,7 @@ package dev.skew.alerts.text;
 
 import static dev.skew.alerts.text.Printer.printable;
 
+import dev.skew.alerts.audit.format.ValidationStep;
 import dev.skew.alerts.backtest.Backtest;
 import dev.skew.alerts.backtest.BacktestDelivery;
 import dev.skew.alerts.backtest.Firing;
@@ -9,6 +10,8 @@ import dev.skew.alerts.backtest.History;
 import dev.skew.alerts.backtest.RuleResult;
 import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.alerts.backtest.TimeRanges;
+import dev.skew.kernel.text.Listing;
+import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.SkippedRule;
@@ -23,6 +26,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,6 +40,7 @@ import java.util.stream.Collectors;
 /** Prints a backtest: a plot of all rules, their firing intervals, and the notifications. */
 public final class BacktestText {
   private static final int MAX_ITEMS = 10;
+  private static final int MAX_NAMES = 3;
   private static final int MAX_NAME_COLUMNS = 44;
   private static final int STATUS_COLUMNS = 19;
   private static final DateTimeFormatter TIME =
@@ -56,13 +61,7 @@ public final class BacktestText {
   }
 
   public void write(List<SkippedRule> skipped, Optional<BacktestDelivery> delivery) {
-    line("Backtest on " + history.source());
-    line(
-        "%s (UTC), PromQL %s, default interval %s"
-            .formatted(
-                span(history.range()),
-                history.settings().mode() == Mode.V2 ? "2" : "3",
-                Durations.format(history.settings().intervalMillis())));
+    printer.print(opening(skipped, delivery));
     line("");
     plot();
     results.stream()
@@ -79,6 +78,53 @@ public final class BacktestText {
         backtest.storedRecordings(),
         name -> name);
     delivery.ifPresent(this::notifications);
+  }
+
+  private Opening opening(List<SkippedRule> skipped, Optional<BacktestDelivery> delivery) {
+    Opening opening = new Opening();
+    opening.result("Backtest on " + history.source());
+    opening.result(
+        "%s (UTC), PromQL %s, default interval %s"
+            .formatted(
+                span(history.range()),
+                history.settings().mode() == Mode.V2 ? "2" : "3",
+                Durations.format(history.settings().intervalMillis())));
+    opening.result(Paint.STRONG, tally(skipped));
+    List<String> blocked =
+        delivery.stream()
+            .flatMap(each -> each.undelivered().stream())
+            .map(BacktestDelivery.Blocked::alert)
+            .distinct()
+            .toList();
+    if (!blocked.isEmpty()) {
+      opening.fix(
+          "Check why some firings notified nobody: " + Listing.of(blocked, MAX_NAMES) + ".");
+    }
+    List<String> untested =
+        results.stream()
+            .filter(each -> each.tested().isEmpty() || !each.reasons().isEmpty())
+            .map(this::name)
+            .toList();
+    if (!untested.isEmpty()) {
+      opening.fix("See below what could not be tested of " + Listing.of(untested, MAX_NAMES) + ".");
+    }
+    results.stream()
+        .filter(each -> !each.falsePositives().isEmpty())
+        .sorted(Comparator.comparingInt(each -> -each.falsePositives().size()))
+        .forEach(
+            each ->
+                opening.fix(
+                    "Check whether %s was right to fire %s outside known incidents."
+                        .formatted(
+                            name(each), Sentences.count(each.falsePositives().size(), "time"))));
+    if (!opening.hasActions()) {
+      opening.step("No noise to fix: no tested rule fired outside a known incident.");
+    }
+    ValidationStep.HISTORY.addTo(opening);
+    return opening;
+  }
+
+  private String tally(List<SkippedRule> skipped) {
     List<String> counts = new ArrayList<>();
     for (RuleResult.Status status : RuleResult.Status.values()) {
       long count = results.stream().filter(each -> each.status() == status).count();
@@ -86,14 +132,12 @@ public final class BacktestText {
         counts.add(count + " " + label(status));
       }
     }
-    line("");
-    line(
-        Sentences.count(results.size(), "alerting rule")
-            + ": "
-            + String.join(", ", counts)
-            + (skipped.isEmpty()
-                ? ""
-                : "; " + Sentences.count(skipped.size(), "unsupported rule") + " skipped"));
+    return Sentences.count(results.size(), "alerting rule")
+        + ": "
+        + String.join(", ", counts)
+        + (skipped.isEmpty()
+            ? ""
+            : "; " + Sentences.count(skipped.size(), "unsupported rule") + " skipped");
   }
 
   private void plot() {
@@ -156,7 +200,7 @@ public final class BacktestText {
             + (result.firings().isEmpty()
                 ? ""
                 : ", firing for " + duration(result.firingTimes().millis())));
-    result.reasons().forEach(reason -> line("  " + reason));
+    result.reasons().forEach(reason -> printer.prose("  " + reason));
     List<Firing> recorded = backtest.recorded(result.rule());
     if (!recorded.isEmpty()) {
       line("  what really fired: ALERTS shows " + Firing.summary(recorded));

@@ -5,6 +5,7 @@ import dev.skew.alerts.ledger.ConflictCounts;
 import dev.skew.alerts.ledger.Decision;
 import dev.skew.alerts.ledger.Estimate;
 import dev.skew.alerts.ledger.Ledger;
+import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.world.fault.Quantities;
 import java.time.LocalDate;
@@ -18,10 +19,7 @@ public record DebtText(Printer printer) {
 
   public void write(Ledger ledger) {
     Decision decision = ledger.decision();
-    printer.println(printer.paint(Paint.STRONG, decision.name()));
-    if (!decision.principal().isEmpty()) {
-      printer.println("Benefit: " + decision.principal());
-    }
+    printer.print(opening(ledger));
     printer.println();
     row("", "baseline", "with the decision");
     daily(ledger, "conflicts", ConflictCounts::conflicts);
@@ -34,11 +32,28 @@ public record DebtText(Printer printer) {
         "debt after " + Quantities.duration(decision.after()),
         each -> amount(each.totalDebt()));
     compare(ledger, "budget exhausted on", DebtText::exhaustionDate);
-    printer.println();
-    printer.printf(
-        "The decision costs %s per day. Brackets show 95 %% confidence intervals over"
-            + " %d seeds.%n",
-        printer.paint(Paint.STRONG, amount(ledger.interest())), ledger.with().days().size());
+  }
+
+  private static Opening opening(Ledger ledger) {
+    Decision decision = ledger.decision();
+    Estimate cost = ledger.interest();
+    Opening opening = new Opening();
+    opening.result(Paint.STRONG, decision.name());
+    opening.result("The decision costs %s per day.".formatted(amount(cost)));
+    opening.result(
+        "Brackets show 95 %% confidence intervals over %d seeds."
+            .formatted(ledger.with().days().size()));
+    if (!decision.principal().isEmpty()) {
+      opening.result("Benefit: " + decision.principal());
+    }
+    if (cost.low() > 0) {
+      opening.step("Keep the decision only if its benefit is worth this cost.");
+    } else if (cost.high() > 0) {
+      opening.step("Use more --seeds: the interval includes zero, so these runs prove no cost.");
+    } else {
+      opening.step("Nothing to fix: the decision added no cost in these runs.");
+    }
+    return opening;
   }
 
   private void daily(Ledger ledger, String label, ToDoubleFunction<ConflictCounts> count) {

@@ -3,6 +3,8 @@ package dev.skew.alerts.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.errorprone.annotations.FormatMethod;
+import dev.skew.kernel.text.LineWrap;
+import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -21,7 +23,7 @@ public record Printer(PrintStream out, int columns, Painter painter) {
     String paint(Paint paint, String text);
   }
 
-  /** What a report prints, without colors and line wrapping. */
+  /** What a report prints, without colors. */
   public static String plainText(Consumer<Printer> report) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     report.accept(new Printer(new PrintStream(bytes, true, UTF_8), 0, (paint, text) -> text));
@@ -47,6 +49,15 @@ public record Printer(PrintStream out, int columns, Painter painter) {
 
   void println(String line) {
     out.println(line);
+  }
+
+  void print(Opening opening) {
+    opening.lines(columns, painter::paint).forEach(out::println);
+  }
+
+  /** Prints a line of prose, wrapped to the width of a report. */
+  void prose(String text) {
+    LineWrap.lines(text).forEach(out::println);
   }
 
   /** Prints a line after an empty one. */

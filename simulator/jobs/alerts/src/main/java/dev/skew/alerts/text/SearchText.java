@@ -3,6 +3,8 @@ package dev.skew.alerts.text;
 import dev.skew.alerts.search.Finding;
 import dev.skew.alerts.search.SearchResult;
 import dev.skew.alerts.search.SilentAlert;
+import dev.skew.kernel.text.Listing;
+import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
@@ -32,14 +34,17 @@ public record SearchText(Printer printer, int requestedRuns, Replay replay) {
   }
 
   private static final int MAX_LINES = 24;
+  private static final int MAX_NAMES = 3;
 
-  /** Prints coverage first, so that the findings stay on the screen. */
   public void write(SearchResult result) {
-    new SearchCoverageText(printer).write(result);
+    printer.print(opening(result));
     printer.println();
+    for (int i = 0; i < result.findings().size(); i++) {
+      finding(i + 1, result.findings().get(i), result);
+    }
     if (!result.noise().isEmpty()) {
       printer.println("Alerts that fire with no fault (not counted as pages):");
-      printer.println("     " + String.join(", ", result.noise()));
+      printer.prose("     " + String.join(", ", result.noise()));
       printer.println();
     }
     if (!result.blind().isEmpty()) {
@@ -47,31 +52,53 @@ public record SearchText(Printer printer, int requestedRuns, Replay replay) {
       printSilentAlerts(result.blind());
       printer.println();
     }
-    for (int i = 0; i < result.findings().size(); i++) {
-      finding(i + 1, result.findings().get(i), result);
-    }
-    result.warnings().forEach(warning -> printer.println("warning: " + warning));
-    summary(result);
-    if (!result.failure().isEmpty()) {
-      printer.println(printer.paint(Paint.WORST, "FAILED") + ": " + result.failure());
-    }
+    new SearchCoverageText(printer).write(result);
   }
 
-  private void summary(SearchResult result) {
-    List<Finding> findings = result.findings();
-    printer.printf(
-        "%s of %s: %s%n",
-        result.runs() < requestedRuns
+  private Opening opening(SearchResult result) {
+    Opening opening = new Opening();
+    opening.result(result.passed() ? Paint.GOOD : Paint.BAD, summary(result));
+    if (!result.failure().isEmpty()) {
+      opening.result(Paint.WORST, "FAILED: " + result.failure());
+    }
+    result.warnings().forEach(warning -> opening.result("warning: " + warning));
+    for (int i = 0; i < result.findings().size(); i++) {
+      Finding each = result.findings().get(i);
+      opening.fix(
+          "Replay finding %d (%s) with its command below: %s"
+              .formatted(
+                  i + 1, String.join(" and ", each.kinds()), each.violation().description()));
+    }
+    if (!result.noise().isEmpty()) {
+      opening.fix(
+          "Check why these fire without a fault: " + Listing.of(result.noise(), MAX_NAMES) + ".");
+    }
+    if (!result.blind().isEmpty()) {
+      opening.fix(
+          "See below why this scenario cannot test "
+              + Sentences.count(result.blind().size(), "alert")
+              + ".");
+    }
+    if (result.passed() && !opening.hasActions()) {
+      opening.step(
+          "Nothing to fix in these runs. To try other faults, raise --runs or change --seed.");
+    }
+    return opening;
+  }
+
+  private String summary(SearchResult result) {
+    boolean isPartial = result.runs() < requestedRuns;
+    String runs =
+        isPartial
             ? String.format(Locale.ROOT, "%,d of %,d runs", result.runs(), requestedRuns)
-            : Sentences.count(result.runs(), "run"),
-        result.scenario(),
-        findings.isEmpty()
-            ? printer.paint(
-                result.passed() ? Paint.GOOD : Paint.FAINT,
-                "no violations found" + (result.runs() < requestedRuns ? " so far" : ""))
-            : printer.paint(Paint.BAD, Sentences.count(findings.size(), "finding"))
+            : Sentences.count(result.runs(), "run");
+    String found =
+        result.findings().isEmpty()
+            ? "no violations found" + (isPartial ? " so far" : "")
+            : Sentences.count(result.findings().size(), "finding")
                 + " from "
-                + Sentences.count(result.failedRuns(), "failing run"));
+                + Sentences.count(result.failedRuns(), "failing run");
+    return runs + " of " + result.scenario() + ": " + found;
   }
 
   private void finding(int number, Finding finding, SearchResult result) {
@@ -80,7 +107,7 @@ public record SearchText(Printer printer, int requestedRuns, Replay replay) {
         printer.paint(Paint.STRONG, number + ". " + String.join(" and ", finding.kinds())),
         Sentences.count(finding.runs(), "run"),
         finding.isMinimal() ? "" : ", not fully shrunk");
-    printer.println("   " + finding.violation().description());
+    printer.prose("   " + finding.violation().description());
     printer.println();
     finding.timeline().stream().limit(MAX_LINES).forEach(this::line);
     if (finding.timeline().size() > MAX_LINES) {
@@ -130,6 +157,6 @@ public record SearchText(Printer printer, int requestedRuns, Replay replay) {
   }
 
   private void printSilentAlerts(List<SilentAlert> alerts) {
-    alerts.forEach(each -> printer.printf("     %s: %s%n", each.name(), each.reason()));
+    alerts.forEach(each -> printer.prose("     " + each.name() + ": " + each.reason()));
   }
 }

@@ -11,6 +11,7 @@ import dev.skew.kernel.text.JsonText;
 import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,32 @@ class AuditFormatsTest {
     assertThat(AuditText.lines(AUDIT, true))
         .anyMatch(line -> line.contains("::error"))
         .allMatch(line -> line.matches("\\P{Cc}*"));
+  }
+
+  @Test
+  void hundredsOfFindingsOpenWithOneScreen() {
+    Team team = Team.ON_COMPOSE;
+    for (int i = 0; i < 200; i++) {
+      team =
+          team.adding(
+              "ops/" + "long".repeat(30) + i + ".yml",
+              "groups: [{name: a, rules: [{alert: A%d, expr: up == 0}]}]".formatted(i));
+    }
+
+    List<String> lines = AuditText.lines(team.audit(), false);
+
+    assertThat(lines.stream().takeWhile(line -> !line.contains(": error: ")))
+        .hasSizeLessThanOrEqualTo(24)
+        .allMatch(line -> line.length() <= 100)
+        .anyMatch(line -> line.startsWith("  - Fix ops/long"))
+        .endsWith("    skew tune RULES --prometheus URL --from 30d", "");
+  }
+
+  @Test
+  void anAuditWithoutFindingsSaysSo() {
+    assertThat(AuditText.lines(Team.ON_COMPOSE.audit(), false))
+        .contains("  - Nothing to fix in what was read.");
+    assertThat(AuditText.lines(AUDIT, false)).noneMatch(line -> line.contains("Nothing to fix"));
   }
 
   @Test

@@ -7,7 +7,7 @@ import dev.skew.incidents.analysis.RuleCheck;
 import dev.skew.incidents.analysis.SuggestedSetting;
 import dev.skew.incidents.analysis.WhatIf;
 import dev.skew.incidents.document.IncidentDocument;
-import dev.skew.incidents.report.TextOutput.Emphasis;
+import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.runs.result.DisplayText;
 import java.util.List;
@@ -28,7 +28,7 @@ public record AnswersText(TextOutput out, IncidentDocument incident) {
               if (answers.outcomes().isEmpty()) {
                 shift(whatIf);
               } else {
-                items(whatIf, answers.outcomes());
+                items(answers.outcomes());
               }
               warnings(whatIf.warnings());
             });
@@ -37,12 +37,9 @@ public record AnswersText(TextOutput out, IncidentDocument incident) {
     answers.suggestedItems().ifPresent(this::suggestions);
   }
 
-  private void items(WhatIf whatIf, List<ItemOutcome> outcomes) {
+  private void items(List<ItemOutcome> outcomes) {
     List<ItemOutcome> givenUp = outcomes.stream().filter(ItemOutcome::wasScreenedOut).toList();
-    if (Boolean.TRUE.equals(whatIf.whatHelps())) {
-      heading("What would have helped?");
-      out.quote("  " + whatIf.verdict());
-    }
+
     outcomes.stream().filter(each -> !each.wasScreenedOut()).forEach(this::outcome);
     if (!givenUp.isEmpty()) {
       out.paragraph("These did not help with one seed; --what-if gives a full verdict:");
@@ -57,10 +54,10 @@ public record AnswersText(TextOutput out, IncidentDocument incident) {
   private void outcome(ItemOutcome each) {
     String rank = each.rank() == null ? "" : each.rank() + ". ";
     out.paragraph(
-        (rank + each.item() + ": " + out.emphasize(Emphasis.STRONG, each.verdict())).strip());
-    out.println("  " + each.summary());
+        (rank + each.item() + ": " + out.emphasize(Paint.STRONG, each.verdict())).strip());
+    out.prose("  " + each.summary());
     if (!each.priceInWords().isEmpty()) {
-      out.quote("  Price: " + each.priceInWords());
+      out.prose("  Price: " + each.priceInWords());
     }
   }
 
@@ -68,14 +65,12 @@ public record AnswersText(TextOutput out, IncidentDocument incident) {
     heading("Settings on the path of the cause (--what-helps tries them all)");
     for (SuggestedSetting each : settings) {
       out.quote("  --what-if " + DisplayText.quoted(each.item()));
-      out.quote("    " + each.meaning() + " " + each.price());
+      out.prose("    " + each.meaning() + " " + each.price());
     }
   }
 
   private void shift(WhatIf whatIf) {
-    heading("What if we had acted " + whatIf.shift() + "?");
-    out.quote("  " + whatIf.verdict());
-    out.println("");
+    heading("The shifted response");
     for (WhatIf.Move each : whatIf.moves()) {
       out.quote(
           "  Moved from %s to %s: %s (ID %s)"
@@ -91,8 +86,7 @@ public record AnswersText(TextOutput out, IncidentDocument incident) {
   }
 
   private void rules(RuleCheck check) {
-    heading("Would these rules have paged sooner?");
-    out.quote("  " + check.verdict());
+    heading("Rules");
     Double recorded = check.recordedDelay();
     if (recorded != null && recorded > 0) {
       out.println(
@@ -100,13 +94,12 @@ public record AnswersText(TextOutput out, IncidentDocument incident) {
               + Units.wholeSeconds(recorded)
               + " after the first fault.");
     }
-    out.println("");
     for (RuleCheck.Result rule : check.rules()) {
       Double delay = rule.delay();
       String when = delay == null ? "" : " " + Units.wholeSeconds(delay) + " after the first fault";
       out.quote("  " + rule.name() + ": " + rule.stateInWords() + when);
       if (!rule.detail().isEmpty()) {
-        out.quote("    " + rule.detail());
+        out.prose("    " + rule.detail());
       }
     }
     warnings(check.warnings());
@@ -121,10 +114,10 @@ public record AnswersText(TextOutput out, IncidentDocument incident) {
   }
 
   private void heading(String text) {
-    out.paragraph(out.emphasize(Emphasis.STRONG, text));
+    out.paragraph(out.emphasize(Paint.STRONG, text));
   }
 
   private void warnings(List<String> warnings) {
-    warnings.forEach(each -> out.quote("  Note: " + each));
+    warnings.forEach(each -> out.prose("  Note: " + each));
   }
 }

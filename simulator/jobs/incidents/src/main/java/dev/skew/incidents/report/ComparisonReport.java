@@ -46,8 +46,8 @@ public record ComparisonReport(
 
   /** What every result of the run rests on, and how to reproduce it. */
   public void writeFooter(TextOutput out) {
-    Assumptions.lines(report.assumptions()).forEach(out::println);
-    SampleWarnings.lines(report.warnings()).forEach(out::println);
+    Assumptions.lines(report.assumptions()).forEach(out::prose);
+    SampleWarnings.lines(report.warnings()).forEach(out::prose);
     out.paragraph(
         "%s, seed %s, trace hash %s"
             .formatted(report.scenario(), report.seed(), report.traceHash()));

@@ -59,7 +59,9 @@ public record DraftReport(
 
   public void writeText(TextOutput out, Optional<Path> file) {
     fit.ifPresent(each -> new MetricsText(out).write(metrics(), each, file.isPresent()));
-    file.ifPresent(each -> new DraftText(out).scenario(each, this));
+    if (file.isPresent()) {
+      new DraftText(out).scenario(this);
+    }
   }
 
   public void writeJson(JsonObject json) {
@@ -128,7 +130,7 @@ public record DraftReport(
         .toList();
   }
 
-  private Analysis metrics() {
+  Analysis metrics() {
     return Objects.requireNonNull(content.metrics(), "a fit has metrics");
   }
 }

@@ -1,14 +1,11 @@
 package dev.skew.incidents.report;
 
-import dev.skew.incidents.report.TextOutput.Emphasis;
+import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.Draft;
-import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.incident.fit.CauseTrials.Trial;
 import dev.skew.rehearse.incident.impact.FactSummary;
-import dev.skew.rehearse.incident.impact.Topic;
-import dev.skew.rehearse.meter.Sentences;
 import dev.skew.runs.result.DisplayText;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,23 +22,23 @@ public record DraftText(TextOutput out) {
           "  %s%s: %s"
               .formatted(
                   trials.size() == 1 ? "" : (i + 1) + ". ", each.cause(), each.description()));
-      out.quote("     %s (%s)".formatted(each.summary(), each.result()));
+      out.prose("     %s (%s)".formatted(each.summary(), each.result()));
     }
   }
 
   private void causes(DraftReport report) {
     List<Draft.Proposal> untried = report.untriedCauses();
     if (!report.trials().isEmpty()) {
-      out.paragraph(out.emphasize(Emphasis.STRONG, "Causes that were tried"));
+      out.paragraph(out.emphasize(Paint.STRONG, "Causes that were tried"));
       trials(report.trials());
     }
     if (!untried.isEmpty()) {
       out.paragraph(
-          out.emphasize(Emphasis.STRONG, "Possible causes")
+          out.emphasize(Paint.STRONG, "Possible causes")
               + (report.listsAllCauses() ? "" : " (--causes tries them, and lists all)"));
       untried.forEach(
           each ->
-              out.quote(
+              out.prose(
                   "  %-28s %-12s %s".formatted(each.name(), each.component(), each.description())));
       out.quote("  For another component, add a hyphen and its name.");
     }
@@ -57,7 +54,7 @@ public record DraftText(TextOutput out) {
             + " --script FILE");
   }
 
-  void scenario(Path file, DraftReport report) {
+  void scenario(DraftReport report) {
     Draft draft = report.draft();
     Timeline timeline = report.content().timeline();
     impact(draft);
@@ -69,36 +66,17 @@ public record DraftText(TextOutput out) {
           "%-7s %s:%d  %s".formatted(Draft.entryId(step.row()), row.file(), row.line(), message));
       out.quote("        %-9s %s".formatted(DraftReport.origin(step), step.command()));
       if (!step.reason().isEmpty()) {
-        out.quote("        %-9s %s".formatted("", step.reason()));
+        out.prose("        %-9s %s".formatted("", step.reason()));
       }
     }
     if (commands.size() > MAX_STEPS) {
       out.quote((commands.size() - MAX_STEPS) + " more rows have commands; see the file.");
     }
     if (!draft.warnings().isEmpty()) {
-      out.println((commands.isEmpty() ? "" : "\n") + out.emphasize(Emphasis.STRONG, "Assumptions"));
-      draft.warnings().forEach(warning -> out.quote("  - " + warning));
+      out.println((commands.isEmpty() ? "" : "\n") + out.emphasize(Paint.STRONG, "Assumptions"));
+      draft.warnings().forEach(warning -> out.prose("  - " + warning));
     }
-    questions(draft);
     causes(report);
-    out.quote("");
-    int extra = draft.commandsWithoutRow().size();
-    out.quote(
-        "Wrote %s: %s, %s with commands, %s%s."
-            .formatted(
-                file,
-                draft.kind() == ReplayKind.NONE
-                    ? "no fault"
-                    : "a " + draft.kind().label() + " replay",
-                Sentences.count(commands.size(), "row"),
-                Sentences.count(timeline.rows().size() - commands.size(), "annotation"),
-                extra == 0
-                    ? ""
-                    : ", " + Sentences.count(extra, "command") + " from the metrics alone"));
-    out.quote(
-        draft.kind() == ReplayKind.NONE
-            ? "It does not reproduce the incident, so its run fails."
-            : "Review the assumptions, then: skew run " + DisplayText.quoted(file.toString()));
   }
 
   private void impact(Draft draft) {
@@ -107,26 +85,15 @@ public record DraftText(TextOutput out) {
     if (known.isEmpty()) {
       return;
     }
-    out.println(out.emphasize(Emphasis.STRONG, "Impact"));
+    out.println(out.emphasize(Paint.STRONG, "Impact"));
     for (FactSummary fact : known) {
       out.quote(
           "  %-9s %s (%s)".formatted(fact.topic().label(), fact.value(), fact.status().label()));
       if (!fact.place().isEmpty()) {
-        out.quote("  %-9s %s  %s".formatted("", fact.place(), fact.sentence()));
+        out.prose("  %-9s %s  %s".formatted("", fact.place(), fact.sentence()));
       }
     }
     draft.impactCommand().ifPresent(command -> out.quote("  %-9s %s".formatted("replay", command)));
     out.quote("");
-  }
-
-  private void questions(Draft draft) {
-    if (!draft.questions().isEmpty()) {
-      out.paragraph(out.emphasize(Emphasis.STRONG, "Questions"));
-    }
-    for (FactSummary fact : draft.questions()) {
-      Topic topic = fact.topic();
-      out.quote(
-          "  - %s Give %s: %s.".formatted(topic.question(), DraftReport.flag(topic), topic.form()));
-    }
   }
 }

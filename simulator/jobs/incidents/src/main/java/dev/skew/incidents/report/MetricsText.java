@@ -46,9 +46,9 @@ record MetricsText(TextOutput out) {
   }
 
   private void ranking(Ranking ranking) {
-    if (!ranking.summary().isEmpty()) {
+    if (!ranking.candidates().isEmpty()) {
       line("");
-      ranking.summary().forEach(each -> line("%s", each));
+      line("Services that changed");
     }
     List<Ranking.Candidate> all = ranking.candidates();
     for (int i = 0; i < Math.min(MAX_CANDIDATES, all.size()); i++) {

@@ -1,19 +1,15 @@
 package dev.skew.incidents.report;
 
+import dev.skew.kernel.text.LineWrap;
+import dev.skew.kernel.text.Paint;
+
 /** Receives the lines of a text report. */
 public interface TextOutput {
-
-  /** What a highlighted text means. */
-  enum Emphasis {
-    STRONG,
-    GOOD,
-    BAD
-  }
 
   void println(String line);
 
   /** Highlights a text, if the output supports that. */
-  default String emphasize(Emphasis emphasis, String text) {
+  default String emphasize(Paint paint, String text) {
     return text;
   }
 
@@ -21,6 +17,11 @@ public interface TextOutput {
   default void paragraph(String line) {
     println("");
     println(line);
+  }
+
+  /** Prints a line of prose, wrapped to the width of a report. It can quote the user's files. */
+  default void prose(String text) {
+    LineWrap.lines(text).forEach(this::println);
   }
 
   /** Prints a line that quotes the user's files, whose control characters a terminal would obey. */

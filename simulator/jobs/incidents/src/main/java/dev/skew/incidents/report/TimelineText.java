@@ -1,6 +1,6 @@
 package dev.skew.incidents.report;
 
-import dev.skew.incidents.report.TextOutput.Emphasis;
+import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.incident.FactBasis;
 import dev.skew.rehearse.incident.IncidentComparison;
 import dev.skew.rehearse.incident.IncidentComparison.Entry;
@@ -27,7 +27,7 @@ public record TimelineText(TextOutput out) {
     Instant first = timeline.rows().get(0).datetime();
     String name = timeline.incident().isEmpty() ? "incident" : timeline.incident();
     out.println(
-        out.emphasize(Emphasis.STRONG, name)
+        out.emphasize(Paint.STRONG, name)
             + ", "
             + Sentences.count(timeline.rows().size(), "row")
             + (first == null ? "" : " from " + first));
@@ -57,14 +57,7 @@ public record TimelineText(TextOutput out) {
   }
 
   void write(ReplayCheck check) {
-    Emphasis emphasis =
-        switch (check.result()) {
-          case MATCHES -> Emphasis.GOOD;
-          case DIFFERS, NOT_REPRODUCED -> Emphasis.BAD;
-          case UNCHECKED -> Emphasis.STRONG;
-        };
-    out.paragraph("Replay check: " + out.emphasize(emphasis, check.result().label()));
-    out.println("  " + check.summary());
+
     String layout = "  %-5s  %-16s  %-24s  %-10s  %s";
     if (!check.rows().isEmpty()) {
       out.paragraph(layout.formatted("", "recorded", "replayed", "tolerance", "").stripTrailing());
@@ -90,10 +83,10 @@ public record TimelineText(TextOutput out) {
     for (FactBasis each : compared) {
       facts.computeIfAbsent(each.about(""), any -> new ArrayList<>()).add(each.fact());
     }
-    out.paragraph(out.emphasize(Emphasis.STRONG, "Fitted or reproduced?"));
+    out.paragraph(out.emphasize(Paint.STRONG, "Fitted or reproduced?"));
     facts.forEach(
         (basis, names) ->
-            out.quote(
+            out.prose(
                 "  %s: %s. %s"
                     .formatted(String.join(", ", names), basis.inWords(), basis.reason())
                     .stripTrailing()));

@@ -1,5 +1,7 @@
 package dev.skew.runs.page;
 
+import dev.skew.kernel.text.Opening;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Writes arbitrary text inside a line of CommonMark or GitHub Flavored Markdown. */
@@ -36,6 +38,15 @@ public final class MarkdownText {
     TextSpan.of(text)
         .forEach(each -> line.append(each.isCode() ? code(each.text()) : escape(each.text())));
     return line.toString().strip().replaceFirst("^(\\d*)([-+=.)])", "$1\\\\$2");
+  }
+
+  /** The list items of what to do. */
+  public static List<String> actions(Opening opening) {
+    return opening.actions().stream()
+        .map(
+            each ->
+                "- " + escape(each.text()) + (each.hasCommand() ? " " + code(each.command()) : ""))
+        .toList();
   }
 
   private static String oneLine(String text) {

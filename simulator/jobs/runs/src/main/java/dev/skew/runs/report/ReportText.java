@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Wording shared by the summary, the full report and the HTML page of a run. */
 public final class ReportText {
@@ -50,6 +51,30 @@ public final class ReportText {
                   DisplayText.clock(first.atNanos())));
     }
     return reasons.isEmpty() ? "" : ": " + String.join(", ", reasons);
+  }
+
+  /** What to look into after a run that failed; empty if it passed. */
+  public static List<String> fixes(Report report) {
+    if (report.verdict() == Report.Verdict.PASSED) {
+      return List.of();
+    }
+    Stream<String> violation =
+        report.violations().stream()
+            .limit(1)
+            .map(
+                each ->
+                    "Find out what violated %s at %s."
+                        .formatted(each.invariant(), DisplayText.clock(each.atNanos())));
+    Stream<String> expectations =
+        report.expectations().stream()
+            .filter(ExpectationResult::failsTheRun)
+            .map(
+                each ->
+                    (each.untested()
+                            ? "Make this expectation testable: "
+                            : "Find out why this expectation fails: ")
+                        + each.what());
+    return Stream.concat(violation, expectations).toList();
   }
 
   public static String status(ExpectationResult expectation) {

@@ -2,6 +2,8 @@ package dev.skew.training.review;
 
 import com.google.errorprone.annotations.FormatMethod;
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.LineWrap;
+import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.drill.Communication;
 import dev.skew.rehearse.drill.DrillOutcome;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
@@ -35,14 +37,16 @@ public record DrillText(Consumer<String> out, MedalStyle style) {
     String apply(Medal medal, String text);
   }
 
-  /** Prints a score and its overall medal. */
+  /** Prints the overall medal and what to improve, and then the scorecard. */
   public void write(Score score) {
+    Opening opening = ReviewText.improvements(score);
+    opening.result("Result: " + score.medal().label());
+    opening.result(ReviewText.summary(score));
+    List<String> lines = opening.lines();
+    out.accept(style.apply(score.medal(), lines.get(0)));
+    lines.stream().skip(1).forEach(out);
+    out.accept("");
     scorecard(score);
-    overallMedal(score);
-  }
-
-  public void overallMedal(Score score) {
-    paragraph(style.apply(score.medal(), score.medal().label()));
   }
 
   public void explanation(List<String> paragraphs) {
@@ -168,7 +172,7 @@ public record DrillText(Consumer<String> out, MedalStyle style) {
     outcome.figures().forEach(each -> line("  %-18s  %s", each.label(), each.value()));
     if (!outcome.remaining().isEmpty()) {
       paragraph("Still wrong at the end");
-      outcome.remaining().forEach(each -> out.accept("  - " + each));
+      outcome.remaining().forEach(each -> LineWrap.lines("  - " + each).forEach(out));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.skew.training.review;
 
+import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.meter.Units;
@@ -18,8 +19,14 @@ public final class ReviewMarkdown {
         .append(MarkdownText.escape(review.report().scenario()))
         .append(": ");
     text.append(review.score().medal().label()).append("\n\n");
-    text.append(MarkdownText.escape(ReviewText.summary(review.score())))
-        .append("\n\n## Scorecard\n\n");
+    text.append(MarkdownText.escape(ReviewText.summary(review.score()))).append('\n');
+    list(
+        text,
+        Opening.HEADING,
+        ReviewText.improvements(review.score()).actions().stream()
+            .map(Opening.Action::text)
+            .toList());
+    text.append("\n## Scorecard\n\n");
     row(text, "Category", "Medal", "Evidence");
     row(text, "---", "---", "---");
     for (Score.CategoryGrade each : review.score().earned()) {

@@ -1,6 +1,7 @@
 package dev.skew.training.review;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.Opening;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.rehearse.drill.Communication;
 import dev.skew.rehearse.drill.DrillOutcome;
@@ -18,6 +19,7 @@ import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -88,6 +90,25 @@ final class ReviewText {
         .map(each -> new Review.Event(each.atNanos(), each.shownAs(), each.words()))
         .distinct()
         .toList();
+  }
+
+  /** The grades below gold as things to do, the worst first. */
+  static Opening improvements(Score score) {
+    Opening opening = new Opening();
+    score.earned().stream()
+        .filter(each -> each.mark().medal() != Medal.GOLD && each.mark().medal() != Medal.NONE)
+        .sorted(Comparator.comparing(each -> each.mark().medal(), Comparator.reverseOrder()))
+        .forEach(
+            each ->
+                opening.fix(
+                    "Improve the grade for %s (%s): %s"
+                        .formatted(
+                            each.label(), each.mark().medal().label(), each.mark().evidence())));
+    remaining(score).forEach(each -> opening.fix("Next time, also repair this: " + each));
+    if (!opening.hasActions() && score.medal() == Medal.GOLD) {
+      opening.step("No grade to improve. Try another seed or another drill.");
+    }
+    return opening;
   }
 
   /** A one-sentence summary of the drill. */

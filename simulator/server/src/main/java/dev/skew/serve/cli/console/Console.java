@@ -2,6 +2,7 @@ package dev.skew.serve.cli.console;
 
 import com.google.errorprone.annotations.FormatMethod;
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.runs.input.InputMessages;
@@ -72,6 +73,10 @@ public record Console(
   /** Prints the output of a shell command to the streams that it wrote to. */
   public void print(ShellAnswer answer) {
     answer.chunks().forEach(each -> (each.isError() ? err : out).print(each.text()));
+  }
+
+  public void print(Opening opening) {
+    opening.lines(columns, this::paint).forEach(out::println);
   }
 
   /** Prints a JSON object on one line. */

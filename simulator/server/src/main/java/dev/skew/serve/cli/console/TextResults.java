@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.console;
 
 import dev.skew.kernel.text.JsonNumbers;
+import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertTransition;
@@ -30,7 +31,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Prints results as text: the timeline, then the expectations, then the verdict.
+ * Prints results as text: the verdict, then the timeline and the expectations.
  *
  * @param replayCommand reproduces a run of a sweep when the seed is appended
  */
@@ -41,7 +42,7 @@ public record TextResults(Console console, String replayCommand) implements Resu
   @Override
   public void writeSingle(FinishedRun run) {
     Report report = run.report();
-    console.println(console.paint(Paint.STRONG, report.scenario()) + ", seed " + report.seed());
+    console.print(opening(report));
     timeline(report.timeline());
     alerts(run.alerts());
     violations(report);
@@ -50,18 +51,18 @@ public record TextResults(Console console, String replayCommand) implements Resu
     criteria(report.criteria());
     Assumptions.lines(report.assumptions()).forEach(console::println);
     SampleWarnings.lines(report.warnings()).forEach(console::println);
-    verdict(run);
+    footer(run);
   }
 
   /**
-   * Prints an application's run, which starts with the given lines.
+   * Prints an application's run, whose details start with the given lines.
    *
    * @param isFull whether to add the timeline, the measures and the criteria that are met
    */
   public void writeApplication(
       FinishedRun run, List<String> lead, UserImpact impact, boolean isFull) {
     Report report = run.report();
-    console.println(console.paint(Paint.STRONG, report.scenario()) + ", seed " + report.seed());
+    console.print(opening(report));
     lead.forEach(console::println);
     violations(report);
     expectations("Expectations", report.expectations());
@@ -76,7 +77,7 @@ public record TextResults(Console console, String replayCommand) implements Resu
             .toList());
     Assumptions.lines(report.assumptions()).forEach(console::println);
     SampleWarnings.lines(report.warnings()).forEach(console::println);
-    verdict(run);
+    footer(run);
   }
 
   @Override
@@ -261,11 +262,24 @@ public record TextResults(Console console, String replayCommand) implements Resu
     }
   }
 
-  private void verdict(FinishedRun run) {
+  private static Opening opening(Report report) {
+    Opening opening = new Opening();
+    opening.result(Paint.STRONG, report.scenario() + ", seed " + report.seed());
+    opening.result(
+        report.verdict() == Report.Verdict.PASSED ? Paint.GOOD : Paint.WORST,
+        ReportText.verdict(report) + ReportText.reasons(report));
+    ReportText.fixes(report).forEach(opening::fix);
+    if (!report.warnings().isEmpty()) {
+      opening.fix("Read the warnings at the end before you rely on this result.");
+    }
+    return opening;
+  }
+
+  private void footer(FinishedRun run) {
     Report report = run.report();
     double virtualSeconds = report.virtualNanos() / 1e9;
     double wallSeconds = Math.max(run.wallNanos() / 1e9, 1e-9);
-    console.paragraph(verdictWord(report) + ReportText.reasons(report));
+    console.println();
     console.printf("seed %d, trace hash %s%n", report.seed(), report.traceHash());
     console.printf(
         "%s s of virtual time in %.2f s, %,.0fx real time; %s%n",

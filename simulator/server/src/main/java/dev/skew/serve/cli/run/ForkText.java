@@ -1,5 +1,7 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.kernel.text.Listing;
+import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Assumptions;
@@ -16,26 +18,25 @@ import dev.skew.rehearse.whatif.ScheduledAction;
 import dev.skew.runs.report.ReportText;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints a comparison of baseline and branch: the changes first, the verdicts last. */
+/** Prints a comparison of baseline and branch: the verdicts, the changes and their effects. */
 record ForkText(Console console) {
 
+  private static final int MAX_NAMES = 3;
   private static final Comparator<MeasureDifference> LARGEST_FIRST =
       Comparator.comparingDouble(MeasureDifference::relativeSize).reversed();
 
   void write(RunComparison comparison) {
     Report base = comparison.base().report();
     Report forked = comparison.forked().report();
+    console.print(opening(comparison));
     changes(comparison);
-    if (comparison.isSame()) {
-      console.paragraph("No difference: the branch is identical to the baseline.");
-    } else {
+    if (!comparison.isSame()) {
       console.println();
       row("baseline", "branch", "");
       events("Timeline", comparison.timeline());
@@ -53,18 +54,47 @@ record ForkText(Console console) {
     }
     Assumptions.lines(base.assumptions()).forEach(console::println);
     SampleWarnings.lines(SampleWarnings.ofBoth(base, forked)).forEach(console::println);
-    console.paragraph("baseline   " + verdict(base));
-    console.println("branch     " + verdict(forked));
-    printTally(comparison.measures());
+  }
+
+  private static Opening opening(RunComparison comparison) {
+    Report base = comparison.base().report();
+    Report forked = comparison.forked().report();
+    Opening opening = new Opening();
+    opening.result(
+        Paint.STRONG,
+        "%s, seed %d, forked at %s"
+            .formatted(
+                base.scenario(), base.seed(), DisplayText.clock(comparison.fork().atNanos())));
+    addVerdict(opening, "baseline   ", base);
+    addVerdict(opening, "branch     ", forked);
+    if (comparison.isSame()) {
+      opening.result("No difference: the branch is identical to the baseline.");
+      opening.step("Try another change, or an earlier --at.");
+      return opening;
+    }
+    List<String> better = changed(comparison, Change.BETTER);
+    List<String> worse = changed(comparison, Change.WORSE);
+    if (!better.isEmpty() || !worse.isEmpty()) {
+      opening.result(
+          Paint.STRONG,
+          "           "
+              + Sentences.count(better.size(), "measure")
+              + " better, "
+              + worse.size()
+              + " worse");
+    }
+    if (!worse.isEmpty()) {
+      opening.fix("Weigh what the branch makes worse: " + Listing.of(worse, MAX_NAMES) + ".");
+    }
+    if (!SampleWarnings.ofBoth(base, forked).isEmpty()) {
+      opening.fix("Read the warnings at the end before you rely on this result.");
+    }
+    opening.step("This is one seed. Compare others before you rely on a difference.");
+    return opening;
   }
 
   private void changes(RunComparison comparison) {
-    Report base = comparison.base().report();
-    console.printf(
-        "%s, seed %d, forked at %s%n",
-        console.paint(Paint.STRONG, base.scenario()),
-        base.seed(),
-        DisplayText.clock(comparison.fork().atNanos()));
+    console.println();
     for (ScheduledAction action : comparison.fork().without()) {
       console.printf("  %11s  without  %s%n", DisplayText.clock(action.atNanos()), action.line());
     }
@@ -119,25 +149,20 @@ record ForkText(Console console) {
     }
   }
 
-  private String verdict(Report report) {
+  private static void addVerdict(Opening opening, String label, Report report) {
     boolean passed = report.verdict() == Report.Verdict.PASSED;
-    return (passed ? console.paint(Paint.GOOD, "passed") : console.paint(Paint.WORST, "FAILED"))
-        + ReportText.reasons(report);
+    opening.result(
+        passed ? Paint.GOOD : Paint.WORST,
+        label + (passed ? "passed" : "FAILED") + ReportText.reasons(report));
   }
 
-  /** Prints a one-line count of better and worse measures. */
-  private void printTally(List<MeasureDifference> differences) {
-    List<Change> changes =
-        differences.stream()
-            .filter(MeasureDifference::isNotable)
-            .map(MeasureDifference::change)
-            .toList();
-    int better = Collections.frequency(changes, Change.BETTER);
-    int worse = Collections.frequency(changes, Change.WORSE);
-    if (better + worse > 0) {
-      String tally = Sentences.count(better, "measure") + " better, " + worse + " worse";
-      console.println("           " + console.paint(Paint.STRONG, tally));
-    }
+  /** The names of the measures with this change, from the largest difference on. */
+  private static List<String> changed(RunComparison comparison, Change change) {
+    return comparison.measures().stream()
+        .filter(each -> each.isNotable() && each.change() == change)
+        .sorted(LARGEST_FIRST)
+        .map(MeasureDifference::name)
+        .toList();
   }
 
   private void row(String base, String forked, String description) {

@@ -37,7 +37,7 @@ final class ImportTerminal implements Dialog, TextOutput {
   @Override
   public void ask(FactSummary fact, List<Trial> choices, Consumer<String> answer) {
     new DraftText(this).trials(choices);
-    println(emphasize(TextOutput.Emphasis.STRONG, fact.topic().question()));
+    println(emphasize(Paint.STRONG, fact.topic().question()));
     if (!fact.value().isEmpty()) {
       quote("  %s: %s".formatted(fact.place(), fact.sentence()));
       quote("  Read as %s. %s".formatted(fact.value(), fact.doubt()));
@@ -85,13 +85,7 @@ final class ImportTerminal implements Dialog, TextOutput {
   }
 
   @Override
-  public String emphasize(TextOutput.Emphasis emphasis, String text) {
-    Paint paint =
-        switch (emphasis) {
-          case STRONG -> Paint.STRONG;
-          case GOOD -> Paint.GOOD;
-          case BAD -> Paint.BAD;
-        };
+  public String emphasize(Paint paint, String text) {
     return console.paint(paint, text);
   }
 }

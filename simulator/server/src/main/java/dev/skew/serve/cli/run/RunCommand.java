@@ -289,10 +289,7 @@ public final class RunCommand extends CliCommand {
 
   private void summarize(FinishedRun run, RunOverview overview, Scenario system) {
     boolean isApplication = overview.impact().isPresent();
-    if (!isApplication && !run.alerts().episodes().isEmpty()) {
-      new TextResults(console, "").alerts(run.alerts());
-      console.println();
-    }
+
     String command = replayCommand() + " " + seeds.single;
     List<String> steps = new ArrayList<>(List.of(command + " --verbose"));
     if (report == null) {
@@ -311,7 +308,7 @@ public final class RunCommand extends CliCommand {
       steps.add(services.program() + " shell" + source);
     }
     summary(run, overview, system).print(steps);
-    if (isApplication && monitoringOptions.listsAlerts()) {
+    if (!isApplication || monitoringOptions.listsAlerts()) {
       new TextResults(console, "").alerts(run.alerts());
     }
   }

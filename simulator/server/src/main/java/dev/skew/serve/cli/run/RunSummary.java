@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.measure.ClientTraffic;
@@ -34,6 +35,7 @@ final class RunSummary {
 
   private static final String BLOCKS = "▁▂▃▄▅▆▇█";
   private static final int SPARKLINE_WIDTH = 60;
+  private static final int MAX_FIXES = 2;
 
   private final Console console;
   private final FinishedRun run;
@@ -67,18 +69,21 @@ final class RunSummary {
     }
   }
 
-  /** Prints the summary, followed by commands to try next. */
+  /** Prints the verdict, what to do and the commands to try next, and then the summary. */
   void print(List<String> nextSteps) {
-    Section next = section("Next steps");
+    Section next = section(Opening.HEADING);
+    ReportText.fixes(report).stream()
+        .limit(MAX_FIXES)
+        .forEach(fix -> next.notes.add(console.fit("  " + fix)));
     nextSteps.forEach(step -> next.notes.add("  " + step));
-    List<Section> sections = new ArrayList<>(List.of(verdict()));
+    List<Section> sections = new ArrayList<>(List.of(verdict(), next));
     sections.addAll(events());
-    sections.addAll(List.of(availability(), expectations(), next));
+    sections.addAll(List.of(availability(), expectations()));
     if (!report.assumptions().isEmpty()) {
-      sections.add(sections.size() - 1, assumptions());
+      sections.add(assumptions());
     }
     if (!report.warnings().isEmpty()) {
-      sections.add(1, warnings());
+      sections.add(2, warnings());
     }
     while (sections.stream().flatMap(Section::lines).skip(1).count() > MAX_LINES) {
       Section longest =

@@ -180,6 +180,12 @@ public final class CheckCommand extends CliCommand {
   }
 
   private void printText(List<CheckedFile> checked, CheckReport report, DrillChecks drills) {
+    long now = System.currentTimeMillis();
+    CheckOpening opening = new CheckOpening(checked, report, drills);
+    if (opening.isNeeded()) {
+      console.print(opening.at(now));
+      console.println();
+    }
     checked.forEach(each -> write(each, drills.of(each.file())));
     Explanations.line(checked.stream().flatMap(each -> each.findings().stream()).map(Finding::page))
         .ifPresent(console::println);
@@ -187,12 +193,14 @@ public final class CheckCommand extends CliCommand {
         .wiring()
         .ifPresent(
             wiring -> {
-              wiring.headline().ifPresent(console::paragraph);
+              if (!wiring.findings().isEmpty()) {
+                console.paragraph("Wiring");
+              }
               wiring.lines(verbose).forEach(console::println);
             });
     CheckedRules set = report.coverage();
     set.printCoverage(console.out(), verbose);
-    long now = System.currentTimeMillis();
+
     for (CheckedFile each : checked) {
       each.routing()
           .ifPresent(read -> set.printDelivery(console.out(), each.file(), read, now, verbose));

@@ -2,6 +2,7 @@ package dev.skew.serve.cli.scenario;
 
 import dev.skew.alerts.backtest.HistoryException;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.result.DisplayText;
@@ -80,8 +81,9 @@ public final class InitCommand extends CliCommand {
     if (format.isJson()) {
       console.printJson(report::writeJson);
     } else {
+      printWithNextSteps(report.opening(), !report.rules().isEmpty());
+      console.println();
       print(report.lines());
-      listNextSteps(!report.rules().isEmpty());
     }
     return report.draft().isHealthy() ? ExitCode.MET : ExitCode.FAILED;
   }
@@ -105,30 +107,28 @@ public final class InitCommand extends CliCommand {
   }
 
   private int writeExample() {
-    print(ExampleProject.writeTo(directory).lines());
-    listNextSteps(true);
+    Opening opening = new Opening();
+    ExampleProject.writeTo(directory).lines().forEach(opening::result);
+    printWithNextSteps(opening, true);
     return ExitCode.MET;
   }
 
-  private void listNextSteps(boolean hasRules) {
-    List<String> steps = new ArrayList<>();
+  private void printWithNextSteps(Opening opening, boolean hasRules) {
     String program = services.program();
     if (!absolute(directory).equals(absolute(services.directory()))) {
-      steps.add("cd " + quoted(directory));
+      opening.step("Go to the project:", "cd " + quoted(directory));
       boolean isRelativePath = program.matches("[^/'].*/.*");
       program = isRelativePath ? quoted(absolute(Path.of(program))) : program;
     }
     if (hasRules) {
-      steps.add(program + " check   # which alerts cannot notify, or cannot be tested");
+      opening.step("See which alerts cannot notify, or cannot be tested:", program + " check");
+    } else {
+      opening.step("No rules were found, so first put your alerts in rules.yml.");
     }
-    steps.add(
-        program
-            + " tune    # which failures page nobody"
-            + (hasRules ? "" : "; no rules were found, so first put your alerts in rules.yml"));
-    steps.add(program + " run     # run the scenario");
-    steps.add(program + " train   # handle an incident on this system");
-    console.paragraph("Next steps");
-    print(steps.stream().map(step -> "  " + step).toList());
+    opening.step("See which failures page nobody:", program + " tune");
+    opening.step("Run the scenario:", program + " run");
+    opening.step("Handle an incident on this system:", program + " train");
+    console.print(opening);
   }
 
   private static Path absolute(Path path) {

@@ -13,15 +13,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AuditCommandTest {
   private static final String EXAMPLE =
-      Checkout.path("docs/example-monitoring").normalize().toString();
+      Path.of("")
+          .toAbsolutePath()
+          .relativize(Checkout.path("docs/example-monitoring").toAbsolutePath().normalize())
+          .toString();
 
   @Test
   void theManualShowsWhatTheExamplePrints() throws IOException {
     Terminal.Answer answer = Terminal.real().type("audit", EXAMPLE, "--verbose");
 
     assertThat(answer.exitCode()).isEqualTo(1);
+    // The length of the paths decides where lines break.
     assertThat(Files.readString(Checkout.path("docs/audit.md")))
-        .contains(answer.out().replace(EXAMPLE + "/", ""));
+        .containsIgnoringWhitespaces(answer.out().replace(EXAMPLE + "/", ""));
   }
 
   @Test

@@ -356,7 +356,8 @@ class BacktestPrometheusIT {
             url);
     return Terminal.real()
         .cachingIn(directory.resolve("cache"))
-        .type(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+        .type(Stream.concat(command, Stream.of(options)).toArray(String[]::new))
+        .unwrapped();
   }
 
   private void start(String config, String webConfig) throws Exception {

@@ -168,7 +168,7 @@ class CoverageMapIT {
 
     assertThat(answer.out())
         .containsPattern("detects +WebRestarting +known +pod-crashing-image-web")
-        .contains("Watch one: ./skew run --fault deployment-deleted-web");
+        .contains("Watch the worst gap:\n    ./skew run --fault deployment-deleted-web");
   }
 
   @Test

@@ -234,6 +234,6 @@ class RealStackMapIT {
   private static String run(Path directory, String... arguments) {
     Terminal.Answer answer = Terminal.real().in(directory).type(arguments);
     assertThat(answer.exitCode()).as(answer.err()).isZero();
-    return answer.out();
+    return answer.unwrapped().out();
   }
 }

@@ -209,7 +209,7 @@ class TuneCommandIT {
     line.addAll(List.of("tune", write("rules.yml", rules).toString()));
     line.addAll(List.of("--scenario", scenario.toString()));
     line.addAll(List.of(options));
-    return new Terminal(new Simulation()).type(line.toArray(String[]::new));
+    return new Terminal(new Simulation()).type(line.toArray(String[]::new)).unwrapped();
   }
 
   private Path write(String name, String text) throws IOException {

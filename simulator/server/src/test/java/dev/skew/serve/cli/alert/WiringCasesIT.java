@@ -284,6 +284,6 @@ class WiringCasesIT {
   }
 
   private Terminal.Answer type(String... arguments) {
-    return Terminal.real().in(root.resolve("project")).type(arguments);
+    return Terminal.real().in(root.resolve("project")).type(arguments).unwrapped();
   }
 }

@@ -48,7 +48,7 @@ class ProjectIT {
 
   @Test
   void aDraftKeepsTheTeamsRulesAndRoutingWhenTheRepositoryMoves() throws IOException {
-    assertThat(draft()).containsSubsequence("Next steps", "cd " + out, "skew tune  ", "skew run  ");
+    assertThat(draft()).containsSubsequence("What to do", "cd " + out, "skew tune\n", "skew run\n");
     inputs.write("out/rules.yml", "groups: []");
     Path moved = Files.move(root, root.resolveSibling("moved"));
 

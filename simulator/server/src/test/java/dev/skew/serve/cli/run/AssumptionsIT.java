@@ -50,12 +50,16 @@ class AssumptionsIT {
   }
 
   private Answer type(Terminal terminal, String line) {
-    return terminal.type(
-        Stream.of(line.split(" ", -1))
-            .map(
-                word ->
-                    word.startsWith("@") ? directory.resolve(word.substring(1)).toString() : word)
-            .toArray(String[]::new));
+    return terminal
+        .type(
+            Stream.of(line.split(" ", -1))
+                .map(
+                    word ->
+                        word.startsWith("@")
+                            ? directory.resolve(word.substring(1)).toString()
+                            : word)
+                .toArray(String[]::new))
+        .unwrapped();
   }
 
   @ParameterizedTest

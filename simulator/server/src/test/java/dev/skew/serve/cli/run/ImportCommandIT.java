@@ -166,9 +166,11 @@ class ImportCommandIT {
             "--affected",
             "search");
 
-    assertThat(asked.out()).contains("Give --impact-start", "does not reproduce the incident");
+    assertThat(asked.unwrapped().out())
+        .contains("Give --impact-start", "does not reproduce the incident");
     assertThat(wrong.err()).contains("--severity:");
-    assertThat(given.out()).contains("a symptom replay", "fail --service search --share 20%");
+    assertThat(given.unwrapped().out())
+        .contains("a symptom replay", "fail --service search --share 20%");
     assertThat(skew("import", timeline, "--cause", "dns").err()).contains("--cause requires");
   }
 
@@ -218,7 +220,7 @@ class ImportCommandIT {
 
     Answer result = skew("import", timeline, dump, "--write", draft.toString(), "--fit-runs", "1");
 
-    assertThat(result.out())
+    assertThat(result.unwrapped().out())
         .as(result.err())
         .contains("Error ", "1 command from the metrics alone");
     assertThat(Files.readAllLines(draft))

@@ -83,7 +83,7 @@ class RunSummaryIT {
             "FAILED: 40 expectations not met",
             "NOT MET: leaders",
             "more lines; see --verbose",
-            "Next steps");
+            "What to do\n  Find out why this expectation fails: leaders");
   }
 
   @Test

@@ -58,7 +58,7 @@ class InitCommandIT {
 
     assertThat(answer.exitCode()).as(answer.out() + answer.err()).isOne();
     assertThat(answer.out())
-        .contains("created ", "not healthy", "Next steps", "put your alerts in rules.yml");
+        .contains("created ", "not healthy", "What to do", "put your alerts in rules.yml");
   }
 
   @Test

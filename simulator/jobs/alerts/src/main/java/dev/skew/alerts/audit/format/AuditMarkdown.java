@@ -3,6 +3,7 @@ package dev.skew.alerts.audit.format;
 import dev.skew.alerts.audit.AlertPath;
 import dev.skew.alerts.audit.Audit;
 import dev.skew.alerts.audit.AuditFinding;
+import dev.skew.kernel.text.Opening;
 import dev.skew.runs.page.MarkdownText;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ public final class AuditMarkdown {
   public static List<String> lines(Audit audit) {
     List<String> lines = new ArrayList<>(List.of("# Monitoring audit", ""));
     AuditText.summary(audit).forEach(line -> lines.add("- " + MarkdownText.escape(line)));
+    lines.addAll(List.of("", "## " + Opening.HEADING, ""));
+    lines.addAll(MarkdownText.actions(AuditText.opening(audit)));
     if (!audit.findings().isEmpty()) {
       lines.addAll(List.of("", "## Findings", ""));
     }

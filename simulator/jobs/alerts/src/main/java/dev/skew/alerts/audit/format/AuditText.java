@@ -6,7 +6,9 @@ import dev.skew.alerts.audit.AuditFinding;
 import dev.skew.alerts.audit.Level;
 import dev.skew.alerts.evidence.Answer;
 import dev.skew.alerts.evidence.Origin;
+import dev.skew.kernel.text.LineWrap;
 import dev.skew.kernel.text.Listing;
+import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.meter.Sentences;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,16 +24,17 @@ public final class AuditText {
 
   /** With {@code isVerbose}, also lists every alert and the silenced findings. */
   public static List<String> lines(Audit audit, boolean isVerbose) {
-    List<String> lines = new ArrayList<>();
+    List<String> lines = new ArrayList<>(opening(audit).lines());
     for (AuditFinding finding : audit.findings()) {
-      lines.addAll(lines(finding));
-      lines.add("");
+      lines.addAll(List.of("", oneLine(headline(finding))));
+      details(finding).forEach(each -> lines.addAll(LineWrap.lines("    " + each)));
     }
     if (isVerbose && !audit.alerts().isEmpty()) {
-      lines.addAll(table(audit.alerts()));
       lines.add("");
+      lines.addAll(table(audit.alerts()));
     }
-    if (isVerbose) {
+    if (isVerbose && !audit.silenced().isEmpty()) {
+      lines.add("");
       audit
           .silenced()
           .forEach(
@@ -39,18 +42,50 @@ public final class AuditText {
                   lines.add(
                       oneLine("Silenced " + each.finding().check() + " at " + each.reason())));
     }
-    summary(audit).forEach(line -> lines.add(oneLine(line)));
     return lines;
   }
 
+  static Opening opening(Audit audit) {
+    Opening opening = new Opening();
+    counts(audit).forEach(opening::result);
+    inputs(audit).forEach(opening::result);
+    audit.defects().forEach(each -> opening.fix(action(each)));
+    if (audit.alerts().isEmpty()) {
+      opening.step(
+          "Name the directory or the Prometheus server that has your rules:",
+          "skew audit PATH_OR_URL");
+      return opening;
+    }
+    if (audit.defects().isEmpty()) {
+      opening.step(
+          audit.findings().isEmpty()
+              ? "Nothing to fix in what was read."
+              : "No defect is proven. Read the notes below.");
+    }
+    if (audit.countWired(Answer.UNKNOWN) > 0) {
+      opening.step(
+          "To learn more about the unknown alerts, audit the files and the server together:",
+          "skew audit . URL");
+    }
+    ValidationStep.HISTORY.addTo(opening);
+    return opening;
+  }
+
+  /** A finding as an item of what to do. */
+  public static String action(AuditFinding finding) {
+    return "Fix %s (%s): %s".formatted(finding.place(), finding.check(), finding.fix());
+  }
+
   public static List<String> lines(AuditFinding finding) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "%s: %s: %s (%s)"
-            .formatted(
-                finding.place(), finding.level().label(), finding.message(), finding.check()));
+    List<String> lines = new ArrayList<>(List.of(headline(finding)));
     details(finding).forEach(each -> lines.add("    " + each));
     return lines.stream().map(AuditText::oneLine).toList();
+  }
+
+  /** It stays on one line, as editors and scripts expect of a diagnostic. */
+  private static String headline(AuditFinding finding) {
+    return "%s: %s: %s (%s)"
+        .formatted(finding.place(), finding.level().label(), finding.message(), finding.check());
   }
 
   static List<String> details(AuditFinding finding) {
@@ -104,6 +139,10 @@ public final class AuditText {
   }
 
   static List<String> summary(Audit audit) {
+    return Stream.concat(inputs(audit).stream(), counts(audit).stream()).toList();
+  }
+
+  private static List<String> inputs(Audit audit) {
     List<String> lines = new ArrayList<>();
     lines.add(
         audit.servers().isEmpty()
@@ -116,6 +155,11 @@ public final class AuditText {
     if (!audit.skipped().isEmpty()) {
       lines.add("Left out as tests or examples: " + Listing.of(audit.skipped(), 3));
     }
+    return lines;
+  }
+
+  private static List<String> counts(Audit audit) {
+    List<String> lines = new ArrayList<>();
     lines.add(
         audit.alerts().isEmpty()
             ? "No alerting rules were read."

@@ -1,0 +1,216 @@
+package dev.skew.alerts.report;
+
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.advice.Tuning.RuleTuning;
+import dev.skew.alerts.audit.format.AuditText;
+import dev.skew.alerts.audit.format.ValidationStep;
+import dev.skew.alerts.coverage.CoverageMap;
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.coverage.OpenSetting;
+import dev.skew.alerts.report.FaultResponse.Level;
+import dev.skew.alerts.threshold.HistoryStudy;
+import dev.skew.alerts.verdict.Verdict;
+import dev.skew.kernel.text.Listing;
+import dev.skew.kernel.text.Opening;
+import dev.skew.kernel.text.Paint;
+import dev.skew.rehearse.adopt.AssumedBinding;
+import dev.skew.rehearse.meter.Sentences;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The summary of a tuning, and what to do about it, from the most important action on. */
+public final class TuneOpening {
+
+  private static final int MAX_NAMES = 3;
+  private static final int MAX_ADDITIONS = 8;
+
+  private final TuneReport report;
+  private final Tuning tuning;
+  private final Opening opening = new Opening();
+
+  private TuneOpening(TuneReport report) {
+    this.report = report;
+    this.tuning = report.tuning();
+  }
+
+  public static Opening of(TuneReport report) {
+    return new TuneOpening(report).build();
+  }
+
+  private Opening build() {
+    opening.result(Paint.STRONG, report.title());
+    TuneSummary.of(report).forEach(opening::result);
+    report.wiring().stream()
+        .flatMap(each -> each.findings().stream())
+        .forEach(each -> opening.fix(AuditText.action(each)));
+    if (!tuning.isPartial()) {
+      requirements();
+      additions();
+      tuning.map().ifPresent(this::gaps);
+      rules();
+      tuning.history().ifPresent(this::history);
+      tuning.map().ifPresentOrElse(this::otherFailures, this::faults);
+      doubts();
+      conclude();
+    }
+    tuning.map().ifPresent(map -> report.commands().ifPresent(each -> commands(map.gaps(), each)));
+    return opening;
+  }
+
+  private void requirements() {
+    fix(
+        "See below why these checks did not pass:",
+        report.gateResults().stream()
+            .filter(each -> !each.isMet())
+            .map(Requirement.RequirementResult::subject));
+  }
+
+  private void additions() {
+    if (!added().isEmpty()) {
+      opening.step("Add %s; --write does so.".formatted(Listing.of(added(), MAX_ADDITIONS)));
+    }
+  }
+
+  private List<String> added() {
+    return tuning.additions().stream().map(each -> each.rule().name()).distinct().toList();
+  }
+
+  /** The gaps that the added rules leave. */
+  private void gaps(CoverageMap map) {
+    map.gaps().stream()
+        .flatMap(each -> MapText.advice(each).stream())
+        .distinct()
+        .forEach(opening::fix);
+    List<String> added = added();
+    fix(
+        "Make sure that an alert pages for",
+        map.gaps().stream()
+            .filter(gap -> MapText.advice(gap).isEmpty())
+            .filter(
+                gap -> gap.catcher().filter(each -> added.contains(each.rule().name())).isEmpty())
+            .map(Failure::name));
+  }
+
+  private void rules() {
+    for (Verdict.Kind kind : Verdict.Kind.values()) {
+      if (kind.isProblem()) {
+        fix(
+            "Correct by hand (" + kind.text() + "):",
+            alerts(each -> each.verdict().kind() == kind && each.advice().isEmpty()));
+      }
+    }
+    fix(
+        "Use --write FILE to apply the changes below to",
+        alerts(each -> each.advice().isPresent()));
+    fix(
+        "Remove or relabel the duplicates:",
+        alerts(each -> !each.delivery().duplicated().isEmpty()));
+  }
+
+  private void history(HistoryStudy study) {
+    if (!study.hasTestedRule()) {
+      opening.step("Choose a source or a period that has the series which the rules read.");
+      return;
+    }
+    if (study.incidents().isEmpty()) {
+      opening.step(
+          "List any real incidents of that time with --incidents FILE, and repeat the command.");
+    }
+    long unpaged =
+        study.incidents().stream().filter(each -> !study.paged().hasCaught(each)).count();
+    if (unpaged > 0) {
+      opening.fix(
+          "Review %s for which no tested rule pages."
+              .formatted(Sentences.count(unpaged, "recorded incident")));
+    }
+    int probable = study.probableIncidents().size();
+    if (probable > 0) {
+      opening.fix(
+          "Confirm or dismiss %s, now counted as noise."
+              .formatted(Sentences.count(probable, "probable incident")));
+    }
+  }
+
+  private void otherFailures(CoverageMap map) {
+    int questions = OpenSetting.of(map).size();
+    if (questions > 0) {
+      opening.fix(
+          "Answer %s about your system with --set; see below."
+              .formatted(Sentences.count(questions, "question")));
+    }
+    fix(
+        "Decide whether someone should hear of",
+        map.where(Failure::isUnnoticedRisk).stream().map(Failure::name));
+    fix(
+        "Review the pages for",
+        map
+            .where(
+                each ->
+                    map.pagesNeedlessly(each) || each.sendsManyPages() || !each.quiet().isEmpty())
+            .stream()
+            .map(Failure::name));
+  }
+
+  private void faults() {
+    fix(
+        "Decide whether these faults should page:",
+        report.matrix().stream()
+            .filter(row -> row.level() != Level.PAGES && row.level() != Level.NOT_TESTED)
+            .map(row -> row.fault().label()));
+    fix(
+        "Review the faults that page in only some runs:",
+        report.matrix().stream()
+            .filter(
+                row ->
+                    row.firstPage()
+                        .filter(page -> page.found().detectedCount() < page.found().total())
+                        .isPresent())
+            .map(row -> row.fault().label()));
+  }
+
+  private void doubts() {
+    fix(
+        "Confirm in a profile what these metrics mean:",
+        report.assumed().stream().map(AssumedBinding::metric));
+    fix(
+        "See below why the result says nothing about",
+        alerts(each -> !each.verdict().kind().isConclusive() && !each.isHeartbeat()));
+  }
+
+  private void conclude() {
+    if (!opening.hasActions()) {
+      boolean hasLint = report.findings().stream().anyMatch(each -> !each.isNote());
+      opening.step(
+          hasLint ? "Review the lint findings below." : "Nothing to fix in what was tested.");
+    }
+    if (tuning.map().isEmpty()) {
+      ValidationStep next =
+          tuning.history().isPresent() ? ValidationStep.MAP : ValidationStep.HISTORY;
+      next.addTo(opening);
+    }
+  }
+
+  /** Shows how to watch the worst gap, and how to practice the worst one that has a drill. */
+  private void commands(List<Failure> gaps, MapCommands commands) {
+    gaps.stream()
+        .findFirst()
+        .ifPresent(gap -> opening.step("Watch the worst gap:", commands.watch(gap.name())));
+    gaps.stream()
+        .flatMap(gap -> commands.drill(gap).stream())
+        .findFirst()
+        .ifPresent(command -> opening.step("Practice a gap as a drill:", command));
+  }
+
+  private Stream<String> alerts(Predicate<RuleTuning> filter) {
+    return tuning.rules().stream().filter(filter).map(RuleTuning::name);
+  }
+
+  /** Adds one action for all of the names, if there are any. */
+  private void fix(String action, Stream<String> subjects) {
+    List<String> names = subjects.distinct().toList();
+    if (!names.isEmpty()) {
+      opening.fix(action + " " + Listing.of(names, MAX_NAMES) + ".");
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package dev.skew.incidents.report;
+
+import dev.skew.incidents.analysis.Answers;
+import dev.skew.incidents.analysis.WhatIf;
+import dev.skew.kernel.text.Opening;
+import dev.skew.kernel.text.Paint;
+import dev.skew.rehearse.incident.ReplayCheck;
+import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.draft.ReplayKind;
+import dev.skew.rehearse.incident.impact.FactSummary;
+import dev.skew.rehearse.incident.impact.Topic;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.runs.result.DisplayText;
+import java.nio.file.Path;
+
+/** What an import wrote and found, and what to do next. */
+public final class IncidentOpening {
+
+  private final Opening opening = new Opening();
+
+  public void draft(Path file, DraftReport report) {
+    Draft draft = report.draft();
+    boolean hasFault = draft.kind() != ReplayKind.NONE;
+    int commands = report.stepsWithCommand().size();
+    int extra = draft.commandsWithoutRow().size();
+    opening.result(
+        "Wrote %s: %s, %s with commands, %s%s."
+            .formatted(
+                file,
+                hasFault ? "a " + draft.kind().label() + " replay" : "no fault",
+                Sentences.count(commands, "row"),
+                Sentences.count(report.content().timeline().rows().size() - commands, "annotation"),
+                extra == 0
+                    ? ""
+                    : ", " + Sentences.count(extra, "command") + " from the metrics alone"));
+    for (FactSummary fact : draft.questions()) {
+      Topic topic = fact.topic();
+      opening.step(
+          "%s Give %s: %s.".formatted(topic.question(), DraftReport.flag(topic), topic.form()));
+    }
+    if (hasFault) {
+      opening.step(
+          "Review the assumptions, then run the replay:",
+          "skew run " + DisplayText.quoted(file.toString()));
+    } else {
+      opening.result(Paint.BAD, "It does not reproduce the incident, so its run fails.");
+    }
+  }
+
+  /** Of a draft from metrics. */
+  public void metrics(DraftReport report, boolean isWritten) {
+    report
+        .fit()
+        .ifPresent(
+            fit -> {
+              report.metrics().ranking().summary().forEach(opening::result);
+              opening.result(
+                  "The metrics give " + Sentences.count(fit.findings().size(), "finding") + ".");
+              if (!fit.unexplained().isEmpty()) {
+                opening.fix("See below what the simulation does not explain.");
+              }
+              if (!isWritten && !fit.findings().isEmpty()) {
+                opening.step("Add --write FILE to save the replay as a scenario.");
+              }
+            });
+  }
+
+  public void check(ReplayCheck check) {
+    String verdict = "Replay check: " + check.result().label();
+    switch (check.result()) {
+      case MATCHES -> opening.result(Paint.GOOD, verdict);
+      case UNCHECKED -> opening.result(Paint.STRONG, verdict);
+      case DIFFERS, NOT_REPRODUCED -> {
+        opening.result(Paint.BAD, verdict);
+        opening.step(
+            "Correct the facts or the scenario before you draw conclusions from this replay.");
+      }
+    }
+    opening.result("  " + check.summary());
+  }
+
+  /** Of a timeline that was only set beside a run. */
+  public void unchecked() {
+    opening.result("The run was not checked against a recorded impact.");
+    opening.step("Compare the incident with the simulation in the table below.");
+  }
+
+  public void answers(Answers answers) {
+    answers.whatIf().ifPresent(each -> answer(question(each), String.valueOf(each.verdict())));
+    answers
+        .rules()
+        .ifPresent(
+            each -> answer("Would these rules have paged sooner?", String.valueOf(each.verdict())));
+    answers.outcomes().stream()
+        .filter(each -> each.rank() != null)
+        .forEach(each -> opening.fix("Weigh " + each.item() + " against its price below."));
+    if (answers.suggestedItems().filter(items -> !items.isEmpty()).isPresent()) {
+      opening.fix("Test the action items below with --what-if.");
+    }
+    if (opening.hasActions()) {
+      return;
+    }
+    if (answers.rules().isEmpty()) {
+      opening.step(
+          "To see whether your rules would have paged sooner, add --check-rules --rules FILE.");
+    }
+    if (answers.whatIf().isEmpty()) {
+      opening.step("To list action items that the replay can test, add --suggest-items.");
+    }
+  }
+
+  private static String question(WhatIf whatIf) {
+    if (whatIf.outcomes() == null) {
+      return "What if we had acted " + whatIf.shift() + "?";
+    }
+    return Boolean.TRUE.equals(whatIf.whatHelps())
+        ? "What would have helped?"
+        : "Would these action items have helped?";
+  }
+
+  private void answer(String question, String verdict) {
+    opening.result(Paint.STRONG, question);
+    opening.result("  " + verdict);
+  }
+
+  public void writeTo(TextOutput out) {
+    opening.lines(0, out::emphasize).forEach(out::println);
+  }
+}

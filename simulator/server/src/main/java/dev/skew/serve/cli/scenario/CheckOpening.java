@@ -1,0 +1,84 @@
+package dev.skew.serve.cli.scenario;
+
+import dev.skew.alerts.CheckReport;
+import dev.skew.alerts.audit.format.AuditText;
+import dev.skew.alerts.audit.format.ValidationStep;
+import dev.skew.alerts.report.WiringReport;
+import dev.skew.kernel.text.Listing;
+import dev.skew.kernel.text.Opening;
+import dev.skew.kernel.text.Paint;
+import dev.skew.observe.lint.Finding;
+import dev.skew.rehearse.meter.Sentences;
+import java.util.Comparator;
+import java.util.List;
+
+/** The result of checking files that have no errors, and what to do about it. */
+record CheckOpening(List<CheckedFile> files, CheckReport report, DrillChecks drills) {
+
+  private static final int MAX_NAMES = 3;
+
+  /** Errors already say what to do, and so does the one line about a valid file without rules. */
+  boolean isNeeded() {
+    return files.stream().allMatch(each -> each.problems().isEmpty())
+        && (files.size() > 1 || hasRules() || drills.fails());
+  }
+
+  private boolean hasRules() {
+    return files.stream().anyMatch(each -> each.rules().isPresent());
+  }
+
+  Opening at(long nowMillis) {
+    List<Finding> findings =
+        files.stream()
+            .flatMap(each -> each.findings().stream())
+            .filter(each -> !each.isNote())
+            .sorted(Comparator.comparing(Finding::effect))
+            .toList();
+    Opening opening = new Opening();
+    opening.result(
+        Paint.STRONG,
+        "Checked "
+            + Sentences.count(files.size(), "file")
+            + (hasRules() ? ": " + Sentences.count(findings.size(), "lint finding") : "")
+            + ".");
+    report.wiring().flatMap(WiringReport::headline).ifPresent(opening::result);
+    report.wiring().stream()
+        .flatMap(each -> each.findings().stream())
+        .forEach(each -> opening.fix(AuditText.action(each)));
+    for (CheckedFile each : files) {
+      if (drills.of(each.file()).filter(DrillChecks.Result::fails).isPresent()) {
+        opening.fix("Correct " + each.file() + ", which fails when it is played.");
+      }
+      each.routing()
+          .map(routing -> report.coverage().undelivered(routing, nowMillis))
+          .filter(names -> !names.isEmpty())
+          .ifPresent(
+              names ->
+                  opening.fix(
+                      "Route these alerts to someone, unless they are meant to be silent: "
+                          + Listing.of(names, MAX_NAMES)
+                          + "."));
+    }
+    for (Finding each : findings) {
+      opening.fix(
+          "Fix %s:%d (%s); suggestion: %s"
+              .formatted(
+                  each.problem().file(), each.problem().line(), each.check(), each.suggestion()));
+    }
+    long untestable = report.coverage().untestable();
+    if (untestable > 0) {
+      opening.fix(
+          "See below why Skew cannot exercise " + Sentences.count(untestable, "rule") + ".");
+    }
+    if (!opening.hasActions()) {
+      opening.step("Nothing to fix in what was checked.");
+    }
+    if (hasRules()) {
+      boolean isAudited =
+          report.wiring().filter(each -> !each.audit().servers().isEmpty()).isPresent();
+      ValidationStep next = isAudited ? ValidationStep.HISTORY : ValidationStep.AUDIT;
+      next.addTo(opening);
+    }
+    return opening;
+  }
+}
