@@ -39,12 +39,11 @@ public final class MapText {
     int conditional = map.results(Outcome.CONDITIONAL).size();
     if (conditional > 0) {
       lines.add(
-          "%s on settings that Skew only assumes; answer its questions to decide %s."
+          "%s on settings that Skew only assumes."
               .formatted(
                   conditional == 1
                       ? "1 failure may be a gap, depending"
-                      : "%,d failures may be gaps, depending".formatted(conditional),
-                  conditional == 1 ? "it" : "them"));
+                      : "%,d failures may be gaps, depending".formatted(conditional)));
     }
     lines.add(tally(map));
     List<String> guessed =

@@ -68,7 +68,7 @@ public final class TuneOpening {
 
   private void additions() {
     if (!added().isEmpty()) {
-      opening.step("Add %s; --write does so.".formatted(Listing.of(added(), MAX_ADDITIONS)));
+      opening.step("Use --write FILE to add %s.".formatted(Listing.of(added(), MAX_ADDITIONS)));
     }
   }
 
@@ -143,7 +143,7 @@ public final class TuneOpening {
         "Decide whether someone should hear of",
         map.where(Failure::isUnnoticedRisk).stream().map(Failure::name));
     fix(
-        "Review the pages for",
+        "Review the needless, repeated or prematurely resolved pages for",
         map
             .where(
                 each ->

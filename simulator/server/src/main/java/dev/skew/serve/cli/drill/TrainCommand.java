@@ -180,13 +180,20 @@ public final class TrainCommand extends CliCommand {
       seed = Attempt.freshSeed(); // the trainee knows the cause, so it is practice
     }
     Assignment incident = nextIncident(incidents, traineeName);
-    String options = monitoring.arguments() + " --seed " + incident.seed();
+    String repeat =
+        services.program()
+            + " train "
+            + DisplayText.quoted(source.toString())
+            + (fault == null ? "" : " --fault " + fault)
+            + project.argument()
+            + monitoring.arguments()
+            + " --seed "
+            + incident.seed();
     if (saves) {
       IncidentSource.Saved files = incidents.save(incident.drill());
       console.println("created " + files.drill());
       console.println("created " + files.responder());
-      String saved = DisplayText.quoted(files.drill().toString());
-      console.printf("Play it with: %s %s%n", services.program(), "drill " + saved + options);
+      console.println("Play it with: " + repeat);
       return ExitCode.MET;
     }
     CourseDrill drill = incident.drill();
@@ -197,13 +204,7 @@ public final class TrainCommand extends CliCommand {
             training.startAssigned(
                 new AttemptRequest(traineeName, drill.name(), false, seed), incident),
             text);
-    String repeat =
-        services.program()
-            + " train "
-            + DisplayText.quoted(source.toString())
-            + (fault == null ? "" : " --fault " + fault)
-            + project.argument()
-            + options;
+
     debrief.ifPresent(each -> text.debrief(each, repeat));
     incidents.overrides().lookbackWarning(drill).ifPresent(console::warn);
     return exitCode(debrief);
