@@ -5,6 +5,7 @@ import dev.skew.incidents.analysis.WhatIf;
 import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.incident.ReplayCheck;
+import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.incident.impact.FactSummary;
@@ -12,6 +13,7 @@ import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.runs.result.DisplayText;
 import java.nio.file.Path;
+import java.util.List;
 
 /** What an import wrote and found, and what to do next. */
 public final class IncidentOpening {
@@ -45,6 +47,17 @@ public final class IncidentOpening {
     } else {
       opening.result(Paint.BAD, "It does not reproduce the incident, so its run fails.");
     }
+  }
+
+  /** Of timelines that are only listed. */
+  public void timelines(List<Timeline> timelines) {
+    int rows = timelines.stream().mapToInt(each -> each.rows().size()).sum();
+    opening.result("Read %s. Nothing was simulated.".formatted(Sentences.count(rows, "row")));
+    opening.step("Check that the rows and times below are those of the incident.");
+    opening.step(
+        timelines.size() == 1
+            ? "To draft a replay, repeat the command with --write incident.yaml"
+            : "To draft a replay, select one incident with --incident, and add --write incident.yaml");
   }
 
   /** Of a draft from metrics. */

@@ -13,10 +13,10 @@ import dev.skew.incidents.document.Edits;
 import dev.skew.incidents.document.IncidentBuilder;
 import dev.skew.incidents.document.Revision;
 import dev.skew.incidents.report.DraftText;
+import dev.skew.incidents.report.IncidentOpening;
 import dev.skew.incidents.report.TimelineText;
 import dev.skew.incidents.source.IncidentContent;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.TimelineJson;
 import dev.skew.rehearse.incident.draft.BuiltInIncidents;
@@ -146,7 +146,7 @@ public final class ImportCommand extends CliCommand {
     if (writes || metrics.isGiven()) {
       draft(questions);
     } else {
-      files.read(false, console).forEach(each -> show(each.timeline()));
+      show(files.read(false, console).stream().map(IncidentContent::timeline).toList());
     }
     return ExitCode.MET;
   }
@@ -171,14 +171,19 @@ public final class ImportCommand extends CliCommand {
     }
   }
 
-  private void show(Timeline timeline) {
-    if (!format.isJson()) {
-      new TimelineText(new ImportTerminal(console, false)).write(timeline);
+  private void show(List<Timeline> timelines) {
+    if (format.isJson()) {
+      timelines.stream()
+          .flatMap(each -> each.rows().stream())
+          .forEach(row -> console.printJson(json -> TimelineJson.write(json, row)));
       return;
     }
-    for (Row each : timeline.rows()) {
-      console.printJson(json -> TimelineJson.write(json, each));
-    }
+    ImportTerminal terminal = new ImportTerminal(console, false);
+    IncidentOpening opening = new IncidentOpening();
+    opening.timelines(timelines);
+    opening.writeTo(terminal);
+    terminal.println("");
+    timelines.forEach(new TimelineText(terminal)::write);
   }
 
   private void draft(Questions questions) throws BadFileException {
