@@ -11,8 +11,9 @@ public final class LineWrap {
   /** The width of a report, unless the terminal is narrower. */
   public static final int COLUMNS = 100;
 
-  /** A short quotation is part of a word, so that a wrapped query keeps its label values. */
-  private static final Pattern WORD = Pattern.compile("(?:[^ \"]++|\"[^\"]{0,60}\"|\")++");
+  /** A label value or a short quotation is part of a word, so that a wrapped query stays valid. */
+  private static final Pattern WORD =
+      Pattern.compile("(?:[^ \"]++|(?<=[=~])\"[^\"]*+\"|\"[^\"]{0,60}\"|\")++");
 
   private LineWrap() {}
 

@@ -59,6 +59,13 @@ class OpeningTest {
   }
 
   @Test
+  void aLongLabelValueStaysOnOneLine() {
+    String selector = "up{route=~\"" + "GET /orders|".repeat(10) + "\",job=\"a b\"}";
+
+    assertThat(LineWrap.lines("it reads " + selector)).containsExactly("it reads", "  " + selector);
+  }
+
+  @Test
   void aNarrowTerminalWrapsSoonerButNotInALabelValue() {
     opening.result("it reads up{job=\"a b\"} only");
 

@@ -118,7 +118,10 @@ public final class BacktestText {
                         .formatted(
                             name(each), Sentences.count(each.falsePositives().size(), "time"))));
     if (!opening.hasActions()) {
-      opening.step("No noise to fix: no tested rule fired outside a known incident.");
+      opening.step(
+          results.stream().anyMatch(RuleResult::isEvidence)
+              ? "No noise to fix: no tested rule fired outside a known incident."
+              : "Choose another period: no rule was tested outside a known incident.");
     }
     ValidationStep.HISTORY.addTo(opening);
     return opening;

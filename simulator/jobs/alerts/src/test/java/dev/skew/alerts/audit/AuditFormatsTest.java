@@ -59,6 +59,22 @@ class AuditFormatsTest {
   }
 
   @Test
+  void aSilencedErrorIsNotCalledNothingToFix() {
+    String rules =
+        """
+        groups:
+          - name: a
+            rules:
+              - alert: A # skew ignore not-loaded: ships in May
+                expr: up == 0
+        """;
+
+    assertThat(AuditText.lines(Team.ON_COMPOSE.adding("ops/later.yml", rules).audit(), false))
+        .anyMatch(line -> line.contains("Check that the silenced findings"))
+        .noneMatch(line -> line.contains("Nothing to fix"));
+  }
+
+  @Test
   void markdownEscapesNames() {
     assertThat(AuditMarkdown.lines(AUDIT))
         .anyMatch(line -> line.startsWith("| \\<b\\>\\[x\\](1)\\| ::error"))

@@ -107,6 +107,15 @@ class BacktestCommandTest {
   }
 
   @Test
+  void aHistoryOfOnlyIncidentsSaysNothingAboutNoise() throws IOException {
+    write("rules.yml", "groups: [{name: a, rules: [{alert: Always, expr: depth > 0}]}]");
+
+    assertThat(backtest("--exclude=2026-11-01T00:00..2026-11-03T00:00").out())
+        .contains("Choose another period")
+        .doesNotContain("No noise");
+  }
+
+  @Test
   void appliesTheProfileAndTheKnownIncidents() throws IOException {
     String profile = write("profile.yml", "promql_mode: 2\nevaluation_interval: 30s\n");
     String incidents =

@@ -51,7 +51,7 @@ class BacktestTuneIT {
             history,
             incident);
 
-    assertThat(tuning.out()).contains("history (3 times)");
+    assertThat(tuning.unwrapped().out()).contains("history (3 times)");
     assertThat(terminal.type("backtest", tuned, history, incident).out())
         .contains("Clock: fired 1 time (1 in known incidents)");
   }

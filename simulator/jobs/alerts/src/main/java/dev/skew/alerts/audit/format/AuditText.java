@@ -57,10 +57,7 @@ public final class AuditText {
       return opening;
     }
     if (audit.defects().isEmpty()) {
-      opening.step(
-          audit.findings().isEmpty()
-              ? "Nothing to fix in what was read."
-              : "No defect is proven. Read the notes below.");
+      opening.step(withoutDefects(audit));
     }
     if (audit.countWired(Answer.UNKNOWN) > 0) {
       opening.step(
@@ -69,6 +66,15 @@ public final class AuditText {
     }
     ValidationStep.HISTORY.addTo(opening);
     return opening;
+  }
+
+  private static String withoutDefects(Audit audit) {
+    if (!audit.silenced().isEmpty()) {
+      return "Check that the silenced findings are still intended; --verbose lists them.";
+    }
+    return audit.findings().isEmpty()
+        ? "Nothing to fix in what was read."
+        : "No defect is proven. Read the notes below.";
   }
 
   /** A finding as an item of what to do. */
