@@ -214,7 +214,8 @@ class KnownVerdictsIT {
             .text();
 
     assertThat(comment)
-        .containsSubsequence("**1 of 1 alert needs a change", "2 worse", "### Verdicts")
+        .containsSubsequence(
+            "**1 of 1 alert needs a change", "2 worse", "Review what is worse", "### Verdicts")
         .containsPattern(
             "\\| worse \\| rule .* \\| detects host-down after .* \\| always fires \\|")
         .containsPattern("\\| worse \\| fault host-down \\| pages after .* \\| not detected \\|")

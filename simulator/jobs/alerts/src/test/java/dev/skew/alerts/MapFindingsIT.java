@@ -46,7 +46,11 @@ class MapFindingsIT {
             .print(TuneFormat.MARKDOWN);
 
     assertThat(answer.isMet()).isFalse();
-    assertThat(answer.text()).contains("with 1 new gap", "| loses page | app-outage-orders |");
+    assertThat(answer.text())
+        .contains(
+            "with 1 new gap",
+            "| loses page | app-outage-orders |",
+            "result differs from the baseline");
   }
 
   @Test

@@ -46,6 +46,7 @@ public final class TuneOpening {
         .forEach(each -> opening.fix(AuditText.action(each)));
     if (!tuning.isPartial()) {
       requirements();
+      regressions();
       additions();
       tuning.map().ifPresent(this::gaps);
       rules();
@@ -64,6 +65,20 @@ public final class TuneOpening {
         report.gateResults().stream()
             .filter(each -> !each.isMet())
             .map(Requirement.RequirementResult::subject));
+  }
+
+  private void regressions() {
+    if (tuning.mapChanges().isPresent()) {
+      if (!tuning.mapChanges().get().isEmpty()) {
+        opening.fix("Review the failures whose result differs from the baseline.");
+      }
+    } else if (tuning.against().isPresent()) {
+      fix(
+          "Review what is worse than with the baseline rules:",
+          Difference.in(tuning).stream()
+              .filter(each -> each.direction() == Difference.Direction.WORSE)
+              .map(Difference::name));
+    }
   }
 
   private void additions() {

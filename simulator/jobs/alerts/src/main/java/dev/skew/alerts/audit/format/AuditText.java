@@ -61,7 +61,7 @@ public final class AuditText {
     }
     if (audit.countWired(Answer.UNKNOWN) > 0) {
       opening.step(
-          "To learn more about the unknown alerts, audit the files and the server together:",
+          "Some alerts are unknown. If you gave only files or only a server, give both:",
           "skew audit . URL");
     }
     ValidationStep.HISTORY.addTo(opening);
