@@ -1,6 +1,7 @@
 // Takes the pictures of the manual from the server at SKEW_SERVER: `npm run pictures`.
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
+import { expect } from "vitest";
 import { test, waitForView } from "./browser";
 import { callApi } from "./server";
 import { enter, focusTerminal } from "./terminal";
@@ -8,12 +9,12 @@ import { enter, focusTerminal } from "./terminal";
 const doc = (path: string) => readFileSync(`../docs/${path}`, "utf8");
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
-async function save(page: Page, name: string, height = 800): Promise<void> {
+async function save(page: Page, name: string, left = 0, top = 0): Promise<void> {
   await waitForView(page);
   await page.mouse.move(0, 0);
   await page.screenshot({
     path: `../docs/images/${name}.png`,
-    clip: { x: 0, y: 0, width: 1440, height },
+    clip: { x: left, y: top, width: 1440 - left, height: 800 - top },
   });
 }
 
@@ -71,15 +72,16 @@ test("a replay", async ({ open }) => {
   await save(page, "replay");
 });
 
-test("the coverage map", async ({ open }) => {
-  const order = { rules: doc("example/rules.yml"), system: doc("example/system.yaml") };
+const MAP_MILLIS = 1_800_000;
+
+test("the coverage map", { timeout: MAP_MILLIS }, async ({ open }) => {
+  const order = { system: "shop" };
   const { id } = await callApi<{ id: string }>("/api/tunings", "", order);
-  const page = await open(`/rules?tuning=${id}`);
-  await page
-    .getByRole("button", { name: /^orders \(service\): \d+ gap/ })
-    .waitFor({ timeout: 280_000 });
+  const isOver = async () => (await callApi<{ over: boolean }>(`/api/tunings/${id}`)).over;
+  await expect.poll(isOver, { timeout: MAP_MILLIS, interval: 1_000 }).toBe(true);
+  const page = await open(`/rules?tuning=${id}`, { width: 1440 });
   await page.getByRole("heading", { name: "Coverage map" }).evaluate((heading) => {
     heading.scrollIntoView({ block: "start" });
   });
-  await save(page, "coverage", 552);
+  await save(page, "coverage", 556, 48);
 });
