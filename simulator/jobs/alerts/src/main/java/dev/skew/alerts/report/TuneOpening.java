@@ -44,6 +44,10 @@ public final class TuneOpening {
     report.wiring().stream()
         .flatMap(each -> each.findings().stream())
         .forEach(each -> opening.fix(AuditText.action(each)));
+    if (report.file().isEmpty()) {
+      opening.step(
+          "These are Skew's built-in rules. Name rule files to test your own, or to use --write.");
+    }
     if (!tuning.isPartial()) {
       requirements();
       regressions();

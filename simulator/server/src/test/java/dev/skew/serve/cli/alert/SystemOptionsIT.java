@@ -69,7 +69,9 @@ class SystemOptionsIT {
         files.run(
             "tune --system system.yaml --routine off --faults app-backends-down-web --format junit --require coverage>=100%");
 
-    assertThat(answer.out()).contains("<testsuite name=\"The built-in rules in site\"");
+    assertThat(answer.out())
+        .contains(
+            "<testsuite name=\"The built-in rules in site\"", "Name rule files to test your own");
   }
 
   @Test
