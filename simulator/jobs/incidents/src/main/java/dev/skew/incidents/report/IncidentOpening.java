@@ -1,6 +1,8 @@
 package dev.skew.incidents.report;
 
 import dev.skew.incidents.analysis.Answers;
+import dev.skew.incidents.analysis.Check;
+import dev.skew.incidents.analysis.ItemOutcome;
 import dev.skew.incidents.analysis.WhatIf;
 import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
@@ -99,7 +101,7 @@ public final class IncidentOpening {
   }
 
   public void answers(Answers answers) {
-    answers.whatIf().ifPresent(each -> answer(question(each), String.valueOf(each.verdict())));
+    answers.whatIf().ifPresent(each -> whatIf(each, answers.outcomes()));
     answers
         .rules()
         .ifPresent(
@@ -120,6 +122,21 @@ public final class IncidentOpening {
     if (answers.whatIf().isEmpty()) {
       opening.step("To list action items that the replay can test, add --suggest-items.");
     }
+  }
+
+  /** Gives each action item a line, unless a common verdict sums them up or casts doubt on them. */
+  private void whatIf(WhatIf whatIf, List<ItemOutcome> outcomes) {
+    Check check = whatIf.check();
+    boolean isConfirmed =
+        check != null && check.comparison().result() == ReplayCheck.Result.MATCHES;
+    if (outcomes.isEmpty() || Boolean.TRUE.equals(whatIf.whatHelps()) || !isConfirmed) {
+      answer(question(whatIf), String.valueOf(whatIf.verdict()));
+      return;
+    }
+    opening.result(Paint.STRONG, question(whatIf));
+    outcomes.stream()
+        .skip(1)
+        .forEach(each -> opening.result("  " + each.item() + ": " + each.verdict() + "."));
   }
 
   private static String question(WhatIf whatIf) {

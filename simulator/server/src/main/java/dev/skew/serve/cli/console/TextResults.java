@@ -268,6 +268,9 @@ public record TextResults(Console console, String replayCommand) implements Resu
     opening.result(
         report.verdict() == Report.Verdict.PASSED ? Paint.GOOD : Paint.WORST,
         ReportText.verdict(report) + ReportText.reasons(report));
+    if (report.verdict() == Report.Verdict.PASSED && report.expectations().isEmpty()) {
+      opening.result("No expectation was checked, so this does not mean that users were unharmed.");
+    }
     ReportText.fixes(report).forEach(opening::fix);
     if (!report.warnings().isEmpty()) {
       opening.fix("Read the warnings at the end before you rely on this result.");

@@ -39,6 +39,7 @@ class RunCommandTest {
         .contains("0:01.000  ! chaos network partition")
         .contains("met      leader-changes at most 3")
         .contains("\npassed\n")
+        .doesNotContain("No expectation")
         .contains("seed 42, trace hash 0000002a00000003");
     assertThat(result.err()).isEmpty();
   }
