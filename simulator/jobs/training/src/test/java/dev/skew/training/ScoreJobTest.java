@@ -29,7 +29,7 @@ class ScoreJobTest {
     Scoreboard board = ScoreJob.run(request, Workers.CALLER, reported::add);
 
     assertThat(String.join("\n", board.lines()))
-        .containsPattern("orders-fail +1 +pricing +gold\n")
+        .containsPattern("orders-fail +1 +pricing +gold$")
         .contains("reference: gold in 100.0% of 1 play (1 gold, 0 silver, 0 bronze, 0 fail)");
     assertThat(board.passes()).isTrue();
     assertThat(reported).isEqualTo(board.plays());

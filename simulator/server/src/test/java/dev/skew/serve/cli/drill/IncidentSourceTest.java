@@ -37,7 +37,7 @@ class IncidentSourceTest {
   void aSavedIncidentIsADrillOfTheCourseBesideTheScenario() {
     Terminal.Answer saved = train("", "--save", "--seed", "1");
 
-    assertThat(saved.out()).containsPattern("drill \\S+drills/incident-(\\d+).yaml --seed \\1\\b");
+    assertThat(saved.out()).contains("drills/incident-1.yaml", "train " + scenario + " --seed 1\n");
     assertThat(
             Terminal.real()
                 .type("train", directory.toString(), "--list", "--progress", progress())
