@@ -177,7 +177,7 @@ class WiringCasesIT {
   })
   void aProjectWithoutRulesIsDraftedAndSaysThatItHasNone(String name, String expected)
       throws IOException {
-    assertThat(draft(name)).contains(expected, "no rules were found").doesNotContain("debug");
+    assertThat(draft(name)).contains(expected, "No rules were found").doesNotContain("debug");
 
     assertThat(type("tune").err()).contains("this project has no alert rules");
     assertThat(type("train", "--fault", "none").err()).contains("built-in ones");
@@ -253,6 +253,7 @@ class WiringCasesIT {
             fault,
             "--routing",
             LAB.resolve(routing).toString())
+        .unwrapped()
         .out();
   }
 
