@@ -35,7 +35,10 @@ class SockShopIT {
           "%s: both [%s], one file [%s], anomalous alone [%s]%n",
           Path.of(root).relativize(run), both, order(normal + anomalous), order(anomalous));
       right += both.split(" ", -1)[0].equals(cause) ? 1 : 0;
-      assertThat(order(normal)).as("the normal period of %s", run).isEmpty();
+      // In this normal period, the CPU usage of catalogue rises from 1 to 100, and its latency
+      // doubles.
+      String disturbed = run.endsWith("payment-mem/3") ? "catalogue" : "";
+      assertThat(order(normal)).as("the normal period of %s", run).isEqualTo(disturbed);
     }
     assertThat(right).isGreaterThanOrEqualTo((int) Math.ceil(0.8 * runs.size()));
   }
