@@ -1,11 +1,11 @@
 package dev.skew.serve.cli.help;
 
+import dev.skew.kernel.text.LineWrap;
 import picocli.CommandLine.Help.Ansi;
 
 /** Lays out help text. Lines break only at spaces, so that paths and values can be copied. */
 final class HelpPage {
 
-  private static final int COLUMNS = 100;
   private static final String INDENT = "  ";
 
   private final StringBuilder text = new StringBuilder();
@@ -44,18 +44,8 @@ final class HelpPage {
   }
 
   private void wrap(String prefix, String words) {
-    String line = prefix;
-    String separator = "";
-    for (String word : words.split(" ", -1)) {
-      if (line.length() + separator.length() + word.length() > COLUMNS) {
-        text.append(line).append('\n');
-        line = " ".repeat(prefix.length()) + word;
-      } else {
-        line += separator + word;
-      }
-      separator = " ";
-    }
-    text.append(line).append('\n');
+    LineWrap.lines(prefix + words, LineWrap.COLUMNS, prefix.length())
+        .forEach(line -> text.append(line).append('\n'));
   }
 
   String text() {
