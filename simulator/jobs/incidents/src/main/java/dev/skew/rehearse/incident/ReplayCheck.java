@@ -299,10 +299,13 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
     return UserRequests.of(run.requests(), impact.latency())
         .period()
         .filter(Period::isOver)
-        .filter(
-            period ->
-                period.endNanos() + toleranceNanos(impact, period, run) < run.firstRepairNanos())
+        .filter(period -> endsBeforeRepair(impact, period, run))
         .isPresent();
+  }
+
+  private static boolean endsBeforeRepair(
+      RecordedImpact impact, Period period, ImpactRecorder run) {
+    return period.endNanos() + toleranceNanos(impact, period, run) < run.firstRepairNanos();
   }
 
   private static ReplayCheck conclude(List<Finding> findings, String description) {
@@ -346,7 +349,7 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
     long shiftNanos = period.endNanos() - impact.endNanos().getAsLong();
     if (period.isOver()) {
       Finding shifted = shift(row, shiftNanos, toleranceNanos);
-      return shiftNanos < 0 && recoversAlone(run)
+      return shiftNanos < 0 && endsBeforeRepair(impact, period, run)
           ? new Finding(shifted.row, shifted.difference + ", because the system recovers by itself")
           : shifted;
     }
