@@ -2,7 +2,6 @@ package dev.skew.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.alerts.report.TuneOpening;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.TuneSections;
 import java.io.IOException;
@@ -28,7 +27,7 @@ class TuneOpeningTest {
 
     TuneReport report = new CaseFiles(directory).tune("many.yml").report();
 
-    List<String> lines = TuneOpening.of(report).lines();
+    List<String> lines = new TuneSections(report, false, false).opening().lines();
     assertThat(lines).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 100);
     String markdown = report.markdown(new TuneSections(report, false, false));
     for (String text : List.of(String.join("\n", lines), markdown, report.html())) {

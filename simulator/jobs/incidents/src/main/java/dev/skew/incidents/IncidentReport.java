@@ -34,7 +34,7 @@ public record IncidentReport(
     Checks.check(draft.isEmpty() || comparison.isEmpty(), "a scenario is either drafted or given");
   }
 
-  static IncidentReport of(IncidentDocument analyzed, Answers answers) {
+  public static IncidentReport of(IncidentDocument analyzed, Answers answers) {
     return new IncidentReport(Optional.empty(), Optional.empty(), Optional.of(analyzed), answers);
   }
 
@@ -96,6 +96,7 @@ public record IncidentReport(
 
   /** Requires a {@link #document}. */
   public String html() {
-    return answers.html(document().orElseThrow());
+    IncidentDocument incident = document().orElseThrow();
+    return answers.html(incident, IncidentOpening.ofPage(incident, answers));
   }
 }

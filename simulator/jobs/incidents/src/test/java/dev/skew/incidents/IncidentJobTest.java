@@ -49,7 +49,14 @@ class IncidentJobTest {
         .contains("Replay check: matches", "sooner than the recorded first page", "Errors: paged");
     assertThat(JsonText.tree(report::writeJson).at("/analyses/rules/recordedDelay").asInt())
         .isEqualTo(120);
-    assertThat(report.html()).contains("<h1>Checkout errors", "<td>Errors</td><td>paged</td>");
+    assertThat(report.html())
+        .containsSubsequence(
+            "<h1>Checkout errors",
+            "Replay check: matches",
+            "sooner than the recorded first page",
+            "<h2>What to do",
+            "<h2>Timeline",
+            "<td>Errors</td><td>paged</td>");
   }
 
   @Test

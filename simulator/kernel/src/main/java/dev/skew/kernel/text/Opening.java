@@ -82,6 +82,11 @@ public final class Opening {
     return !actions.isEmpty();
   }
 
+  /** The sentences of the result, for formats that have no lines. */
+  public List<String> results() {
+    return results.stream().map(each -> each.text().strip()).toList();
+  }
+
   /** The steps and the first fixes, for formats that have no lines. */
   public List<Action> actions() {
     return actions(MAX_FIXES);

@@ -350,14 +350,15 @@ public final class Incidents {
   /** An HTML page with the timeline and every result that is up to date. */
   public String report(String id) {
     IncidentDocument document = document(id);
-    return new Answers(
+    Answers answers =
+        new Answers(
             result(document, AnalysisKind.REPLAY, IncidentReplay.class),
             result(document, AnalysisKind.WHAT_IF, WhatIf.class),
             result(document, AnalysisKind.RULES, RuleCheck.class),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty())
-        .html(document);
+            Optional.empty());
+    return IncidentReport.of(document, answers).html();
   }
 
   /** The scenario of the drill, whose debrief gives the check of the latest replay. */

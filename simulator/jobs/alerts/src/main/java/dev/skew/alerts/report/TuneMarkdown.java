@@ -35,7 +35,7 @@ final class TuneMarkdown {
     summary.stream()
         .skip(1)
         .forEach(line -> page.text.append("- ").append(escaped(line)).append('\n'));
-    page.actions(TuneOpening.of(report));
+    page.actions(content.opening());
     content.answer(true).forEach(each -> page.add("\n### %s\n", each, ""));
     content
         .brief()

@@ -2,7 +2,6 @@ package dev.skew.alerts.report;
 
 import dev.skew.alerts.advice.Tuning;
 import dev.skew.alerts.advice.Tuning.RuleTuning;
-import dev.skew.alerts.audit.format.AuditText;
 import dev.skew.alerts.audit.format.ValidationStep;
 import dev.skew.alerts.coverage.CoverageMap;
 import dev.skew.alerts.coverage.Failure;
@@ -20,30 +19,31 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The summary of a tuning, and what to do about it, from the most important action on. */
-public final class TuneOpening {
+final class TuneOpening {
 
   private static final int MAX_NAMES = 3;
   private static final int MAX_ADDITIONS = 8;
 
   private final TuneReport report;
   private final Tuning tuning;
+  private final boolean isWritten;
   private final Opening opening = new Opening();
 
-  private TuneOpening(TuneReport report) {
+  private TuneOpening(TuneReport report, boolean isWritten) {
     this.report = report;
     this.tuning = report.tuning();
+    this.isWritten = isWritten;
   }
 
-  public static Opening of(TuneReport report) {
-    return new TuneOpening(report).build();
+  /** Takes whether the command also writes the recommended rules to a file. */
+  static Opening of(TuneReport report, boolean isWritten) {
+    return new TuneOpening(report, isWritten).build();
   }
 
   private Opening build() {
     opening.result(Paint.STRONG, report.title());
     TuneSummary.of(report).forEach(opening::result);
-    report.wiring().stream()
-        .flatMap(each -> each.findings().stream())
-        .forEach(each -> opening.fix(AuditText.action(each)));
+    report.wiring().ifPresent(wiring -> wiring.addFixesTo(opening));
     if (report.file().isEmpty()) {
       opening.step(
           "These are Skew's built-in rules. Name rule files to test your own, or to use --write.");
@@ -87,7 +87,9 @@ public final class TuneOpening {
 
   private void additions() {
     if (!added().isEmpty()) {
-      opening.step("Use --write FILE to add %s.".formatted(Listing.of(added(), MAX_ADDITIONS)));
+      String action =
+          isWritten ? "Review the rules that --write adds: " : "Use --write FILE to add ";
+      opening.step(action + Listing.of(added(), MAX_ADDITIONS) + ".");
     }
   }
 
@@ -120,7 +122,9 @@ public final class TuneOpening {
       }
     }
     fix(
-        "Use --write FILE to apply the changes below to",
+        isWritten
+            ? "Review the changes that --write makes to"
+            : "Use --write FILE to apply the changes below to",
         alerts(each -> each.advice().isPresent()));
     fix(
         "Remove or relabel the duplicates:",

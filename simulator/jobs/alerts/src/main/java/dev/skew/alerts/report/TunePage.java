@@ -34,7 +34,7 @@ final class TunePage {
             "summary",
             TuneSummary.of(report),
             "todo",
-            TuneOpening.of(report).actions(),
+            HtmlPage.actions(TuneOpening.of(report, /* isWritten= */ false)),
             "map",
             map.stream().map(MapPage::values).toList(),
             "answer",

@@ -6,6 +6,7 @@ import dev.skew.alerts.advice.TuningPlan;
 import dev.skew.alerts.advice.UntestedRule;
 import dev.skew.alerts.report.FaultResponse.Level;
 import dev.skew.alerts.trial.Noise;
+import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Problem;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.promql.Durations;
@@ -40,7 +41,7 @@ public final class TuneSections {
   private final TuneReport report;
   private final Tuning tuning;
   private final boolean isDetailed;
-  private final boolean showsAllChanges;
+  private final boolean isWritten;
   private final List<RuleTuning> evaluated;
   private final TuneVerdicts verdicts;
   private final Optional<MapSections> map;
@@ -55,11 +56,16 @@ public final class TuneSections {
     this.report = report;
     this.tuning = report.tuning();
     this.isDetailed = isDetailed;
-    this.showsAllChanges = isDetailed || isWritten;
+    this.isWritten = isWritten;
     this.evaluated = FaultResponse.evaluated(tuning.rules(), report.unsimulated());
     this.verdicts = new TuneVerdicts(report, isDetailed);
     this.history = tuning.history().map(each -> new HistorySections(tuning, each, verdicts));
     this.map = tuning.map().map(each -> new MapSections(report, each, isDetailed));
+  }
+
+  /** The summary, and what to do. */
+  public Opening opening() {
+    return TuneOpening.of(report, isWritten);
   }
 
   public Map<String, List<FaultResponse>> matrices() {
@@ -83,7 +89,7 @@ public final class TuneSections {
             verdicts.differences(),
             verdicts.verdicts(),
             verdicts.requirements(isBrief),
-            TuneRecommendations.of(report, showsAllChanges)));
+            TuneRecommendations.of(report, isDetailed || isWritten)));
     history.map(HistorySections::all).ifPresent(all::addAll);
     all.add(verdicts.bindings());
     return filled(all);

@@ -12,6 +12,7 @@ import dev.skew.alerts.evidence.Origin;
 import dev.skew.alerts.repository.RepositoryFile;
 import dev.skew.alerts.wiring.Wiring;
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.kernel.text.Opening;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.SourceText;
@@ -61,6 +62,10 @@ public record WiringReport(Audit audit) {
 
   public boolean hasErrors() {
     return findings().stream().anyMatch(each -> each.level() == Level.ERROR);
+  }
+
+  public void addFixesTo(Opening opening) {
+    findings().forEach(each -> opening.fix(AuditText.action(each)));
   }
 
   /**

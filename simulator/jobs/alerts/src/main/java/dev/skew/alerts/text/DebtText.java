@@ -49,7 +49,7 @@ public record DebtText(Printer printer) {
     if (cost.low() > 0) {
       opening.step("Keep the decision only if its benefit is worth this cost.");
     } else if (cost.high() > 0) {
-      opening.step("Use more --seeds: the interval includes zero, so these runs prove no cost.");
+      opening.step("Use more --seeds: the interval includes zero, so the cost is uncertain.");
     } else {
       opening.step("Nothing to fix: the decision added no cost in these runs.");
     }

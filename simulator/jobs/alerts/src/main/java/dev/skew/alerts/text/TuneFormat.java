@@ -35,7 +35,7 @@ public enum TuneFormat {
 
   public void write(TuneReport report, TuneSections content, Printer printer) {
     switch (this) {
-      case TEXT -> new TuneText(printer).write(report, content);
+      case TEXT -> new TuneText(printer).write(content);
       case JSON -> printer.println(JsonText.object(report::writeTo));
       case HTML -> printer.out().print(report.html());
       case MARKDOWN -> printer.out().print(report.markdown(content));

@@ -3,8 +3,6 @@ package dev.skew.alerts.text;
 import static dev.skew.alerts.text.Printer.printable;
 
 import dev.skew.alerts.report.FaultResponse;
-import dev.skew.alerts.report.TuneOpening;
-import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.TuneSection;
 import dev.skew.alerts.report.TuneSections;
 import dev.skew.kernel.text.LineWrap;
@@ -19,8 +17,8 @@ public record TuneText(Printer printer) {
 
   private static final int MIN_WRAPPED_WIDTH = 20;
 
-  public void write(TuneReport report, TuneSections content) {
-    printer.print(TuneOpening.of(report));
+  public void write(TuneSections content) {
+    printer.print(content.opening());
     content.answer().forEach(this::write);
     matrix(content.matrices());
     content.evidence().forEach(this::write);

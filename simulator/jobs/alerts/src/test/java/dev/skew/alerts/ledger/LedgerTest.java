@@ -3,10 +3,14 @@ package dev.skew.alerts.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.skew.alerts.text.DebtText;
+import dev.skew.alerts.text.Printer;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LedgerTest {
 
@@ -45,6 +49,21 @@ class LedgerTest {
     assertThat(ledger.without().dailyCost().mean()).isZero();
     assertThat(ledger.without().budgetExhaustedOn(0)).isEmpty();
     assertThat(ledger.interest().mean()).isEqualTo(25);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 5, Keep the decision only if", "0, 9, Use more --seeds", "0, 0, Nothing to fix"})
+  void theAdviceFollowsTheIntervalOfTheCost(int firstFixes, int secondFixes, String advice) {
+    Ledger ledger =
+        Ledger.of(
+            DECISION,
+            Duration.ofMinutes(1),
+            List.of(NO_REPAIRS, NO_REPAIRS),
+            List.of(
+                new ConflictCounts(9, firstFixes, 0, 0), new ConflictCounts(9, secondFixes, 0, 0)));
+
+    assertThat(Printer.plainText(printer -> new DebtText(printer).write(ledger)))
+        .contains("What to do\n  - " + advice);
   }
 
   @Test

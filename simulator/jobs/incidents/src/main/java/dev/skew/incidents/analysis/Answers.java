@@ -4,6 +4,7 @@ import dev.skew.incidents.document.Incident;
 import dev.skew.incidents.document.IncidentDocument;
 import dev.skew.incidents.document.TimelineChange;
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.incident.RecordedImpact;
 import dev.skew.rehearse.scenario.Scenario;
 import java.util.List;
@@ -99,9 +100,10 @@ public record Answers(
   }
 
   /** The incident and the answers as an HTML page that loads nothing else. */
-  public String html(IncidentDocument incident) {
+  public String html(IncidentDocument incident, Opening opening) {
     return new IncidentPage(
             incident,
+            opening,
             check().orElse(null),
             replay.orElse(null),
             whatIf.orElse(null),

@@ -4,6 +4,7 @@ import com.samskivert.mustache.Mustache;
 import dev.skew.incidents.document.Documents;
 import dev.skew.incidents.document.IncidentDocument;
 import dev.skew.incidents.document.IncidentDocument.Event;
+import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.incident.ReplayCheck;
 import dev.skew.runs.page.HtmlPage;
 import dev.skew.runs.result.DisplayText;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 record IncidentPage(
     IncidentDocument incident,
+    Opening opening,
     @Nullable Check check,
     @Nullable IncidentReplay replay,
     @Nullable WhatIf whatIf,
@@ -22,6 +24,10 @@ record IncidentPage(
 
   String render() {
     return HtmlPage.report(incident.name(), IncidentPage.class, "incident.mustache", this);
+  }
+
+  String todo() {
+    return HtmlPage.actions(opening);
   }
 
   Mustache.Lambda chart() {

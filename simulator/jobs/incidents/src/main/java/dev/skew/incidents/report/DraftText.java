@@ -1,5 +1,6 @@
 package dev.skew.incidents.report;
 
+import dev.skew.kernel.text.LineWrap;
 import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
@@ -12,6 +13,7 @@ import java.util.List;
 
 /** Reports what a draft suggests and assumes. */
 public record DraftText(TextOutput out) {
+  private static final int CAUSE_DESCRIPTION_COLUMN = 44;
 
   private static final int MAX_STEPS = 50;
 
@@ -36,10 +38,11 @@ public record DraftText(TextOutput out) {
       out.paragraph(
           out.emphasize(Paint.STRONG, "Possible causes")
               + (report.listsAllCauses() ? "" : " (--causes tries them, and lists all)"));
-      untried.forEach(
-          each ->
-              out.prose(
-                  "  %-28s %-12s %s".formatted(each.name(), each.component(), each.description())));
+      for (Draft.Proposal each : untried) {
+        String start = "  %-28s %-12s ".formatted(each.name(), each.component());
+        LineWrap.lines(start + each.description(), LineWrap.COLUMNS, CAUSE_DESCRIPTION_COLUMN)
+            .forEach(out::println);
+      }
       out.quote("  For another component, add a hyphen and its name.");
     }
   }

@@ -4,6 +4,7 @@ import dev.skew.incidents.analysis.Answers;
 import dev.skew.incidents.analysis.Check;
 import dev.skew.incidents.analysis.ItemOutcome;
 import dev.skew.incidents.analysis.WhatIf;
+import dev.skew.incidents.document.IncidentDocument;
 import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.incident.ReplayCheck;
@@ -100,7 +101,7 @@ public final class IncidentOpening {
     opening.step("Compare the incident with the simulation in the table below.");
   }
 
-  public void answers(Answers answers) {
+  private void verdicts(Answers answers) {
     answers.whatIf().ifPresent(each -> whatIf(each, answers.outcomes()));
     answers
         .rules()
@@ -109,6 +110,10 @@ public final class IncidentOpening {
     answers.outcomes().stream()
         .filter(each -> each.rank() != null)
         .forEach(each -> opening.fix("Weigh " + each.item() + " against its price below."));
+  }
+
+  public void answers(Answers answers) {
+    verdicts(answers);
     if (answers.suggestedItems().filter(items -> !items.isEmpty()).isPresent()) {
       opening.fix("Test the action items below with --what-if.");
     }
@@ -151,6 +156,26 @@ public final class IncidentOpening {
   private void answer(String question, String verdict) {
     opening.result(Paint.STRONG, question);
     opening.result("  " + verdict);
+  }
+
+  /** Of a page, which the web UI also offers, so it names no option of the command line. */
+  public static Opening ofPage(IncidentDocument incident, Answers answers) {
+    IncidentOpening page = new IncidentOpening();
+    answers.check().map(Check::comparison).ifPresent(page::check);
+    if (incident.hasNoFault() && !page.opening.hasActions()) {
+      page.opening.step("State what failed, and import the incident again.");
+    }
+    page.verdicts(answers);
+    if (!page.opening.hasActions()) {
+      page.opening.step("Check that the timeline below is that of the incident.");
+      if (answers.rules().isEmpty()) {
+        page.opening.step("Use the replay to see whether your rules would have paged sooner.");
+      }
+      if (answers.whatIf().isEmpty()) {
+        page.opening.step("Use the replay to test the action items of your postmortem.");
+      }
+    }
+    return page.opening;
   }
 
   public void writeTo(TextOutput out) {

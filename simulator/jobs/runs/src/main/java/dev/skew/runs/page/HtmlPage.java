@@ -2,6 +2,7 @@ package dev.skew.runs.page;
 
 import com.samskivert.mustache.Mustache;
 import dev.skew.kernel.text.BundledText;
+import dev.skew.kernel.text.Opening;
 import java.io.StringReader;
 import java.util.Map;
 
@@ -14,6 +15,14 @@ public final class HtmlPage {
   public static String report(String title, Class<?> owner, String template, Object values) {
     return render(HtmlPage.class, "head.mustache", Map.of("title", title))
         + render(owner, template, values);
+  }
+
+  /** The section that says what to do, as escaped HTML. It is blank if there is no action. */
+  public static String actions(Opening opening) {
+    return render(
+        HtmlPage.class,
+        "actions.mustache",
+        Map.of("heading", Opening.HEADING, "actions", opening.actions()));
   }
 
   /** Renders a template. It and its partials are resources in the package of {@code owner}. */

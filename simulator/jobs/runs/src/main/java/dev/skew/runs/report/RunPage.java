@@ -51,6 +51,8 @@ public final class RunPage {
     values.put("warnings", report.warnings());
     values.put("passed", report.verdict() == Report.Verdict.PASSED);
     values.put("verdict", ReportText.verdict(report) + ReportText.reasons(report));
+    values.put("caveat", RunOpening.caveat(report).stream().toList());
+    values.put("todo", HtmlPage.actions(RunOpening.of(report)));
     values.put("duration", DisplayText.shortClock(report.virtualNanos()));
     values.put("reproduce", reproduce);
     values.put("timeAxis", Chart.timeAxis(overview.durationNanos()));

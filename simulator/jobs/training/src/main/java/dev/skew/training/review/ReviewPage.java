@@ -32,7 +32,7 @@ public final class ReviewPage {
             entry("report", report),
             entry("score", score),
             entry("summary", ReviewText.summary(score)),
-            entry("todo", ReviewText.improvements(score).actions()),
+            entry("todo", HtmlPage.actions(ReviewText.improvements(score))),
             entry("figures", ReviewText.figures(score)),
             entry("communication", ReviewText.communication(score)),
             entry("remaining", ReviewText.remaining(score)),

@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.console;
 
 import dev.skew.kernel.text.JsonNumbers;
-import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertTransition;
@@ -19,6 +18,7 @@ import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
 import dev.skew.rehearse.simulation.SampleWarnings;
 import dev.skew.runs.report.ReportText;
+import dev.skew.runs.report.RunOpening;
 import dev.skew.runs.report.UserImpact;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.runs.result.FinishedRun;
@@ -42,7 +42,7 @@ public record TextResults(Console console, String replayCommand) implements Resu
   @Override
   public void writeSingle(FinishedRun run) {
     Report report = run.report();
-    console.print(opening(report));
+    console.print(RunOpening.of(report));
     timeline(report.timeline());
     alerts(run.alerts());
     violations(report);
@@ -62,7 +62,7 @@ public record TextResults(Console console, String replayCommand) implements Resu
   public void writeApplication(
       FinishedRun run, List<String> lead, UserImpact impact, boolean isFull) {
     Report report = run.report();
-    console.print(opening(report));
+    console.print(RunOpening.of(report));
     lead.forEach(console::println);
     violations(report);
     expectations("Expectations", report.expectations());
@@ -92,18 +92,21 @@ public record TextResults(Console console, String replayCommand) implements Resu
   @Override
   public void writeSummary(SweepSummary summary) {
     console.clearLive();
-    OptionalLong failing = summary.firstFailingSeed();
-    failing.ifPresent(seed -> expectations("Failures of seed " + seed, summary.firstFailures()));
+    console.println();
+    console.print(RunOpening.of(summary, replayCommand));
+    summary
+        .firstFailingSeed()
+        .ifPresent(seed -> expectations("Failures of seed " + seed, summary.firstFailures()));
+    totals(summary);
     Assumptions.lines(summary.assumptions()).forEach(console::println);
     SampleWarnings.lines(summary.warnings()).forEach(console::println);
-    console.println();
-    if (!summary.isComplete()) {
-      console.printf(
-          "Stopped early: %,d of %,d runs completed.%n", summary.runs(), summary.plannedRuns());
+  }
+
+  private void totals(SweepSummary summary) {
+    if (summary.someSeedHits().isEmpty() && summary.criteria().isEmpty()) {
+      return;
     }
-    console.printf(
-        "%s: %,d passed, %,d failed.%n",
-        Sentences.count(summary.runs(), "run"), summary.passed(), summary.failed());
+    console.paragraph("Over all runs");
     for (Map.Entry<String, Integer> hits : summary.someSeedHits().entrySet()) {
       boolean isMet = hits.getValue() > 0;
       String status = status(isMet ? "met" : "not met", isMet, !isMet);
@@ -117,10 +120,6 @@ public record TextResults(Console console, String replayCommand) implements Resu
           criterion.count(Judgement.MET),
           criterion.count(Judgement.NOT_MET),
           criterion.count(Judgement.NOT_APPLICABLE));
-    }
-    if (failing.isPresent()) {
-      console.printf("The smallest failing seed is %d. To reproduce it:%n", failing.getAsLong());
-      console.println("  " + replayCommand + " " + failing.getAsLong());
     }
   }
 
@@ -260,22 +259,6 @@ public record TextResults(Console console, String replayCommand) implements Resu
       console.println(
           "  Violation counts include systems and guarantees that no expectation covers.");
     }
-  }
-
-  private static Opening opening(Report report) {
-    Opening opening = new Opening();
-    opening.result(Paint.STRONG, report.scenario() + ", seed " + report.seed());
-    opening.result(
-        report.verdict() == Report.Verdict.PASSED ? Paint.GOOD : Paint.WORST,
-        ReportText.verdict(report) + ReportText.reasons(report));
-    if (report.verdict() == Report.Verdict.PASSED && report.expectations().isEmpty()) {
-      opening.result("No expectation was checked, so this does not mean that users were unharmed.");
-    }
-    ReportText.fixes(report).forEach(opening::fix);
-    if (!report.warnings().isEmpty()) {
-      opening.fix("Read the warnings at the end before you rely on this result.");
-    }
-    return opening;
   }
 
   private void footer(FinishedRun run) {

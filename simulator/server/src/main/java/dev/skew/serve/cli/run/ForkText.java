@@ -16,6 +16,7 @@ import dev.skew.rehearse.whatif.MeasureDifference.Change;
 import dev.skew.rehearse.whatif.RunComparison;
 import dev.skew.rehearse.whatif.ScheduledAction;
 import dev.skew.runs.report.ReportText;
+import dev.skew.runs.report.RunOpening;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
 import java.util.Comparator;
@@ -87,7 +88,7 @@ record ForkText(Console console) {
       opening.fix("Weigh what the branch makes worse: " + Listing.of(worse, MAX_NAMES) + ".");
     }
     if (!SampleWarnings.ofBoth(base, forked).isEmpty()) {
-      opening.fix("Read the warnings at the end before you rely on this result.");
+      opening.fix(RunOpening.READ_WARNINGS);
     }
     opening.step("This is one seed. Compare others before you rely on a difference.");
     return opening;

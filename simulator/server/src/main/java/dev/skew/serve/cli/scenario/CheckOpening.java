@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.scenario;
 
 import dev.skew.alerts.CheckReport;
-import dev.skew.alerts.audit.format.AuditText;
 import dev.skew.alerts.audit.format.ValidationStep;
 import dev.skew.alerts.report.WiringReport;
 import dev.skew.kernel.text.Listing;
@@ -12,15 +11,18 @@ import dev.skew.rehearse.meter.Sentences;
 import java.util.Comparator;
 import java.util.List;
 
-/** The result of checking files that have no errors, and what to do about it. */
+/** The result of checking files, and what to do about it. */
 record CheckOpening(List<CheckedFile> files, CheckReport report, DrillChecks drills) {
 
   private static final int MAX_NAMES = 3;
 
-  /** Errors already say what to do, and so does the one line about a valid file without rules. */
+  /** For one file, its errors already say what to do, and so does a lone "ok". */
   boolean isNeeded() {
-    return files.stream().allMatch(each -> each.problems().isEmpty())
-        && (files.size() > 1 || hasRules() || drills.fails());
+    return files.size() > 1 || (invalid().isEmpty() && (hasRules() || drills.fails()));
+  }
+
+  private List<CheckedFile> invalid() {
+    return files.stream().filter(each -> !each.problems().isEmpty()).toList();
   }
 
   private boolean hasRules() {
@@ -39,12 +41,16 @@ record CheckOpening(List<CheckedFile> files, CheckReport report, DrillChecks dri
         Paint.STRONG,
         "Checked "
             + Sentences.count(files.size(), "file")
+            + (invalid().isEmpty() ? "" : ", " + invalid().size() + " of them invalid")
             + (hasRules() ? ": " + Sentences.count(findings.size(), "lint finding") : "")
             + ".");
     report.wiring().flatMap(WiringReport::headline).ifPresent(opening::result);
-    report.wiring().stream()
-        .flatMap(each -> each.findings().stream())
-        .forEach(each -> opening.fix(AuditText.action(each)));
+    for (CheckedFile each : invalid()) {
+      opening.fix(
+          "Correct %s in %s, and check it again."
+              .formatted(Sentences.count(each.problems().size(), "problem"), each.file()));
+    }
+    report.wiring().ifPresent(wiring -> wiring.addFixesTo(opening));
     for (CheckedFile each : files) {
       if (drills.of(each.file()).filter(DrillChecks.Result::fails).isPresent()) {
         opening.fix("Correct " + each.file() + ", which fails when it is played.");
@@ -73,7 +79,7 @@ record CheckOpening(List<CheckedFile> files, CheckReport report, DrillChecks dri
     if (!opening.hasActions()) {
       opening.step("Nothing to fix in what was checked.");
     }
-    if (hasRules()) {
+    if (hasRules() && invalid().isEmpty()) {
       boolean isAudited =
           report.wiring().filter(each -> !each.audit().servers().isEmpty()).isPresent();
       ValidationStep next = isAudited ? ValidationStep.HISTORY : ValidationStep.AUDIT;

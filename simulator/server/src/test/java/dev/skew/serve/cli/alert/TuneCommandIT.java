@@ -145,7 +145,9 @@ class TuneCommandIT {
 
     Answer answer = tune(rules, "--seeds", "1..4", "--write", tuned.toString());
 
-    assertThat(answer.out()).contains("--against", "--seeds 5..8");
+    assertThat(answer.out())
+        .contains("Review the changes that --write makes to Late", "--against", "--seeds 5..8")
+        .doesNotContain("Use --write");
     assertThat(Files.readString(tuned))
         .startsWith("# Ours.")
         .contains("{alert: Late, expr: abs(node_ntp_offset_seconds) > 0.2, for: ")

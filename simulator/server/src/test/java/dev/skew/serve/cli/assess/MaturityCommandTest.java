@@ -19,6 +19,7 @@ class MaturityCommandTest {
     assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.MET);
     assertThat(answer.out())
         .startsWith("6 of 75 points: no rating yet, with 4 of 15 items assessed")
+        .containsSubsequence("What to do", "Assess the 11 items", "  - Improve ")
         .contains("  -  clock-dashboard")
         .contains("self-assessed: implemented for critical systems")
         .contains("next point: reach the level \"implemented for all systems\"");

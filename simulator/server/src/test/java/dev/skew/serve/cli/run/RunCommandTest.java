@@ -57,6 +57,29 @@ class RunCommandTest {
   }
 
   @Test
+  void thePageOfAFailedRunOpensWithWhatToDo() {
+    Path page = directory.resolve("run.html");
+
+    new Terminal(new FakeRunner().failsAt(1)).type("run", scenario, "--report", page.toString());
+
+    assertThat(page)
+        .content()
+        .containsSubsequence(
+            "FAILED", "<h2>What to do", "<li>Find out what violated one-leader-per-term", "<table")
+        .doesNotContain("No expectation");
+  }
+
+  @Test
+  void aPassWithoutExpectationsIsQualified() {
+    Path page = directory.resolve("run.html");
+
+    Answer result = Terminal.real().type("run", scenario, "--report", page.toString());
+
+    assertThat(result.out()).contains("passed\nNo expectation was checked");
+    assertThat(page).content().contains("No expectation was checked").doesNotContain("What to do");
+  }
+
+  @Test
   void usesColorsOnlyOnATerminal() {
     Answer piped = new Terminal(new FakeRunner()).type("run", scenario);
     Answer interactive = new Terminal(new FakeRunner()).interactive().type("run", scenario);

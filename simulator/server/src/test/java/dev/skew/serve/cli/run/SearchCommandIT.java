@@ -35,6 +35,9 @@ class SearchCommandIT {
             directory.toString());
 
     assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.FAILED);
+    assertThat(result.out())
+        .contains("What to do\n  - Replay finding 1 (")
+        .doesNotContain("Nothing to fix");
     String command =
         result.out().lines().filter(line -> line.contains(" run ")).findFirst().orElseThrow();
     String[] words = command.strip().replaceFirst("\\S+ ", "").split(" ");

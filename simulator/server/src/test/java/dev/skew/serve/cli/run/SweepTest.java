@@ -76,8 +76,11 @@ class SweepTest {
             .type("run", scenario, "--seeds", "1..12", "--until", "2s");
 
     assertThat(result.out())
-        .contains("12 runs: 10 passed, 2 failed.")
-        .contains("The smallest failing seed is 4.")
+        .containsSubsequence(
+            "12 runs: 10 passed, 2 failed.",
+            "What to do",
+            "The smallest failing seed is 4.",
+            "Failures of seed 4")
         .contains("./skew run " + scenario + " --until 2s --seed 4\n");
   }
 
@@ -91,7 +94,9 @@ class SweepTest {
     assertThat(single.exitCode()).isEqualTo(ExitCode.MET);
     assertThat(single.out()).contains("not hit  a split brain is seen");
     assertThat(sweep.exitCode()).isEqualTo(ExitCode.MET);
-    assertThat(sweep.out()).contains("met     in 1 run: a split brain is seen");
+    assertThat(sweep.out())
+        .contains("met     in 1 run: a split brain is seen")
+        .doesNotContain("FAILED", "What to do");
   }
 
   @Test
@@ -103,7 +108,13 @@ class SweepTest {
         new Terminal(world).type("run", scenario, "--seeds", "1..5", "--format", "junit");
 
     assertThat(text.exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThat(text.out()).contains("not met in 0 runs: a split brain is seen");
+    assertThat(text.out())
+        .containsSubsequence(
+            "5 passed, 0 failed",
+            "FAILED: 1 expectation met by no seed",
+            "What to do",
+            "Try more seeds",
+            "not met in 0 runs: a split brain is seen");
     assertThat(junit.out()).contains("failure message=\"met in none of 5 runs\"");
   }
 

@@ -1,0 +1,84 @@
+package dev.skew.runs.report;
+
+import dev.skew.kernel.text.Opening;
+import dev.skew.kernel.text.Paint;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.runs.result.SweepSummary;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The verdict of a run or a sweep, and what to do about it. */
+public final class RunOpening {
+  public static final String READ_WARNINGS =
+      "Read the warnings below before you rely on this result.";
+
+  private RunOpening() {}
+
+  public static Opening of(Report report) {
+    Opening opening = new Opening();
+    opening.result(Paint.STRONG, report.scenario() + ", seed " + report.seed());
+    opening.result(
+        report.verdict() == Report.Verdict.PASSED ? Paint.GOOD : Paint.WORST,
+        ReportText.verdict(report) + ReportText.reasons(report));
+    caveat(report).ifPresent(opening::result);
+    ReportText.fixes(report).forEach(opening::fix);
+    if (!report.warnings().isEmpty()) {
+      opening.fix(READ_WARNINGS);
+    }
+    return opening;
+  }
+
+  /** Takes the command that reproduces a run when its seed is appended. */
+  public static Opening of(SweepSummary sweep, String replayCommand) {
+    Opening opening = new Opening();
+    if (!sweep.isComplete()) {
+      opening.result(
+          String.format(
+              Locale.ROOT,
+              "Stopped early: %,d of %,d runs completed.",
+              sweep.runs(),
+              sweep.plannedRuns()));
+    }
+    opening.result(
+        String.format(
+            Locale.ROOT,
+            "%s: %,d passed, %,d failed.",
+            Sentences.count(sweep.runs(), "run"),
+            sweep.passed(),
+            sweep.failed()));
+    sweep
+        .firstFailingSeed()
+        .ifPresent(
+            seed ->
+                opening.step(
+                    "The smallest failing seed is " + seed + ". To reproduce it:",
+                    replayCommand + " " + seed));
+    List<String> missed =
+        sweep.someSeedHits().entrySet().stream()
+            .filter(hits -> hits.getValue() == 0)
+            .map(Map.Entry::getKey)
+            .toList();
+    if (sweep.isComplete() && !missed.isEmpty()) {
+      opening.result(
+          Paint.WORST,
+          "FAILED: " + Sentences.count(missed.size(), "expectation") + " met by no seed");
+    }
+    missed.forEach(
+        each ->
+            opening.fix("Try more seeds, or find out why no run met this expectation: " + each));
+    if (!sweep.warnings().isEmpty()) {
+      opening.fix(READ_WARNINGS);
+    }
+    return opening;
+  }
+
+  /** Warns of a pass that proves little. */
+  static Optional<String> caveat(Report report) {
+    return report.verdict() == Report.Verdict.PASSED && report.expectations().isEmpty()
+        ? Optional.of("No expectation was checked, so this does not mean that users were unharmed.")
+        : Optional.empty();
+  }
+}
