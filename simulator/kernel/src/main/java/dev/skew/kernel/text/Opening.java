@@ -50,7 +50,12 @@ public final class Opening {
     }
   }
 
-  private record Result(String text, Optional<Paint> paint) {}
+  /** A sentence of the result. */
+  public record Result(String text, Optional<Paint> paint) {
+    public boolean isEmphasized() {
+      return paint.isPresent();
+    }
+  }
 
   private final List<Result> results = new ArrayList<>();
   private final List<Action> actions = new ArrayList<>();
@@ -83,8 +88,8 @@ public final class Opening {
   }
 
   /** The sentences of the result, for formats that have no lines. */
-  public List<String> results() {
-    return results.stream().map(each -> each.text().strip()).toList();
+  public List<Result> results() {
+    return List.copyOf(results);
   }
 
   /** The steps and the first fixes, for formats that have no lines. */

@@ -29,11 +29,11 @@ public final class IncidentOpening {
     int commands = report.stepsWithCommand().size();
     int extra = draft.commandsWithoutRow().size();
     opening.result(
-        "Wrote %s: %s, %s with commands, %s%s."
+        "Wrote %s: %s, %s%s%s."
             .formatted(
                 file,
                 hasFault ? "a " + draft.kind().label() + " replay" : "no fault",
-                Sentences.count(commands, "row"),
+                commands == 0 ? "" : Sentences.count(commands, "row") + " with commands, ",
                 Sentences.count(report.content().timeline().rows().size() - commands, "annotation"),
                 extra == 0
                     ? ""
@@ -82,6 +82,11 @@ public final class IncidentOpening {
   }
 
   public void check(ReplayCheck check) {
+    checkVerdict(check);
+    opening.result("  " + check.summary());
+  }
+
+  private void checkVerdict(ReplayCheck check) {
     String verdict = "Replay check: " + check.result().label();
     switch (check.result()) {
       case MATCHES -> opening.result(Paint.GOOD, verdict);
@@ -92,7 +97,6 @@ public final class IncidentOpening {
             "Correct the facts or the scenario before you draw conclusions from this replay.");
       }
     }
-    opening.result("  " + check.summary());
   }
 
   /** Of a timeline that was only set beside a run. */
@@ -161,7 +165,7 @@ public final class IncidentOpening {
   /** Of a page, which the web UI also offers, so it names no option of the command line. */
   public static Opening ofPage(IncidentDocument incident, Answers answers) {
     IncidentOpening page = new IncidentOpening();
-    answers.check().map(Check::comparison).ifPresent(page::check);
+    answers.check().map(Check::comparison).ifPresent(page::checkVerdict);
     if (incident.hasNoFault() && !page.opening.hasActions()) {
       page.opening.step("State what failed, and import the incident again.");
     }
