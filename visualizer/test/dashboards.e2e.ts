@@ -116,6 +116,28 @@ test("a trainee opens a dashboard that follows variables and the time cursor", a
   expect(await members.innerText()).toBe("1");
 });
 
+soakTest("a panel that waits for new data fades its chart, but not its text", async ({ open }) => {
+  const page = await open(path(), { token: drill.tokens.onCall });
+  await upload(page);
+  const chartStyle = () =>
+    box(page, "History")
+      .locator("canvas")
+      .evaluate((canvas) => {
+        const { opacity, transitionDelay } = getComputedStyle(canvas);
+        return { opacity, transitionDelay };
+      });
+
+  await page.route("**/query_range*", () => undefined); // never answers
+  await page.getByRole("combobox", { name: "instance" }).click();
+  await page.getByRole("option", { name: /^etcd-2/ }).click();
+
+  // The tests prefer reduced motion, which must not remove the delay.
+  await expect
+    .poll(chartStyle, { timeout: 10_000 })
+    .toEqual({ opacity: "0.5", transitionDelay: "0.6s" });
+  expect(await a11yViolations(page, "color-contrast")).toEqual([]);
+});
+
 soakTest("panels query only once they are on screen", async ({ open }) => {
   const page = await open(path(), { token: drill.tokens.onCall });
   const queries: (string | null)[] = [];
