@@ -17,6 +17,7 @@ import dev.skew.serve.journal.JournalBackup;
 import dev.skew.setup.project.Project;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -85,10 +86,12 @@ public final class FileRecognizer {
   }
 
   private static List<FileUse> usesOfFile(Path file) throws IOException, BadFileException {
-    if (JournalBackup.resemblesBackup(head(file, InputFiles.MAX_TEXT_BYTES))) {
+    byte[] head = head(file, InputFiles.MAX_TEXT_BYTES);
+    if (JournalBackup.resemblesBackup(head)) {
       return List.of(FileUse.BACKUP);
     }
-    if (succeeds(() -> RecordingFile.read(file))) {
+    // The start of a recording is readable on its own, and a huge file must be refused quickly.
+    if (succeeds(() -> RecordingFile.read(file, new String(head, StandardCharsets.UTF_8)))) {
       return List.of(FileUse.RECORDING);
     }
     if (!DOCUMENT.matcher(file.toString()).find()) {
