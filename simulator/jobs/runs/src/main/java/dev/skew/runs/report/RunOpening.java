@@ -5,9 +5,7 @@ import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.runs.result.SweepSummary;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /** The verdict of a run or a sweep, and what to do about it. */
@@ -49,6 +47,18 @@ public final class RunOpening {
             Sentences.count(sweep.runs(), "run"),
             sweep.passed(),
             sweep.failed()));
+
+    long missed = sweep.someSeedHits().values().stream().filter(hits -> hits == 0).count();
+    if (sweep.isComplete() && missed > 0) {
+      opening.result(
+          Paint.WORST, "FAILED: " + Sentences.count(missed, "expectation") + " met by no seed");
+      opening.step("Try more seeds, or find out why an expectation above was met in no run.");
+    }
+
+    if (!sweep.warnings().isEmpty()) {
+      opening.step("Read the warnings above before you rely on this result.");
+    }
+    // Scripts take this command from the last line.
     sweep
         .firstFailingSeed()
         .ifPresent(
@@ -56,22 +66,6 @@ public final class RunOpening {
                 opening.step(
                     "The smallest failing seed is " + seed + ". To reproduce it:",
                     replayCommand + " " + seed));
-    List<String> missed =
-        sweep.someSeedHits().entrySet().stream()
-            .filter(hits -> hits.getValue() == 0)
-            .map(Map.Entry::getKey)
-            .toList();
-    if (sweep.isComplete() && !missed.isEmpty()) {
-      opening.result(
-          Paint.WORST,
-          "FAILED: " + Sentences.count(missed.size(), "expectation") + " met by no seed");
-    }
-    missed.forEach(
-        each ->
-            opening.fix("Try more seeds, or find out why no run met this expectation: " + each));
-    if (!sweep.warnings().isEmpty()) {
-      opening.fix(READ_WARNINGS);
-    }
     return opening;
   }
 

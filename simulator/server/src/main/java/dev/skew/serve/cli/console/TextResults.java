@@ -92,14 +92,16 @@ public record TextResults(Console console, String replayCommand) implements Resu
   @Override
   public void writeSummary(SweepSummary summary) {
     console.clearLive();
-    console.println();
-    console.print(RunOpening.of(summary, replayCommand));
+
     summary
         .firstFailingSeed()
         .ifPresent(seed -> expectations("Failures of seed " + seed, summary.firstFailures()));
     totals(summary);
     Assumptions.lines(summary.assumptions()).forEach(console::println);
     SampleWarnings.lines(summary.warnings()).forEach(console::println);
+    // The runs scroll past as they end, so the last screen is the one that users see.
+    console.println();
+    console.print(RunOpening.of(summary, replayCommand));
   }
 
   private void totals(SweepSummary summary) {

@@ -77,10 +77,10 @@ class SweepTest {
 
     assertThat(result.out())
         .containsSubsequence(
+            "Failures of seed 4",
             "12 runs: 10 passed, 2 failed.",
             "What to do",
-            "The smallest failing seed is 4.",
-            "Failures of seed 4")
+            "The smallest failing seed is 4.")
         .contains("./skew run " + scenario + " --until 2s --seed 4\n");
   }
 
@@ -110,11 +110,11 @@ class SweepTest {
     assertThat(text.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(text.out())
         .containsSubsequence(
+            "not met in 0 runs: a split brain is seen",
             "5 passed, 0 failed",
             "FAILED: 1 expectation met by no seed",
             "What to do",
-            "Try more seeds",
-            "not met in 0 runs: a split brain is seen");
+            "Try more seeds");
     assertThat(junit.out()).contains("failure message=\"met in none of 5 runs\"");
   }
 
