@@ -96,7 +96,11 @@ class MainIT {
     assertThat(fine.exitCode()).isEqualTo(ExitCode.MET);
     assertThat(fine.out()).isEqualTo(good + ": ok\n");
     assertThat(mixed.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(mixed.out()).isEqualTo(good + ": ok\n");
+    assertThat(mixed.unwrapped().out())
+        .startsWith("Checked 3 files, 2 of them invalid.\n")
+        .containsSubsequence(
+            "Correct 2 problems in", "wrong.yaml", "Correct 1 problem in absent.yaml")
+        .endsWith("\n\n" + good + ": ok\n");
     assertThat(mixed.err())
         .contains(invalid + ":2:11: duration: ")
         .contains("absent.yaml: no such file")
