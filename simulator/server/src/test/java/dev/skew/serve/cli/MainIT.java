@@ -97,10 +97,17 @@ class MainIT {
     assertThat(fine.out()).isEqualTo(good + ": ok\n");
     assertThat(mixed.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(mixed.unwrapped().out())
-        .startsWith("Checked 3 files, 2 of them invalid.\n")
-        .containsSubsequence(
-            "Correct 2 problems in", "wrong.yaml", "Correct 1 problem in absent.yaml")
-        .endsWith("\n\n" + good + ": ok\n");
+        .isEqualTo(
+            """
+            Checked 3 files, 2 of them invalid.
+
+            What to do
+              - Correct 2 problems in %s, and check it again.
+              - Correct 1 problem in absent.yaml, and check it again.
+
+            %s: ok
+            """
+                .formatted(invalid, good));
     assertThat(mixed.err())
         .contains(invalid + ":2:11: duration: ")
         .contains("absent.yaml: no such file")
