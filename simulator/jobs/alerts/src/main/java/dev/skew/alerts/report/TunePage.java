@@ -17,7 +17,7 @@ final class TunePage {
   private TunePage() {}
 
   static String of(TuneReport report) {
-    TuneSections content = new TuneSections(report, true, true);
+    TuneSections content = new TuneSections(report, /* isDetailed= */ true, /* isWritten= */ false);
     List<Map<String, Object>> matrices = new ArrayList<>();
     report.matrices(true).forEach((name, rows) -> matrices.add(matrix(name, rows)));
     Optional<MapPage> map = report.tuning().map().map(each -> new MapPage(each, report.commands()));
@@ -34,7 +34,7 @@ final class TunePage {
             "summary",
             TuneSummary.of(report),
             "todo",
-            HtmlPage.actions(TuneOpening.of(report, /* isWritten= */ false)),
+            HtmlPage.actions(content.opening()),
             "map",
             map.stream().map(MapPage::values).toList(),
             "answer",
