@@ -70,7 +70,7 @@ public final class RunOpening {
   }
 
   /** Warns of a pass that proves little. */
-  static Optional<String> caveat(Report report) {
+  public static Optional<String> caveat(Report report) {
     return report.verdict() == Report.Verdict.PASSED && report.expectations().isEmpty()
         ? Optional.of("No expectation was checked, so this does not mean that users were unharmed.")
         : Optional.empty();

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.kernel.text.LineWrap;
 import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.observe.pager.Routing;
@@ -13,6 +14,7 @@ import dev.skew.rehearse.simulation.SampleWarnings;
 import dev.skew.runs.report.Detection;
 import dev.skew.runs.report.InjectedFault;
 import dev.skew.runs.report.ReportText;
+import dev.skew.runs.report.RunOpening;
 import dev.skew.runs.report.RunOverview;
 import dev.skew.runs.report.UserImpact;
 import dev.skew.runs.result.DisplayText;
@@ -36,6 +38,7 @@ final class RunSummary {
   private static final String BLOCKS = "▁▂▃▄▅▆▇█";
   private static final int SPARKLINE_WIDTH = 60;
   private static final int MAX_FIXES = 2;
+  private static final int WRAP_INDENT = 4;
 
   private final Console console;
   private final FinishedRun run;
@@ -127,6 +130,7 @@ final class RunSummary {
     String verdict = ReportText.verdict(report) + ReportText.reasons(report);
     String heading = report.scenario() + ", seed " + report.seed() + ": " + verdict;
     Section section = new Section(line(run.passed() ? Paint.GOOD : Paint.WORST, heading));
+    RunOpening.caveat(report).ifPresent(caveat -> section.notes.addAll(wrap(caveat)));
     section.notes.add(
         String.format(
             Locale.ROOT,
@@ -248,7 +252,7 @@ final class RunSummary {
     for (ExpectationResult each : all) {
       if (each.failsTheRun() || each.untested()) {
         section.rows.add(line(Paint.BAD, "  " + ReportText.status(each) + ": " + each.what()));
-        each.reason().lines().limit(1).forEach(first -> addWrapped(section, "   ", first));
+        each.reason().lines().limit(1).forEach(first -> section.rows.addAll(wrap("    " + first)));
       }
     }
     Set<String> invariants = new HashSet<>();
@@ -274,13 +278,14 @@ final class RunSummary {
 
   private Section warnings() {
     Section section = section(SampleWarnings.HEADING);
-    report.warnings().forEach(each -> addWrapped(section, "  -", each));
+    report.warnings().forEach(each -> section.rows.addAll(wrap("  - " + each)));
     return section;
   }
 
   private Section assumptions() {
     Section section = section(Assumptions.HEADING);
-    Assumptions.sentences(report.assumptions()).forEach(each -> addWrapped(section, "  -", each));
+    Assumptions.sentences(report.assumptions())
+        .forEach(each -> section.rows.addAll(wrap("  - " + each)));
     return section;
   }
 
@@ -290,17 +295,9 @@ final class RunSummary {
   }
 
   /** Wraps instead of truncating, because a reason ends with the suggested fix. */
-  private void addWrapped(Section section, String lead, String text) {
-    String row = lead;
-    for (String word : text.split(" ", -1)) {
-      String longer = row + " " + word;
-      if (row.equals(lead) || console.fit(longer).equals(longer)) {
-        row = longer;
-      } else {
-        section.rows.add(console.fit(row));
-        row = "    " + word;
-      }
-    }
-    section.rows.add(console.fit(row));
+  private List<String> wrap(String text) {
+    return LineWrap.lines(text, LineWrap.width(console.columns()), WRAP_INDENT).stream()
+        .map(console::fit)
+        .toList();
   }
 }

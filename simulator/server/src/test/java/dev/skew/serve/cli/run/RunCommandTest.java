@@ -77,6 +77,8 @@ class RunCommandTest {
 
     assertThat(result.out()).contains("passed\nNo expectation was checked");
     assertThat(page).content().contains("No expectation was checked").doesNotContain("What to do");
+    assertThat(Terminal.real().interactive().type("run", scenario).out())
+        .containsSubsequence("passed", "No expectation was checked", "trace hash");
   }
 
   @Test
