@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,14 +65,22 @@ public final class FileRecognizer {
         && succeeds(() -> ScenarioFile.read(file, null));
   }
 
-  /** The uses of a file or a built-in name. A pipe has none, because it can be read only once. */
-  static List<FileUse> usesOf(String argument) {
+  /**
+   * The uses of a file or a built-in name, or none if one of them is accepted. A pipe has none,
+   * because it can be read only once.
+   */
+  static List<FileUse> usesIfMisplaced(String argument, List<FileUse> accepted) {
+    List<FileUse> uses = usesOf(argument, accepted);
+    return Collections.disjoint(uses, accepted) ? uses : List.of();
+  }
+
+  private static List<FileUse> usesOf(String argument, List<FileUse> accepted) {
     try {
       Path file = Path.of(argument);
       if (Files.notExists(file)) {
         return FileUse.matching(use -> isBuiltIn(argument, use));
       }
-      return Files.isRegularFile(file) ? usesOfFile(file) : List.of();
+      return Files.isRegularFile(file) ? usesOfFile(file, accepted) : List.of();
     } catch (IOException
         | InvalidPathException
         | BadFileException
@@ -85,7 +94,8 @@ public final class FileRecognizer {
     return kind != null && BuiltIns.find(name, List.of(kind)).isPresent();
   }
 
-  private static List<FileUse> usesOfFile(Path file) throws IOException, BadFileException {
+  private static List<FileUse> usesOfFile(Path file, List<FileUse> accepted)
+      throws IOException, BadFileException {
     byte[] head = head(file, InputFiles.MAX_TEXT_BYTES);
     if (JournalBackup.resemblesBackup(head)) {
       return List.of(FileUse.BACKUP);
@@ -97,7 +107,8 @@ public final class FileRecognizer {
     if (!DOCUMENT.matcher(file.toString()).find()) {
       return usesOfYaml(file);
     }
-    return onlyIf(isTimeline(file), FileUse.TIMELINE);
+    // Recognizing a timeline means reading all of it, which is wasted where one is accepted.
+    return onlyIf(!accepted.contains(FileUse.TIMELINE) && isTimeline(file), FileUse.TIMELINE);
   }
 
   private static boolean isTimeline(Path file) throws IOException, BadFileException {

@@ -70,8 +70,8 @@ public final class MisplacedFile {
       tolerated.addAll(BESIDE_RULES);
     }
     for (String file : files) {
-      List<FileUse> uses = FileRecognizer.usesOf(file);
-      if (!uses.isEmpty() && Collections.disjoint(uses, tolerated)) {
+      List<FileUse> uses = FileRecognizer.usesIfMisplaced(file, tolerated);
+      if (!uses.isEmpty()) {
         FileUse likeliest =
             uses.stream().filter(use -> optionFor(use).isPresent()).findFirst().orElse(uses.get(0));
         return Optional.of(text(DisplayText.quoted(file), likeliest));
