@@ -30,7 +30,7 @@ class TuneOpeningTest {
     List<String> lines = new TuneSections(report, false, false).opening().lines();
     assertThat(lines).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 100);
     String markdown = report.markdown(new TuneSections(report, false, false));
-    for (String text : List.of(String.join("\n", lines), markdown, report.html())) {
+    for (String text : List.of(String.join("\n", lines), markdown, report.html(false))) {
       assertThat(text)
           .containsSubsequence(
               "No rule could be tested",

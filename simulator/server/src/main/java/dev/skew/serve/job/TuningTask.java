@@ -134,7 +134,11 @@ public final class TuningTask extends ComputeTask implements TuneListener {
           .putIfPresent("export", export)
           .putIfPresent("outcome", options.client().map(client -> TuningOutcome.of(report, edited)))
           .putIfPresent(
-              "html", options.client().filter(ClientOptions::html).map(client -> report.html()))
+              "html",
+              options
+                  .client()
+                  .filter(ClientOptions::html)
+                  .map(client -> report.html(isWritten(report))))
           .putIfPresent("formatted", options.format().map(format -> formatted(report, format)));
     };
   }
@@ -207,15 +211,18 @@ public final class TuningTask extends ComputeTask implements TuneListener {
     return Base64.getEncoder().encodeToString(archive);
   }
 
+  private boolean isWritten(TuneReport report) {
+    return options.client().filter(ClientOptions::write).isPresent() && !report.isPartial();
+  }
+
   private String formatted(TuneReport report, TuneFormat format) {
     Optional<ClientOptions> client = options.client();
-    boolean isWritten = client.filter(ClientOptions::write).isPresent() && !report.isPartial();
     Printer.Painter painter =
         client.filter(ClientOptions::colors).isPresent()
             ? AnsiColors::paint
             : (paint, text) -> text;
     int columns = client.map(ClientOptions::columns).orElse(0);
-    TuneSections content = new TuneSections(report, options.isDetailed(), isWritten);
+    TuneSections content = new TuneSections(report, options.isDetailed(), isWritten(report));
     return Printer.plainText(
         plain -> format.write(report, content, new Printer(plain.out(), columns, painter)));
   }

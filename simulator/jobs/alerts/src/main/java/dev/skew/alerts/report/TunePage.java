@@ -16,8 +16,8 @@ final class TunePage {
 
   private TunePage() {}
 
-  static String of(TuneReport report) {
-    TuneSections content = new TuneSections(report, /* isDetailed= */ true, /* isWritten= */ false);
+  static String of(TuneReport report, boolean isWritten) {
+    TuneSections content = new TuneSections(report, /* isDetailed= */ true, isWritten);
     List<Map<String, Object>> matrices = new ArrayList<>();
     report.matrices(true).forEach((name, rows) -> matrices.add(matrix(name, rows)));
     Optional<MapPage> map = report.tuning().map().map(each -> new MapPage(each, report.commands()));

@@ -197,9 +197,13 @@ public record TuneReport(
     return TuneMarkdown.of(this, content);
   }
 
-  /** A self-contained page. */
-  public String html() {
-    return TunePage.of(this);
+  /**
+   * A self-contained page.
+   *
+   * @param isWritten whether the recommendations are applied to a rule file
+   */
+  public String html(boolean isWritten) {
+    return TunePage.of(this, isWritten);
   }
 
   /** Writes only the field {@code plan}, for a tuning that has not run. */

@@ -63,6 +63,10 @@ public final class TuneSections {
     this.map = tuning.map().map(each -> new MapSections(report, each, isDetailed));
   }
 
+  public boolean isWritten() {
+    return isWritten;
+  }
+
   /** The summary, and what to do. */
   public Opening opening() {
     return TuneOpening.of(report, isWritten);

@@ -37,7 +37,7 @@ public enum TuneFormat {
     switch (this) {
       case TEXT -> new TuneText(printer).write(content);
       case JSON -> printer.println(JsonText.object(report::writeTo));
-      case HTML -> printer.out().print(report.html());
+      case HTML -> printer.out().print(report.html(content.isWritten()));
       case MARKDOWN -> printer.out().print(report.markdown(content));
       case JUNIT -> junit(report, content, printer);
     }

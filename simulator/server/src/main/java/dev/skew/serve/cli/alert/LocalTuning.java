@@ -43,18 +43,21 @@ final class LocalTuning implements FinishedTuning {
 
   @Override
   public void print() {
-    boolean isWritten = outputs.rulePath().isPresent() && !report.isPartial();
     outputs
         .format()
         .write(
             report,
-            new TuneSections(report, outputs.isDetailed(), isWritten),
+            new TuneSections(report, outputs.isDetailed(), isWritten()),
             LocalJob.printer(console));
   }
 
   @Override
   public String html() {
-    return report.html();
+    return report.html(isWritten());
+  }
+
+  private boolean isWritten() {
+    return outputs.rulePath().isPresent() && !report.isPartial();
   }
 
   @Override

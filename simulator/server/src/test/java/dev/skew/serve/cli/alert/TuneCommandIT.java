@@ -142,9 +142,12 @@ class TuneCommandIT {
   void writtenRulesKeepTheOriginalComments() throws IOException {
     Path tuned = directory.resolve("better.yml");
     String rules = "# Ours.\n" + RULES.replace("5m", "0s");
+    Path page = directory.resolve("tuned.html");
 
-    Answer answer = tune(rules, "--seeds", "1..4", "--write", tuned.toString());
+    Answer answer =
+        tune(rules, "--seeds", "1..4", "--write", tuned.toString(), "--report", page.toString());
 
+    assertThat(page).content().contains("Review the changes").doesNotContain("Use --write");
     assertThat(answer.out())
         .contains("Review the changes that --write makes to Late", "--against", "--seeds 5..8")
         .doesNotContain("Use --write");
