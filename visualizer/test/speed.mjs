@@ -125,7 +125,7 @@ async function measureMemory(page) {
     heapSizes.push(metrics.find((each) => each.name === "JSHeapUsedSize").value);
   }
   const some = heapSizes.filter((_, i) => i % Math.ceil(MINUTES / 6) === 0 || i === MINUTES);
-  report(`memory over ${MINUTES} minutes`, some.map(kilobytes).join(", "));
+  report(`memory over ${MINUTES} min`, some.map(kilobytes).join(", "));
 }
 
 function kilobytes(bytes) {
