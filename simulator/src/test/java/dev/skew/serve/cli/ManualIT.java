@@ -33,6 +33,8 @@ class ManualIT {
   private static final Pattern COMMANDS =
       Pattern.compile("(?ms)^```sh\n(.*?)^```\n(?:\n```text\n(.*?)^```)?");
 
+  private static final Pattern TEXT = Pattern.compile("(?ms)^```text\n(.*?)^```");
+
   private static final String DEFAULT_PORT = "8321";
 
   /** These need a second terminal, root, other servers or a checkout, or have a test below. */
@@ -42,6 +44,7 @@ class ManualIT {
           "extending.md",
           "guides/host-for-a-team.md",
           "guides/http-control.md",
+          "guides/tune-on-faults.md",
           "hosting.md",
           "http.md",
           "install.md",
@@ -81,6 +84,19 @@ class ManualIT {
     paste(page);
   }
 
+  /** This guide explains one report in several excerpts, with prose between them. */
+  @Test
+  @Execution(ExecutionMode.CONCURRENT)
+  void theTuningGuideQuotesItsReports() throws Exception {
+    String page = "guides/tune-on-faults.md";
+
+    String output = paste(page);
+
+    assertThat(TEXT.matcher(read(page)).results().map(block -> block.group(1)))
+        .isNotEmpty()
+        .allSatisfy(excerpt -> assertQuotes(page, excerpt, output));
+  }
+
   @Test
   @ResourceLock(DEFAULT_PORT)
   void theHttpGuideWorksAsPasted() throws Exception {
@@ -114,26 +130,32 @@ class ManualIT {
     assertThat(output).isNotBlank().doesNotContain("internal error", "skew: the clock is paused");
     for (MatchResult block : blocks) {
       if (block.group(2) != null) {
-        // Three dots stand for what the page leaves out.
-        List<String> parts = List.of(squeeze(block.group(2)).split(" ?\\.\\.\\. ?"));
-        assertThat(squeeze(output)).as(page).containsSubsequence(parts);
+        assertQuotes(page, block.group(2), output);
       }
     }
     return output;
   }
 
+  private static void assertQuotes(String page, String excerpt, String output) {
+    // Three dots stand for what the page leaves out.
+    List<String> parts = List.of(squeeze(excerpt).split(" ?\\.\\.\\. ?"));
+    assertThat(squeeze(output)).as(page).containsSubsequence(parts);
+  }
+
   /** None if the page's blocks are for the simulated shell or for Maven. */
   private static List<MatchResult> blocks(String page) {
-    List<MatchResult> blocks;
-    try {
-      String text = Files.readString(installation.home().resolve("docs").resolve(page));
-      blocks = COMMANDS.matcher(text).results().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    List<MatchResult> blocks = COMMANDS.matcher(read(page)).results().toList();
     return blocks.stream().anyMatch(each -> each.group(1).matches("(?ms).*^skew .*"))
         ? blocks
         : List.of();
+  }
+
+  private static String read(String page) {
+    try {
+      return Files.readString(installation.home().resolve("docs").resolve(page));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static String squeeze(String text) {
