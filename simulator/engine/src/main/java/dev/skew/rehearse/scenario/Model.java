@@ -33,10 +33,11 @@ public enum Model {
   V2(2, TraceHashing.CODES, "/models/2/", "/models/2/", machineryOfModel2()),
   V3(3, TraceHashing.CODES, "/models/3/", "/models/3/", currentMachinery()),
   V4(4, TraceHashing.CODES, "/models/4/", "/models/4/", currentMachinery()),
-  V5(5, TraceHashing.CODES, "/", "/", currentMachinery());
+  V5(5, TraceHashing.CODES, "/models/5/", "/models/5/", currentMachinery()),
+  V6(6, TraceHashing.CODES, "/", "/", currentMachinery());
 
   /** The model of new runs, and the only one that may still change. */
-  public static final Model DEFAULT = V5;
+  public static final Model DEFAULT = V6;
 
   /** The model of stored data that names none. */
   public static final Model UNVERSIONED = V1;
