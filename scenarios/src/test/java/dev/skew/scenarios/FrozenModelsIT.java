@@ -39,11 +39,13 @@ class FrozenModelsIT {
           "2 trace-hashes scenarios/(hosts/memory-leak|kubernetes/node-lost).yaml",
           "2 trace-hashes scenarios/(mysql/binlog-fills-disk|store/deleted-rows-return).yaml",
           "2 drill-scores course/member-down.yaml 3 plays/",
-          "3 trace-hashes commands/(etcd-recovery|mysql-failover|postgres-failover).yaml 1",
+          "3 trace-hashes commands/(mysql-failover|postgres-failover).yaml 1",
           "3 series commands/kubernetes-workloads",
-          "3 drill-scores course/member-down.yaml 1 course/",
-          "4 trace-hashes commands/(sampled-.*|runtimes|cassandra|chrony|absent-systems).yaml 1",
-          "4 series commands/sampled-(pgbouncer|services)");
+          "4 trace-hashes commands/(sampled-(mysql|postgres|store)|runtimes|cassandra|chrony|absent-systems).yaml 1",
+          "4 series commands/sampled-services",
+          "5 trace-hashes commands/(etcd-recovery|leader-key-.*|process-limits).yaml 1",
+          "5 series commands/leader-key-checked",
+          "5 drill-scores course/member-down.yaml 3 plays/hints");
 
   @Test
   void frozenModelsGiveTheResultsOfTheirRelease(@TempDir Path directory) throws Exception {
