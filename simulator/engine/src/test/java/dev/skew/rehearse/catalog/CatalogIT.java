@@ -141,6 +141,14 @@ class CatalogIT {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"RULES, 11", "RUNBOOK, 53", "SCENARIO, 42", "RESPONDER, 42"})
+  void model5ReadsItsOwnCopies(EntryKind kind, int count) {
+    assertThat(Catalog.onClassPath(Model.V5.trainingDirectory()).list(kind))
+        .hasSize(count)
+        .allSatisfy(entry -> assertThat(entry.location()).startsWith("/models/5/"));
+  }
+
   /** A run finds its model's version of a rule file or runbook through the current one. */
   @ParameterizedTest
   @EnumSource(names = {"RULES", "RUNBOOK"})

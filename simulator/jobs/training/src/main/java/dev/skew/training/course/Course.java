@@ -93,7 +93,7 @@ public record Course(
         Catalog.onClassPath(model.trainingDirectory()).list(EntryKind.RESPONDER).stream()
             .map(responder -> read(model, responder))
             .toList(),
-        model == Model.DEFAULT ? CourseLesson.builtIn() : List.of());
+        CourseLesson.builtIn(model));
   }
 
   private static CourseDrill read(Model model, Catalog.Entry responder) {

@@ -29,7 +29,7 @@ public record CourseLesson(
     AlertingConfig alerting,
     List<Runbook> runbooks) {
 
-  private static final String BUILT_IN = "/course/lessons/";
+  private static final String DIRECTORY = "course/lessons/";
 
   /** Parses the monitoring files of a lesson. */
   public static CourseLesson of(Lesson lesson, String text, ScenarioFile system, DrillFiles files)
@@ -41,20 +41,25 @@ public record CourseLesson(
         lesson, text, monitored, system.text(), files, alerting, RunbookPack.standardWith(own));
   }
 
-  /** The lessons of the built-in course, in order. */
-  static List<CourseLesson> builtIn() {
-    return BundledText.lines(CourseLesson.class, BUILT_IN + "index.txt").stream()
-        .map(CourseLesson::readBuiltIn)
+  /** The lessons of a model's built-in course, in order. The earliest models have none. */
+  static List<CourseLesson> builtIn(Model model) {
+    String index = model.trainingDirectory() + DIRECTORY + "index.txt";
+    if (CourseLesson.class.getResource(index) == null) {
+      return List.of();
+    }
+    return BundledText.lines(CourseLesson.class, index).stream()
+        .map(name -> readBuiltIn(model, name))
         .toList();
   }
 
-  private static CourseLesson readBuiltIn(String name) {
+  private static CourseLesson readBuiltIn(Model model, String name) {
+    String directory = model.trainingDirectory() + DIRECTORY;
     try {
-      String text = BundledText.read(CourseLesson.class, BUILT_IN + name + ".yml");
+      String text = BundledText.read(CourseLesson.class, directory + name + ".yml");
       Lesson lesson = Lesson.read(name + ".yml", text);
-      String path = URI.create(BUILT_IN).resolve(lesson.system()).getPath();
+      String path = URI.create(directory).resolve(lesson.system()).getPath();
       String system = BundledText.read(CourseLesson.class, path);
-      Scenario scenario = ScenarioFile.parse(path, system, Model.DEFAULT);
+      Scenario scenario = ScenarioFile.parse(path, system, model);
       return of(lesson, text, new ScenarioFile(Path.of(path), system, scenario), DrillFiles.NONE);
     } catch (BadFileException e) {
       throw new IllegalStateException("invalid built-in lesson: " + e.getMessage(), e);

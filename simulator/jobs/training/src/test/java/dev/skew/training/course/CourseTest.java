@@ -152,4 +152,12 @@ class CourseTest {
   private static Set<String> names(List<CourseDrill> drills) {
     return drills.stream().map(CourseDrill::name).collect(Collectors.toSet());
   }
+
+  @Test
+  void aFrozenModelHasTheLessonsOfItsRelease() {
+    assertThat(CourseLesson.builtIn(Model.V4)).isEmpty();
+    assertThat(CourseLesson.builtIn(Model.V5))
+        .hasSize(10)
+        .allSatisfy(lesson -> assertThat(lesson.scenario().model()).isEqualTo(Model.V5));
+  }
 }
