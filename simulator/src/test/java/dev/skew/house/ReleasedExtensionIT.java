@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.serve.cli.Main;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.Soak;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * An extension compiled against a release keeps loading and running. {@code lock.jar} is the
@@ -24,8 +27,19 @@ class ReleasedExtensionIT {
   private static final Path API = Checkout.testResource("releases/f93305c2/api");
   private static final String SCENARIO = API.resolve("stuck-locks.yaml").toString();
 
+  /**
+   * Each release with its model. Those between the first and the latest run in the soak profile.
+   */
+  static Stream<Arguments> releases() {
+    Arguments first = Arguments.of("f93305c2", 2);
+    Arguments latest = Arguments.of("2deb4777", 5);
+    return Soak.ENABLED
+        ? Stream.of(first, Arguments.of("2e5eb61f", 3), Arguments.of("69ded023", 4), latest)
+        : Stream.of(first, latest);
+  }
+
   @ParameterizedTest
-  @CsvSource({"f93305c2, 2", "2e5eb61f, 3", "69ded023, 4"})
+  @MethodSource("releases")
   void itsScenarioGivesTheReleasedHashUnderTheReleasedModel(
       String release, int model, @TempDir Path directory) throws Exception {
     Path api = Checkout.testResource("releases", release, "api");

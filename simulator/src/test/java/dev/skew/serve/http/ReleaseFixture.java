@@ -16,6 +16,8 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The data that a release stored, and the responses that it gave. The files never change. */
 record ReleaseFixture(String commit) {
@@ -44,6 +46,11 @@ record ReleaseFixture(String commit) {
         .valueStream()
         .map(each -> each.asText().replace("{release}", file("").toString()))
         .toList();
+  }
+
+  /** The directory of the team's own course, if the release's server had one. */
+  Optional<Path> course() {
+    return Stream.of("course", "written/course").map(this::file).filter(Files::exists).findFirst();
   }
 
   /** Copies the SQLite journal into a data directory. */

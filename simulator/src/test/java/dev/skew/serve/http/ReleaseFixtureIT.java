@@ -43,35 +43,39 @@ class ReleaseFixtureIT {
   private static final ReleaseFixture SECOND = new ReleaseFixture("f93305c2");
   private static final ReleaseFixture THIRD = new ReleaseFixture("2e5eb61f");
   private static final ReleaseFixture FOURTH = new ReleaseFixture("69ded023");
+  private static final ReleaseFixture FIFTH = new ReleaseFixture("2deb4777");
   private static final int MAX_ATTEMPTS = 20;
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-  /** Later releases have half-played drills, which their last requests play to the end. */
+  /**
+   * Later releases have half-played drills and lessons, which their last requests play to the end.
+   */
   private static final Pattern STABLE_RESPONSES =
-      Pattern.compile("answers/(?!(course|attempt)-half).*-(state|score|promql)");
+      Pattern.compile(
+          "answers/(?!(course|attempt|day|lesson)-half|lesson-own).*-(state|score|promql)");
 
   /** The responses of the releases with people that are compared outside the soak profile. */
   private static final Pattern QUICK_RESPONSES =
       Pattern.compile(
-          "answers/(me-|people|trainee|incident|tuning|coverage|app-|cassandra-|own-(state|report|alerts|promql))");
+          "answers/(people|trainee|incident|tuning|coverage|app-|cassandra-|(lesson|day)-finished)");
 
   static Stream<ReleaseFixture> releasesWithPeople() {
-    return Stream.of(THIRD, FOURTH);
+    return Soak.ENABLED ? Stream.of(THIRD, FOURTH, FIFTH) : Stream.of(FOURTH, FIFTH);
   }
 
   static Stream<Arguments> recordings() {
     return Soak.ENABLED
-        ? entries("recordings", FIRST, SECOND, THIRD, FOURTH)
+        ? entries("recordings", FIRST, SECOND, THIRD, FOURTH, FIFTH)
         : entries("recordings", FIRST, SECOND);
   }
 
   static Stream<Arguments> progressFiles() {
-    return entries("progress", SECOND, THIRD, FOURTH);
+    return entries("progress", SECOND, THIRD, FOURTH, FIFTH);
   }
 
   static Stream<Arguments> commands() {
-    return entries("commands", THIRD, FOURTH);
+    return entries("commands", THIRD, FOURTH, FIFTH);
   }
 
   private static Stream<Arguments> entries(String key, ReleaseFixture... releases) {
@@ -82,13 +86,15 @@ class ReleaseFixtureIT {
 
   @Test
   void theCopiesAreComplete() {
-    assertThat(entries("recordings", FIRST, SECOND, THIRD, FOURTH)).hasSize(4 + 7 + 7 + 3);
-    assertThat(progressFiles()).hasSize(2 + 2 + 1);
-    assertThat(commands()).hasSize(2 + 3);
+    assertThat(entries("recordings", FIRST, SECOND, THIRD, FOURTH, FIFTH))
+        .hasSize(4 + 7 + 7 + 3 + 4);
+    assertThat(progressFiles()).hasSize(2 + 2 + 1 + 2);
+    assertThat(commands()).hasSize(2 + 3 + 4);
     assertThat(FIRST.manifest("questions")).hasSize(37);
     assertThat(SECOND.manifest("questions")).hasSize(163);
     assertThat(THIRD.manifest("questions")).hasSize(145);
     assertThat(FOURTH.manifest("questions")).hasSize(58);
+    assertThat(FIFTH.manifest("questions")).hasSize(64);
   }
 
   @ParameterizedTest
@@ -171,8 +177,11 @@ class ReleaseFixtureIT {
     Path data = directory.resolve("data");
     Console console =
         new Console(InputStream.nullInputStream(), System.out, System.err, false, false, false, 0);
-    Path own = release.file("course");
-    Course course = Files.exists(own) ? CourseReader.course(own, null, console) : Course.standard();
+    Course course =
+        release
+            .course()
+            .map(own -> CourseReader.course(own, null, console))
+            .orElseGet(Course::standard);
 
     Terminal.Answer restore =
         Terminal.real().type("restore", copy.toString(), "--data", data.toString());
