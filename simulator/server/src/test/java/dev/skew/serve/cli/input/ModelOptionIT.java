@@ -48,7 +48,7 @@ class ModelOptionIT {
 
   @ParameterizedTest
   @CsvSource({
-    "'', '', 5",
+    "'', '', 6",
     "model: 2, '', 2",
     "model: 1, '', 1",
     "'', ' --model 1', 1",
