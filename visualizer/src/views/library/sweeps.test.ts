@@ -58,3 +58,9 @@ it("counts passed, failed and remaining seeds", () => {
     "stopped with 6 seeds remaining",
   );
 });
+
+it("does not count undecided runs as passed", () => {
+  expect(verdict({ seeds: 3, done: 3, failed: 0, undecided: 2, over: true })).toBe(
+    "1 seed passed, 2 seeds undecided.",
+  );
+});

@@ -3,7 +3,7 @@ import { plural } from "../../base/plural";
 
 type Sweep = Pick<
   ApiResponse<"/api/sweeps/{sweep}">,
-  "seeds" | "done" | "failed" | "over" | "summary"
+  "seeds" | "done" | "failed" | "undecided" | "over" | "summary"
 >;
 
 export const seedCount = (seeds: number) => plural(seeds, "seed");
@@ -25,12 +25,13 @@ export function severity({ failed, summary }: Sweep): "alert" | "ok" | "none" {
 }
 
 /** Summarizes a sweep so far. */
-export function verdict({ seeds, done, failed, over }: Sweep): string {
-  const passed = done - failed;
-  const summary =
+export function verdict({ seeds, done, failed, undecided = 0, over }: Sweep): string {
+  const passed = done - failed - undecided;
+  const decided =
     failed === 0
-      ? `${seedCount(done)} passed`
+      ? `${seedCount(passed)} passed`
       : `${seedCount(failed)} failed, ${passed === 0 ? "none" : seedCount(passed)} passed`;
+  const summary = undecided === 0 ? decided : `${decided}, ${seedCount(undecided)} undecided`;
   if (!over) {
     return done === 0
       ? "Running the first seeds…"

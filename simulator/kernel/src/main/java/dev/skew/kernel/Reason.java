@@ -22,6 +22,10 @@ public record Reason(String code, String text, String releasedText) {
     return text.isEmpty() ? NONE : new Reason("verbatim", text, text);
   }
 
+  public boolean is(ReasonCode kind) {
+    return code.equals(kind.name());
+  }
+
   public boolean isEmpty() {
     return code.isEmpty();
   }

@@ -15,6 +15,7 @@ import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Workload;
@@ -39,6 +40,8 @@ final class ExpectationEvaluator {
   private final List<Workload> workloads;
   private final long startNanos;
   private final long endNanos;
+  private final long endOfRunNanos;
+  private final boolean hasUndecidedVerdict;
   private Meter baselineMeter = atNanos -> 0;
 
   private boolean started;
@@ -67,7 +70,8 @@ final class ExpectationEvaluator {
     this.workloads = scenario.workloads();
     this.target = StoreUse.checkedTarget(expectation.workload(), scenario).orElse(null);
     this.clients = WorkloadScope.of(scenario, expectation.workload());
-    long endOfRunNanos = scenario.duration().toNanos();
+    this.endOfRunNanos = scenario.duration().toNanos();
+    this.hasUndecidedVerdict = ModelFeature.UNDECIDED_VERDICT.isIn(scenario.model());
     this.startNanos = expectation.span().start().toNanos();
     this.endNanos =
         expectation.span().end() == null
@@ -144,16 +148,20 @@ final class ExpectationEvaluator {
 
   ExpectationResult evaluate(boolean stopped, long stoppedNanos, TelemetryMeters telemetry) {
     String description = Sentences.of(expectation);
-    boolean isIncomplete = stoppedNanos < endNanos;
+    boolean isCutShort = hasUndecidedVerdict && !stopped && stoppedNanos < endOfRunNanos;
+    boolean isIncomplete = stoppedNanos < endNanos || (isCutShort && isKnownAtEndOnly());
     Scope scope =
         expectation.seeds() == Expectation.Seeds.EVERY ? Scope.EVERY_SEED : Scope.SOME_SEED;
     if (expectation.probe() instanceof Probe.OfInvariant probe) {
-      boolean isTruncated = isIncomplete && verdicts.checked(probe.invariant(), target) == 0;
+      boolean isUndecided =
+          isCutShort
+              ? !isSettled(probe)
+              : isIncomplete && verdicts.checked(probe.invariant(), target) == 0;
       return new ExpectationResult(
           description,
           isMet(probe),
           evidence(probe.invariant()),
-          isTruncated ? Scope.NO_SEED : scope);
+          isUndecided ? Scope.NO_SEED : scope);
     }
     if (stopped && isIncomplete) {
       return new ExpectationResult(
@@ -172,27 +180,53 @@ final class ExpectationEvaluator {
       return new ExpectationResult(
           description, false, undecided(), isIncomplete ? Scope.NO_SEED : scope);
     }
-    boolean met =
-        switch (expectation.span().edge()) {
-          case END -> holds(value);
-          case ANY -> everHeld;
-          case ALWAYS -> !everFailed;
-        };
+    boolean met = isMet();
     double reportedValue = reportedValue();
 
     String detail =
         Double.isNaN(reportedValue)
             ? meter.excuse()
             : (isIncomplete ? "so far " : "was ") + format(reportedValue);
+    ExpectationResult measured = new ExpectationResult(description, met, detail, scope);
     ExpectationResult result =
-        new ExpectationResult(description, met, detail, isIncomplete ? Scope.NO_SEED : scope);
-    return meter
-        .error()
-        .filter(error -> Double.isNaN(reportedValue))
-        .map(Caveat::notTested)
-        .or(() -> telemetry.caveat(expectation.probe(), value, startNanos, endNanos, stoppedNanos))
-        .map(caveat -> caveat.applyTo(result))
-        .orElse(result);
+        meter
+            .error()
+            .filter(error -> Double.isNaN(reportedValue))
+            .map(Caveat::notTested)
+            .or(
+                () ->
+                    telemetry.caveat(
+                        expectation.probe(), value, startNanos, endNanos, stoppedNanos))
+            .map(caveat -> caveat.applyTo(measured))
+            .orElse(measured);
+
+    // A caveat can still change, as when a page is yet to be sent.
+    boolean isDecidedEarly = isCutShort && isSettled() && result.equals(measured);
+    return isIncomplete && !isDecidedEarly
+        ? new ExpectationResult(
+            description, result.met(), result.detail(), Scope.NO_SEED, result.untested())
+        : result;
+  }
+
+  /** Whether the rest of the span cannot change the comparison. */
+  private boolean isSettled() {
+    return switch (expectation.span().edge()) {
+      case ANY -> everHeld;
+      case ALWAYS -> everFailed;
+      case END -> isCount() && condition().isSettledBy(value);
+    };
+  }
+
+  /** An invariant can be violated at any time until the run ends. */
+  private boolean isSettled(Probe.OfInvariant probe) {
+    return probe.verdict() == Expectation.Verdict.OPEN
+        || verdicts.on(probe.invariant(), target) == Verdict.FAILED;
+  }
+
+  /** Whether the value counts occurrences, and so never decreases. */
+  private boolean isCount() {
+    return expectation.probe() instanceof Probe.OfEvent
+        || expectation.probe() instanceof Probe.OfAlert;
   }
 
   /** Measures count the violations of all targets, so an invariant that holds states its scope. */
@@ -252,6 +286,14 @@ final class ExpectationEvaluator {
         ? "undecided: between %s and %s; raise the limits under retention for an exact value"
             .formatted(format(low), format(high))
         : "";
+  }
+
+  private boolean isMet() {
+    return switch (expectation.span().edge()) {
+      case END -> holds(value);
+      case ANY -> everHeld;
+      case ALWAYS -> !everFailed;
+    };
   }
 
   /** An invariant that was never checked does not count as holding. */

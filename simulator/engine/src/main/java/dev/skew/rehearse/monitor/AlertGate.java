@@ -52,11 +52,7 @@ record AlertGate(
               + Suggestions.hint(probe.alert(), RulePack.alertNames(config.rules())));
     }
     // A rule that was not evaluated could only have added to the count.
-    Condition condition = probe.condition();
-    boolean isSettled =
-        count > 0
-            && count >= condition.value()
-            && condition.holds(count) == condition.holds(count + 1);
+    boolean isSettled = count > 0 && probe.condition().isSettledBy(count);
     List<String> reasons = new ArrayList<>();
     for (Rule.Alerting rule : rules) {
       audit

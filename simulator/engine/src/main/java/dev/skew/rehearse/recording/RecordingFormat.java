@@ -26,6 +26,8 @@ final class RecordingFormat {
   static final String TEXT = "text";
   static final String AT = "at";
   static final String COMMAND = "command";
+  static final String ID = "id";
+  static final String RESPONDER = "responder";
   static final String EVENTS = "events";
   static final String HASH = "hash";
   static final String END = "end";

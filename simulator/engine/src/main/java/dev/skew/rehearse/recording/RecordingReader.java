@@ -196,7 +196,12 @@ public final class RecordingReader {
     if (atNanos < lastNanos) {
       return false;
     }
-    commands.add(new TimedCommand(atNanos, line.path(RecordingFormat.COMMAND).asText()));
+    commands.add(
+        new TimedCommand(
+            atNanos,
+            line.path(RecordingFormat.COMMAND).asText(),
+            line.path(RecordingFormat.ID).asText(),
+            line.path(RecordingFormat.RESPONDER).asBoolean()));
     return true;
   }
 

@@ -60,9 +60,14 @@ public final class RecordingWriter implements RunListener {
   /** Writes an operator command; must be called before the checkpoint that follows it. */
   public void command(TimedCommand command) {
     writeLine(
-        json ->
-            json.put(RecordingFormat.AT, command.atNanos())
-                .put(RecordingFormat.COMMAND, command.line()));
+        json -> {
+          json.put(RecordingFormat.AT, command.atNanos())
+              .put(RecordingFormat.COMMAND, command.line())
+              .putUnlessEmpty(RecordingFormat.ID, command.id());
+          if (command.byResponder()) {
+            json.put(RecordingFormat.RESPONDER, true);
+          }
+        });
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.scenario.HostSettings;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.world.clock.ClockProfile;
@@ -80,6 +81,11 @@ final class ClusterFaultTargets implements FaultTargets {
   @Override
   public boolean sharesSelections() {
     return cluster.scenario().model().sharesSelections();
+  }
+
+  @Override
+  public boolean knowsAllNames() {
+    return ModelFeature.STRICT_NAMES.isIn(cluster.scenario().model());
   }
 
   private Stream<Deployment> selectable() {

@@ -11,31 +11,21 @@ import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.monitor.AutoRemediator;
 import dev.skew.rehearse.monitor.MonitoringPool;
 import dev.skew.rehearse.monitor.TelemetryMeters;
-import dev.skew.rehearse.scenario.Expectation;
-import dev.skew.rehearse.scenario.Expectation.Probe;
-import dev.skew.rehearse.scenario.Invariant;
-import dev.skew.rehearse.scenario.RetentionSettings;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.SystemSeeds;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.Report;
-import dev.skew.rehearse.simulation.Report.ViolationReport;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SampleWarnings;
 import dev.skew.rehearse.simulation.TimedCommand;
-import dev.skew.rehearse.timeline.LastEvents;
 import dev.skew.rehearse.timeline.TimelineWriter;
-import dev.skew.world.check.CheckKind;
-import dev.skew.world.check.CheckOptions;
 import dev.skew.world.check.CheckReport;
 import dev.skew.world.check.CheckSuite;
-import dev.skew.world.check.StoreView;
-import dev.skew.world.check.Violation;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.TimelineEntry;
@@ -44,14 +34,10 @@ import dev.skew.world.fault.nemesis.Nemesis;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.node.NodeActor;
 import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a scenario, from the first boot to the report. The caller advances it and may issue
@@ -62,13 +48,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Run implements AutoCloseable {
 
-  /** The number of violations that a report lists; the rest are only counted. */
-  private static final int MAX_VIOLATIONS = 50;
-
   private static final String COMMAND_PREFIX = "command-";
 
   private final RunRequest request;
-  private final List<TimedCommand> commands;
+  private final RunCommands commands;
+  private final RefusalLog refusals;
   private final Scenario scenario;
   private final Cluster cluster;
   private final RunListener listener;
@@ -77,23 +61,11 @@ public final class Run implements AutoCloseable {
   private final StopSchedule stops;
   private final Nemesis nemesis;
   private final TimelineWriter timeline = new TimelineWriter();
-  private final Set<Invariant> tolerated = EnumSet.noneOf(Invariant.class);
-  private final List<ViolationReport> violations = new ArrayList<>();
-  private final Map<@Nullable String, Optional<String>> checkedByWorkload =
-      new HashMap<>(); // never iterated
-  private final List<CheckedTarget> checkedTargets = new ArrayList<>();
-
-  /** The targets whose replicas are eventually consistent. */
-  private final List<CheckedTarget> converging;
+  private final InvariantChecks invariants;
 
   private long endNanos;
   private long nowNanos;
   private long stopNanos;
-  private int performed;
-  private long violationCount;
-  private boolean violated;
-  private boolean disturbed;
-  private long healedNanos = -1;
 
   /**
    * Builds the cluster of a request and starts its nodes at time 0.
@@ -125,56 +97,23 @@ public final class Run implements AutoCloseable {
 
   private Run(RunRequest request, Cluster cluster, Seed seed, RunListener listener) {
     this.request = request;
-    this.commands = new ArrayList<>(request.commands());
+    this.commands = new RunCommands(request);
     this.scenario = request.scenario();
     this.cluster = cluster;
     this.listener = listener;
     this.endNanos = request.untilNanos().orElse(scenario.duration().toNanos());
-    this.nemesis =
-        new Nemesis(cluster.queue(), cluster.trace(), seed, new ClusterFaultTargets(cluster, seed));
+    ClusterFaultTargets targets = new ClusterFaultTargets(cluster, seed);
+    this.nemesis = new Nemesis(cluster.queue(), cluster.trace(), seed, targets);
+    this.refusals = new RefusalLog(commands, targets);
     cluster.readInjectionsFrom(nemesis::active);
     TelemetryMeters telemetry = new TelemetryMeters(request, listener, timeline);
     this.observers = new Observers(cluster, nemesis, scenario, verdicts, telemetry);
-    for (Expectation expectation : scenario.expect()) {
-      if (expectation.probe() instanceof Probe.OfInvariant probe
-          && probe.verdict() != Expectation.Verdict.HOLDS) {
-        tolerated.add(probe.invariant());
-      }
-    }
-    for (Deployment system : cluster.deployments()) {
-      system.checks().ifPresent(checks -> system.attach(addChecks(system, checks)));
-    }
-    this.converging =
-        checkedTargets.stream()
-            .filter(each -> !each.options().includes(CheckKind.LINEARIZABILITY))
-            .toList();
+    this.invariants = new InvariantChecks(cluster, scenario, verdicts, timeline);
     subscribeObservers();
     MonitoringPool monitoring = new MonitoringPool(request, cluster, listener.onlookers(cluster));
     new AutoRemediator(request, cluster, nemesis).attach(monitoring);
     telemetry.attach(monitoring);
     this.stops = new StopSchedule(endNanos, observers.spanBoundaries(), monitoring.observers());
-  }
-
-  /**
-   * A workload target and its checkers.
-   *
-   * @param view the stored data, for final and convergence checks
-   */
-  private record CheckedTarget(
-      String target, CheckOptions options, CheckSuite checks, StoreView view) {}
-
-  private CheckSuite addChecks(Deployment system, Deployment.Checks spec) {
-    String target = system.system().target().orElseThrow().name();
-    RetentionSettings retention = scenario.machinery().retention();
-    CheckSuite checks =
-        new CheckSuite(
-            spec.options(),
-            retention.writeDigests(),
-            retention.acknowledgedWrites(),
-            violation -> onViolation(target, violation));
-    verdicts.add(target, checks);
-    checkedTargets.add(new CheckedTarget(target, spec.options(), checks, spec.data()));
-    return checks;
   }
 
   private void start() {
@@ -207,7 +146,7 @@ public final class Run implements AutoCloseable {
 
   /** Whether the run has reached its end or stopped at an invariant violation. */
   public boolean isFinished() {
-    return violated || nowNanos >= endNanos;
+    return invariants.isViolated() || nowNanos >= endNanos;
   }
 
   /**
@@ -218,7 +157,7 @@ public final class Run implements AutoCloseable {
   public void advanceTo(long nanos) {
     while (nowNanos < nanos && !isFinished()) {
       long stop = stops.after(stopNanos);
-      long next = Math.min(Math.min(stop, nanos), nextCommandNanos());
+      long next = Math.min(Math.min(stop, nanos), commands.nextNanos());
       if (!runUntil(next)) {
         return;
       }
@@ -241,25 +180,76 @@ public final class Run implements AutoCloseable {
    * @throws FaultSyntaxException if the line is invalid, in which case it has no effect
    */
   public String perform(String line) throws FaultSyntaxException {
-    check(!isFinished(), "the run ended at %d ns and cannot execute %s", nowNanos, line);
-    FaultGrammar.parse(line);
-    commands.add(performed, new TimedCommand(nowNanos, line));
-    return execute(line);
+    return perform(new TimedCommand(nowNanos, line));
+  }
+
+  /** The same for a command with an ID or an origin, whose time must be the current one. */
+  public String perform(TimedCommand command) throws FaultSyntaxException {
+    check(command.atNanos() == nowNanos, "%s is not due at %d ns", command, nowNanos);
+    add(command);
+    return executeNext();
+  }
+
+  /** Adds a command for a later time, and returns its index among the {@link #commands}. */
+  public int schedule(TimedCommand command) throws FaultSyntaxException {
+    check(command.atNanos() > nowNanos, "%s is not after %d ns", command, nowNanos);
+    return add(command);
+  }
+
+  private int add(TimedCommand command) throws FaultSyntaxException {
+    check(!isFinished(), "the run ended at %d ns and cannot execute %s", nowNanos, command.line());
+    FaultGrammar.parse(command.line());
+    return commands.add(command);
+  }
+
+  /** Removes a scheduled command, by its index among the {@link #commands}. */
+  public void cancel(int index) {
+    commands.remove(index);
+  }
+
+  /** Why this run could not execute a script at any time; empty if it could. */
+  public List<String> problemsOf(FaultScript script) {
+    return commands.problemsOf(script);
+  }
+
+  /** The name in the trace of the command or timeline entry with an ID. */
+  public String entryOf(String id) {
+    return commands.entryOf(id);
+  }
+
+  /** The command with a name in the trace; empty for a timeline entry or an auto-remediation. */
+  public Optional<TimedCommand> commandOf(String entry) {
+    return commands.executedAs(entry);
+  }
+
+  /** Whether {@code chaos end} accepts the ID of a command or timeline entry now. */
+  public boolean canEnd(String id) {
+    return nemesis.canEnd(commands.entryOf(id));
   }
 
   /** The executed commands followed by the scheduled ones, in time order. */
   public List<TimedCommand> commands() {
-    return List.copyOf(commands);
+    return commands.all();
+  }
+
+  /** One of the {@link #commands}. */
+  public TimedCommand command(int index) {
+    return commands.get(index);
   }
 
   /** The number of commands executed so far. */
   public int performedCount() {
-    return performed;
+    return commands.executedCount();
   }
 
-  private String execute(String line) throws FaultSyntaxException {
-    FaultScript script = FaultGrammar.parse(line);
-    String id = commandId(performed++);
+  /** The commands that were refused so far. */
+  public List<RefusedCommand> refusals() {
+    return refusals.list();
+  }
+
+  private String executeNext() {
+    String id = commandId(commands.executedCount());
+    FaultScript script = commands.takeNext();
     cluster.queue().schedule(nowNanos, payload -> nemesis.inject(id, script), null);
     runUntil(nowNanos);
     return id;
@@ -275,30 +265,19 @@ public final class Run implements AutoCloseable {
     return false;
   }
 
-  private long nextCommandNanos() {
-    return performed < commands.size() ? commands.get(performed).atNanos() : Long.MAX_VALUE;
-  }
-
   private void performDue(long atNanos) {
-    while (nextCommandNanos() == atNanos && !isFinished()) {
-      String line = commands.get(performed).line();
-      try {
-        execute(line);
-      } catch (FaultSyntaxException e) {
-        // callers validate commands and report errors before they create the request
-        throw new IllegalArgumentException(line + ": " + e.getMessage(), e);
-      }
+    while (commands.nextNanos() == atNanos && !isFinished()) {
+      executeNext();
     }
   }
 
   private void subscribeObservers() {
-    for (CheckedTarget each : checkedTargets) {
-      cluster.history(each.target()).observe(each.checks());
-    }
+    invariants.observeHistories();
     WorkloadTarget.all().forEach(each -> cluster.history(each.name()).observe(observers));
     timeline.listenTo(cluster.trace());
     cluster.deployments().forEach(each -> each.narrate(timeline));
     observers.listenTo(cluster.trace());
+    refusals.listenTo(cluster.trace());
     listener.traceListener().ifPresent(cluster.trace()::listen);
     if (observers.observesSteps()) {
       cluster.deployments().forEach(each -> cluster.observe(each.members(), observers));
@@ -312,7 +291,8 @@ public final class Run implements AutoCloseable {
     }
     if (isWholeSecond || atNanos == endNanos) {
       observers.onSample(atNanos);
-      trackConvergence(atNanos);
+      invariants.trackConvergence(
+          atNanos, observers.recovery().lastFaultNanos(), nemesis.isDisrupting());
       cluster.deployments().forEach(Deployment::compact);
     }
     observers.onSpanBoundary(atNanos);
@@ -326,91 +306,14 @@ public final class Run implements AutoCloseable {
         new Checkpoint(atNanos, cluster.trace().eventCount(), cluster.trace().hash()));
   }
 
-  private void trackConvergence(long atNanos) {
-    if (converging.isEmpty()) {
-      return;
-    }
-    long faultNanos = observers.recovery().lastFaultNanos();
-    boolean nowDisturbed = nemesis.isDisrupting();
-    if (nowDisturbed && !disturbed) {
-      converging.forEach(each -> each.checks().onDisturbed(atNanos));
-    } else if (!nowDisturbed && faultNanos > healedNanos) {
-      // This also covers a one-time fault, or one that ended between two samples.
-      healedNanos = faultNanos;
-      converging.forEach(each -> each.checks().onHealed(faultNanos));
-    }
-    disturbed = nowDisturbed;
-    for (CheckedTarget each : converging) {
-      if (each.checks().awaitsConvergence()) {
-        each.checks().lookAt(atNanos, each.view());
-      }
-    }
-  }
-
-  private void onViolation(String target, Violation violation) {
-    Invariant invariant = invariant(violation);
-    verdicts.onViolation(invariant);
-    if (!invariant.isAlwaysJudged() && !isNamed(invariant, target)) {
-      return; // an optional invariant that no expectation names is counted but not listed
-    }
-    boolean fatal = isFatal(invariant);
-    timeline.onViolation(violation);
-    violationCount++;
-    if (violations.size() < MAX_VIOLATIONS) {
-      violations.add(
-          new ViolationReport(
-              violation.atNanos(),
-              violation.invariant(),
-              violation.evidence().isEmpty()
-                  ? violation.detail()
-                  : violation.detail() + "\n" + violation.evidence(),
-              fatal && !violated ? LastEvents.of(cluster.trace()) : List.of()));
-    }
-    if (fatal) {
-      violated = true;
-      cluster.actors().halt();
-    }
-  }
-
-  /** A violation ends the run, unless the scenario expects or tolerates it. */
-  private boolean isFatal(Invariant invariant) {
-    return !tolerated.contains(invariant) && invariant.isAlwaysJudged();
-  }
-
-  /** Whether an expectation names an invariant for a target. */
-  private boolean isNamed(Invariant invariant, String target) {
-    for (Expectation expectation : scenario.expect()) {
-      if (expectation.probe() instanceof Probe.OfInvariant probe
-          && probe.invariant() == invariant
-          && checkedTargetOf(expectation).orElse(target).equals(target)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private Optional<String> checkedTargetOf(Expectation expectation) {
-    return checkedByWorkload.computeIfAbsent(
-        expectation.workload(), name -> StoreUse.checkedTarget(name, scenario));
-  }
-
-  private static Invariant invariant(Violation violation) {
-    for (Invariant invariant : Invariant.values()) {
-      if (invariant.label().equals(violation.invariant())) {
-        return invariant;
-      }
-    }
-    throw new AssertionError("no invariant " + violation.invariant());
-  }
-
   /**
    * Evaluates the run in its current state; call it once, when the run is finished or abandoned.
    */
   public Report report() {
     long atNanos = cluster.queue().nowNanos();
-    boolean stopped = violated;
+    boolean stopped = invariants.isViolated();
     if (!stopped) {
-      checkedTargets.forEach(each -> each.checks().finish(atNanos, each.view()));
+      invariants.finish(atNanos);
     }
     List<Report.ExpectationResult> results = observers.evaluate(stopped, atNanos);
     boolean met = results.stream().noneMatch(Report.ExpectationResult::failsTheRun);
@@ -428,20 +331,23 @@ public final class Run implements AutoCloseable {
     return new Report(
         scenario.name(),
         request.seed(),
-        met && !violated ? Report.Verdict.PASSED : Report.Verdict.FAILED,
+        met && !invariants.isViolated()
+            ? Report.verdictWithoutFailure(scenario.model(), results, refusals())
+            : Report.Verdict.FAILED,
         cluster.trace().hash(),
         atNanos,
         cluster.trace().eventCount(),
         cluster.queue().ranCount(),
         results,
-        violationCount,
-        violations,
+        invariants.violationCount(),
+        invariants.violations(),
         observers.criteria(!stopped, atNanos, performedIds()),
         measures,
         timeline.entries(atNanos),
         scenario.model(),
         scenario.assumptions(),
-        SampleWarnings.of(cluster));
+        SampleWarnings.of(cluster),
+        refusals());
   }
 
   /** The trace ID of the operator command with this index. */
@@ -455,7 +361,7 @@ public final class Run implements AutoCloseable {
   }
 
   private List<String> performedIds() {
-    return IntStream.range(0, performed).mapToObj(Run::commandId).toList();
+    return IntStream.range(0, performedCount()).mapToObj(Run::commandId).toList();
   }
 
   @Override
@@ -468,6 +374,6 @@ public final class Run implements AutoCloseable {
     return cluster.estimatedBytes()
         + observers.estimatedBytes()
         + stops.estimatedBytes()
-        + checkedTargets.stream().mapToLong(each -> each.checks().estimatedBytes()).sum();
+        + invariants.estimatedBytes();
   }
 }

@@ -81,6 +81,11 @@ public record Expectation(
         case AT_LEAST -> measured >= value;
       };
     }
+
+    /** Whether every higher count would give the same result as this one. */
+    public boolean isSettledBy(double count) {
+      return count >= value && holds(count) == holds(count + 1);
+    }
   }
 
   /** A comparison operator. */

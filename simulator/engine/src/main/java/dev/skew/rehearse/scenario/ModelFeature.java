@@ -150,7 +150,18 @@ public enum ModelFeature {
   POOL_STATE_AT_TIMEOUT(Model.V5),
 
   /** Support asks for a status update, which counts only with its impact, status and next time. */
-  STRUCTURED_UPDATES(Model.V5);
+  STRUCTURED_UPDATES(Model.V5),
+
+  /**
+   * A run does not pass while an expectation is undecided, or after an invalid command. In a run
+   * that stops early, an expectation is decided if the rest of the run could not change its result.
+   */
+  UNDECIDED_VERDICT(Model.V6),
+
+  /**
+   * A run refuses the name of a workload, edge or the like even if its scenario has none at all.
+   */
+  STRICT_NAMES(Model.V6);
 
   private final Model first;
 

@@ -1,11 +1,13 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.FaultTargets.Member;
 import dev.skew.world.fault.PlannedFaults;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,6 +36,13 @@ public record Names(
 
   /** The names of a scenario that has been read. */
   public static Names of(Scenario scenario) {
+    return of(scenario, List.of());
+  }
+
+  /** The same, with what the faults of an operator's commands create. */
+  public static Names of(Scenario scenario, List<Fault> commanded) {
+    List<Fault> faults = new ArrayList<>(PlannedFaults.of(scenario.timeline()).faults());
+    faults.addAll(commanded);
     return new Names(
         true,
         scenario.duration(),
@@ -42,7 +51,7 @@ public record Names(
         scenario.topology().members(),
         Stream.<Object>concat(
                 Section.all().stream().map(each -> each.field().get().apply(scenario)),
-                Stream.of(scenario.machinery().clocks(), PlannedFaults.of(scenario.timeline())))
+                Stream.of(scenario.machinery().clocks(), new PlannedFaults(faults)))
             .toList(),
         scenario.model());
   }

@@ -2,6 +2,7 @@ package dev.skew.rehearse.scene;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
+import dev.skew.world.fault.EndFault;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.NetworkFault;
 import dev.skew.world.fault.nemesis.FaultEvent;
@@ -58,7 +59,8 @@ public final class FaultHistory implements TraceListener {
   private static boolean isDisruptive(Fault fault) {
     return !fault.isRemedy()
         && !(fault instanceof NetworkFault.Heal)
-        && !(fault instanceof Fault.Clear);
+        && !(fault instanceof Fault.Clear)
+        && !(fault instanceof EndFault);
   }
 
   /** In order of start time. */

@@ -2,6 +2,7 @@ package dev.skew.rehearse.simulation;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.TreeMap;
  * @param model under which it ran
  * @param assumptions those of the scenario, on which the verdict rests
  * @param warnings why sampled traffic may have made the result wrong
+ * @param refusals the first commands that were not executed, in time order
  */
 public record Report(
     String scenario,
@@ -40,7 +42,8 @@ public record Report(
     List<TimelineEntry> timeline,
     Model model,
     List<String> assumptions,
-    List<String> warnings) {
+    List<String> warnings,
+    List<RefusedCommand> refusals) {
 
   public Report {
     expectations = List.copyOf(expectations);
@@ -50,9 +53,10 @@ public record Report(
     timeline = List.copyOf(timeline);
     assumptions = List.copyOf(assumptions);
     warnings = List.copyOf(warnings);
+    refusals = List.copyOf(refusals);
   }
 
-  /** A report without warnings. */
+  /** A report without warnings and refusals. */
   public Report(
       String scenario,
       long seed,
@@ -85,6 +89,7 @@ public record Report(
         timeline,
         model,
         assumptions,
+        List.of(),
         List.of());
   }
 
@@ -154,10 +159,53 @@ public record Report(
         Model.DEFAULT);
   }
 
+  /** The verdict of a run in which no expectation has failed and no invariant is violated. */
+  public static Verdict verdictWithoutFailure(
+      Model model, List<ExpectationResult> expectations, List<RefusedCommand> refusals) {
+    boolean isUndecided =
+        expectations.stream().anyMatch(ExpectationResult::undecided)
+            || refusals.stream().anyMatch(RefusedCommand::invalid);
+    return isUndecided && ModelFeature.UNDECIDED_VERDICT.isIn(model)
+        ? Verdict.UNDECIDED
+        : Verdict.PASSED;
+  }
+
+  /** The same report with other refusals, and the verdict that follows from them. */
+  public Report withRefusals(List<RefusedCommand> others) {
+    return new Report(
+        scenario,
+        seed,
+        verdict == Verdict.FAILED ? verdict : verdictWithoutFailure(model, expectations, others),
+        traceHash,
+        virtualNanos,
+        events,
+        queueEvents,
+        expectations,
+        violationCount,
+        violations,
+        criteria,
+        measures,
+        timeline,
+        model,
+        assumptions,
+        warnings,
+        others);
+  }
+
+  public List<ExpectationResult> undecidedExpectations() {
+    return expectations.stream().filter(ExpectationResult::undecided).toList();
+  }
+
+  public List<RefusedCommand> invalidCommands() {
+    return refusals.stream().filter(RefusedCommand::invalid).toList();
+  }
+
   /** Whether the run met its scenario's expectations. */
   public enum Verdict {
     PASSED,
-    FAILED
+    FAILED,
+    /** Nothing has failed, but an expectation is undecided or a command was invalid. */
+    UNDECIDED
   }
 
   /**
@@ -185,6 +233,11 @@ public record Report(
       return detail.startsWith(NOT_TESTED) ? detail.substring(NOT_TESTED.length()) : detail;
     }
 
+    /** Whether the run stopped before the result was certain. */
+    public boolean undecided() {
+      return scope == Scope.NO_SEED;
+    }
+
     /** Whether this result alone fails the run. */
     public boolean failsTheRun() {
       return untested ? scope != Scope.NO_SEED : !met && scope == Scope.EVERY_SEED;
@@ -197,7 +250,7 @@ public record Report(
     EVERY_SEED,
     /** In at least one, to show that a failure is possible. */
     SOME_SEED,
-    /** In none: the run was stopped before the expectation applied. */
+    /** In none: the run was stopped before the expectation was decided. */
     NO_SEED
   }
 

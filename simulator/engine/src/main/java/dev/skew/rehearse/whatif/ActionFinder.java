@@ -52,9 +52,11 @@ final class ActionFinder {
     return "ambiguous; use an ID or a longer part of one of these commands:" + list(found);
   }
 
-  private static List<ScheduledAction> matching(String query, List<ScheduledAction> actions) {
+  private List<ScheduledAction> matching(String query, List<ScheduledAction> actions) {
     List<ScheduledAction> named =
-        actions.stream().filter(action -> action.name().equals(query)).toList();
+        actions.stream()
+            .filter(action -> action.name().equals(query) || action.idIn(base).equals(query))
+            .toList();
     return named.isEmpty()
         ? actions.stream().filter(action -> action.line().contains(query)).toList()
         : named;

@@ -24,6 +24,17 @@ public record ScheduledAction(String name, long atNanos, String line) {
     return name.matches("command-\\d+");
   }
 
+  /** The ID that its command was given in a run, or else its name. */
+  String idIn(RunRequest request) {
+    for (int i = 0; i < request.commands().size(); i++) {
+      TimedCommand command = request.commands().get(i);
+      if (!command.id().isEmpty() && equals(of(i, command))) {
+        return command.id();
+      }
+    }
+    return name;
+  }
+
   /** All actions at or after the given time, in time order. */
   public static List<ScheduledAction> from(long fromNanos, RunRequest request) {
     List<ScheduledAction> actions = new ArrayList<>();

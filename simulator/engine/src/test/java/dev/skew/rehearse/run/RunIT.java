@@ -103,7 +103,7 @@ class RunIT {
 
     assertThat(report.expectations())
         .extracting(ExpectationResult::scope)
-        .containsExactly(Scope.EVERY_SEED, Scope.NO_SEED, Scope.NO_SEED, Scope.EVERY_SEED);
+        .containsExactly(Scope.EVERY_SEED, Scope.NO_SEED, Scope.NO_SEED, Scope.NO_SEED);
     assertThat(report.expectations())
         .extracting(ExpectationResult::detail)
         .contains("so far 1", "not evaluated: its time window had not started");

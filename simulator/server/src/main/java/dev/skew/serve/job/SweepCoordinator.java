@@ -4,6 +4,7 @@ import dev.skew.alerts.DebtReport;
 import dev.skew.alerts.ledger.ConflictCounts;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.simulation.Report;
 import dev.skew.runs.result.SeedOutcome;
 import dev.skew.runs.result.SweepSummary;
 import dev.skew.serve.job.JobCommand.Cancel;
@@ -166,13 +167,16 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
   private void writeStatus(JsonObject json) {
     Workload workload = spec.workloads().get(0);
     MonitoringFiles files = workload.monitoring();
-    List<SeedOutcome> failed = outcomes().filter(run -> !run.passed()).toList();
+    List<SeedOutcome> failed = outcomes().filter(SeedOutcome::hasFailed).toList();
     json.put("id", spec.id())
         .put("model", workload.model())
         .put("scenario", workload.file())
         .put("seeds", spec.runs())
         .put("done", runs.size())
         .put("failed", failed.size())
+        .put(
+            "undecided",
+            outcomes().filter(run -> run.verdict() == Report.Verdict.UNDECIDED).count())
         .put("firstFailingSeed", failed.isEmpty() ? null : failed.get(0).seed())
         .put("over", isOver)
         .putIfPresent("error", error)
@@ -230,7 +234,8 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
       case LEDGER -> Stream.of(Row.of(resource, JsonText.object(this::writeLedger)));
       case SCENARIO -> Stream.of(Row.of(resource, spec.workloads().get(0).text()));
       case RUNS ->
-          runs.values().stream().map(run -> new Row(resource, !run.outcome().passed(), run.json()));
+          runs.values().stream()
+              .map(run -> new Row(resource, run.outcome().hasFailed(), run.json()));
     };
   }
 

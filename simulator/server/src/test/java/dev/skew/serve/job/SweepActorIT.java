@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
+import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.runs.result.SeedOutcome;
@@ -202,8 +203,9 @@ class SweepActorIT {
     SeedOutcome outcome =
         new SeedOutcome(
             seed,
-            true,
+            Report.Verdict.PASSED,
             List.of(new ExpectationResult("a split brain", false, "was 0", Scope.SOME_SEED)),
+            List.of(),
             List.of(new SeedOutcome.JudgedCriterion("recovery", "Recovery", Judgement.MET)),
             List.of(),
             List.of(),

@@ -35,6 +35,7 @@ public record FaultCommand(
         || fault instanceof NodeFault.Restart
         || fault instanceof TimeFault.Leap
         || fault instanceof Fault.Clear
+        || fault instanceof EndFault
         || fault instanceof RaftAct
         || fault instanceof RunbookAct
         || fault instanceof DeployFault

@@ -30,6 +30,11 @@ public interface FaultScope {
     return false;
   }
 
+  /** Whether an empty list of names means that there are none, and not that they are unknown. */
+  default boolean knowsAllNames() {
+    return false;
+  }
+
   /** False if errors in the topology may have hidden members. */
   default boolean isTopologyValid() {
     return true;

@@ -14,6 +14,7 @@ public enum Refusal implements ReasonCode {
   UNKNOWN_NAME("unknown {0} \"{1}\"{2}"),
   NEAREST_NAME("; did you mean {0}?"),
   KNOWN_NAMES("; expected one of {0}"),
+  NO_KNOWN_NAMES("; there is none"),
   NO_SERVICES("no services: the topology has no nodes of role service"),
   NOT_A_MEMBER("{0} has role {1} and is not a member of the consensus group"),
   CANNOT_JOIN("{0} has role {1} and cannot join the consensus group"),
@@ -24,6 +25,8 @@ public enum Refusal implements ReasonCode {
   WRONG_ROLE("{0} has role {1}; this command applies only to nodes of role {2}"),
   NO_PEERS("all nodes are selected, which leaves no peers; select fewer nodes"),
   NO_LEADER("the cluster has no leader"),
+  NOTHING_TO_END("no lasting fault has started with the ID \"{0}\""),
+  END_IN_SCENARIO("chaos end needs a run in progress; in a scenario, give the fault a duration"),
   TOO_FEW_NODES("cannot select {0} nodes: found only {1}{2}"),
   REST_OUTSIDE_LINK("the selector \"rest\" is valid only for --peers"),
   NO_ELIGIBLE_NODES("the topology has no nodes that this command applies to"),
@@ -49,13 +52,23 @@ public enum Refusal implements ReasonCode {
         Suggestions.closest(name, known)
             .map(NEAREST_NAME::with)
             .or(() -> Suggestions.listing(known).map(KNOWN_NAMES::with))
-            .orElse(Reason.NONE);
+            .orElse(known.isEmpty() ? NO_KNOWN_NAMES.with() : Reason.NONE);
     return UNKNOWN_NAME.with(kind, name, hint);
   }
 
   /** Rejects an unknown name; an empty name or list accepts anything. */
   public static Optional<Reason> ifUnknown(String kind, String name, List<String> known) {
-    return name.isEmpty() || known.isEmpty() || known.contains(name)
+    return ifUnknown(kind, name, known, false);
+  }
+
+  /**
+   * The same for a list that can be empty in a valid scenario.
+   *
+   * @param isComplete whether an empty list rejects every name
+   */
+  public static Optional<Reason> ifUnknown(
+      String kind, String name, List<String> known, boolean isComplete) {
+    return name.isEmpty() || (known.isEmpty() && !isComplete) || known.contains(name)
         ? Optional.empty()
         : Optional.of(unknown(kind, name, known));
   }

@@ -2,9 +2,9 @@ package dev.skew.runs.report;
 
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.simulation.Criterion;
+import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
-import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
 import dev.skew.runs.result.DisplayText;
 import java.util.ArrayList;
@@ -15,18 +15,19 @@ import java.util.stream.Stream;
 
 /** Wording shared by the summary, the full report and the HTML page of a run. */
 public final class ReportText {
+  static final String RUN_TO_END = "Run the scenario to its end to decide every expectation.";
+
   private ReportText() {}
 
   public static String verdict(Report report) {
-    if (report.verdict() == Report.Verdict.FAILED) {
-      return "FAILED";
-    }
-    boolean isPartial =
-        report.expectations().stream().anyMatch(one -> one.scope() == Scope.NO_SEED);
-    return isPartial ? "passed so far" : "passed";
+    return switch (report.verdict()) {
+      case FAILED -> "FAILED";
+      case UNDECIDED -> "UNDECIDED";
+      case PASSED -> report.undecidedExpectations().isEmpty() ? "passed" : "passed so far";
+    };
   }
 
-  /** A short explanation of why a run failed; empty if it passed. */
+  /** A short explanation of why a run did not pass; empty if it passed. */
   public static String reasons(Report report) {
     if (report.verdict() == Report.Verdict.PASSED) {
       return "";
@@ -41,7 +42,14 @@ public final class ReportText {
     if (untested > 0) {
       reasons.add(Sentences.count(untested, "expectation") + " not tested");
     }
-    if (!report.violations().isEmpty()) {
+    int undecided = report.undecidedExpectations().size();
+    if (undecided > 0 && report.verdict() == Report.Verdict.UNDECIDED) {
+      reasons.add("the run stopped too early for " + Sentences.count(undecided, "expectation"));
+    }
+    if (!report.invalidCommands().isEmpty()) {
+      reasons.add(Sentences.count(report.invalidCommands().size(), "invalid command"));
+    }
+    if (report.verdict() == Report.Verdict.FAILED && !report.violations().isEmpty()) {
       ViolationReport first = report.violations().get(0);
       reasons.add(
           "%s, first: %s at %s"
@@ -53,11 +61,22 @@ public final class ReportText {
     return reasons.isEmpty() ? "" : ": " + String.join(", ", reasons);
   }
 
-  /** What to look into after a run that failed; empty if it passed. */
+  /** What to look into after a run. A frozen model can pass despite an invalid command. */
   public static List<String> fixes(Report report) {
-    if (report.verdict() == Report.Verdict.PASSED) {
-      return List.of();
+    List<String> fixes = new ArrayList<>();
+    for (RefusedCommand each : report.invalidCommands()) {
+      fixes.add("Correct this command, which had no effect: " + each.describe());
     }
+    if (report.verdict() == Report.Verdict.FAILED) {
+      fixes.addAll(failures(report));
+    } else if (report.verdict() == Report.Verdict.UNDECIDED
+        && !report.undecidedExpectations().isEmpty()) {
+      fixes.add(RUN_TO_END);
+    }
+    return fixes;
+  }
+
+  private static List<String> failures(Report report) {
     Stream<String> violation =
         report.violations().stream()
             .limit(1)
@@ -82,7 +101,7 @@ public final class ReportText {
       return "NOT TESTED";
     }
     return switch (expectation.scope()) {
-      case NO_SEED -> "skipped";
+      case NO_SEED -> "undecided";
       case SOME_SEED -> expectation.met() ? "met" : "not hit";
       case EVERY_SEED -> expectation.met() ? "met" : "NOT MET";
     };

@@ -43,18 +43,27 @@ public final class RunOpening {
     opening.result(
         String.format(
             Locale.ROOT,
-            "%s: %,d passed, %,d failed.",
+            "%s: %,d passed, %,d failed%s.",
             Sentences.count(sweep.runs(), "run"),
             sweep.passed(),
-            sweep.failed()));
+            sweep.failed(),
+            sweep.undecided() == 0
+                ? ""
+                : String.format(Locale.ROOT, ", %,d undecided", sweep.undecided())));
 
-    long missed = sweep.someSeedHits().values().stream().filter(hits -> hits == 0).count();
+    long missed = sweep.neverMet();
     if (sweep.isComplete() && missed > 0) {
       opening.result(
           Paint.WORST, "FAILED: " + Sentences.count(missed, "expectation") + " met by no seed");
       opening.step("Try more seeds, or find out why an expectation above was met in no run.");
     }
 
+    if (sweep.undecided() > 0 && !sweep.undecidedExpectations().isEmpty()) {
+      opening.step(ReportText.RUN_TO_END);
+    }
+    if (sweep.refusals().stream().anyMatch(each -> each.first().invalid())) {
+      opening.step("Correct the invalid commands above, which had no effect.");
+    }
     if (!sweep.warnings().isEmpty()) {
       opening.step("Read the warnings above before you rely on this result.");
     }

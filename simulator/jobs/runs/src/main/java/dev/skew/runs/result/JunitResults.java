@@ -3,6 +3,7 @@ package dev.skew.runs.result;
 import dev.skew.kernel.text.JsonNumbers;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Assumptions;
+import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
@@ -163,9 +164,21 @@ public final class JunitResults implements ResultWriter {
       Report report = run.report();
       List<Case> cases = new ArrayList<>();
       for (ExpectationResult expectation : report.expectations()) {
-        if (expectation.scope() == Scope.EVERY_SEED || expectation.failsTheRun()) {
+        if (expectation.undecided()) {
+          cases.add(
+              undecided(
+                  report,
+                  expectation.what(),
+                  "the run stopped at "
+                      + DisplayText.clock(report.virtualNanos())
+                      + "; "
+                      + expectation.detail()));
+        } else if (expectation.scope() == Scope.EVERY_SEED || expectation.failsTheRun()) {
           cases.add(new Case(expectation.what(), failure(expectation)));
         }
+      }
+      for (RefusedCommand each : report.invalidCommands()) {
+        cases.add(undecided(report, each.command(), "the command had no effect: " + each.reason()));
       }
       cases.add(new Case(INVARIANTS, invariantFailure(report, cases)));
       return new Suite(
@@ -177,9 +190,20 @@ public final class JunitResults implements ResultWriter {
           caveats(report));
     }
 
+    /** CI systems show a skipped case as a success, so it is skipped only if the run has passed. */
+    private static Case undecided(Report report, String name, String reason) {
+      String message = "undecided: " + reason;
+      return report.verdict() == Report.Verdict.PASSED
+          ? new Case(name, "", message)
+          : new Case(name, message);
+    }
+
     private static String caveats(Report report) {
       List<String> lines = new ArrayList<>(Assumptions.lines(report.assumptions()));
       lines.addAll(SampleWarnings.lines(report.warnings()));
+      for (RefusedCommand each : report.refusals()) {
+        lines.add("Refused at " + DisplayText.clock(each.atNanos()) + ": " + each.describe());
+      }
       return String.join("\n", lines).strip();
     }
 
@@ -206,7 +230,7 @@ public final class JunitResults implements ResultWriter {
     /** A violation that the scenario expects fails neither the run nor a case. */
     private static String invariantFailure(Report report, List<Case> others) {
       boolean othersExplainIt = others.stream().anyMatch(each -> !each.failure.isEmpty());
-      if (report.verdict() == Report.Verdict.PASSED) {
+      if (report.verdict() != Report.Verdict.FAILED) {
         return "";
       }
       if (report.violations().isEmpty()) {

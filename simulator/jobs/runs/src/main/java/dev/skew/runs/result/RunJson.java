@@ -5,13 +5,16 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
+import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
 import dev.skew.rehearse.whatif.Branch;
 import dev.skew.rehearse.whatif.ComparisonJson;
 import dev.skew.rehearse.whatif.RunComparison;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Writes a run as JSON: verdict, expectations, criteria, measures, alerts and pages. */
 public final class RunJson {
@@ -38,10 +41,29 @@ public final class RunJson {
         .putUnlessEmpty("warnings", report.warnings())
         .putObjects("expectations", report.expectations(), RunJson::expectation)
         .putObjects("violations", report.violations(), RunJson::violation);
+    json.putUnlessEmpty("undecided", undecided(report));
+    if (!report.refusals().isEmpty()) {
+      json.putObjects("refusals", report.refusals(), RunJson::refusal);
+    }
     JsonObject criteria = json.putObject("criteria");
     report.criteria().forEach(each -> criterion(criteria.putObject(each.name()), each));
     numbers(json.putObject("measures"), report.measures());
     AlertJson.write(json, alerts);
+  }
+
+  /** What keeps the run from being conclusive, also if its frozen model lets it pass. */
+  private static List<String> undecided(Report report) {
+    return Stream.concat(
+            report.undecidedExpectations().stream().map(ExpectationResult::what),
+            report.invalidCommands().stream().map(RefusedCommand::describe))
+        .toList();
+  }
+
+  static void refusal(JsonObject json, RefusedCommand refusal) {
+    json.putSeconds("at", refusal.atNanos())
+        .put("command", refusal.command())
+        .put("reason", refusal.reason())
+        .put("invalid", refusal.invalid());
   }
 
   private static void criterion(JsonObject json, Criterion criterion) {

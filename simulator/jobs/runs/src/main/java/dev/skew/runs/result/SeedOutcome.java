@@ -1,6 +1,7 @@
 package dev.skew.runs.result;
 
 import dev.skew.rehearse.simulation.Criterion.Judgement;
+import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import java.util.List;
@@ -11,8 +12,9 @@ import java.util.List;
  */
 public record SeedOutcome(
     long seed,
-    boolean passed,
+    Report.Verdict verdict,
     List<ExpectationResult> expectations,
+    List<RefusedCommand> refusals,
     List<JudgedCriterion> criteria,
     List<String> assumptions,
     List<String> warnings,
@@ -20,6 +22,10 @@ public record SeedOutcome(
 
   /** A success criterion without its figures. */
   public record JudgedCriterion(String name, String title, Judgement judgement) {}
+
+  public boolean hasFailed() {
+    return verdict == Report.Verdict.FAILED;
+  }
 
   public static SeedOutcome of(FinishedRun run, List<String> historyWarnings) {
     Report report = run.report();
@@ -29,8 +35,9 @@ public record SeedOutcome(
             .toList();
     return new SeedOutcome(
         report.seed(),
-        run.passed(),
+        report.verdict(),
         report.expectations(),
+        report.refusals(),
         criteria,
         report.assumptions(),
         report.warnings(),

@@ -2,31 +2,41 @@ package dev.skew.runs.result;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
+import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.Report.Verdict;
 import dev.skew.runs.result.SeedOutcome.JudgedCriterion;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Aggregates the results of a sweep. Runs are added in seed order. */
 public final class SweepSummary {
+
+  /** Reasons can name the nodes that a seed selected, so there can be many. */
+  private static final int MAX_REFUSALS = 50;
 
   private final long plannedRuns;
   private final Map<String, Integer> someSeedHits = new LinkedHashMap<>();
   private final Map<String, CriterionCounts> criteria = new LinkedHashMap<>();
   private final List<String> historyWarnings = new ArrayList<>();
+  private final Set<String> undecidedExpectations = new LinkedHashSet<>();
+  private final Map<String, RefusalCount> refusals = new LinkedHashMap<>();
   private List<ExpectationResult> firstFailures = List.of();
   private List<String> assumptions = List.of();
   private List<String> warnings = List.of();
   private int untested;
   private int passed;
   private int failed;
+  private int undecided;
   private OptionalLong firstFailingSeed = OptionalLong.empty();
 
   /**
@@ -42,8 +52,10 @@ public final class SweepSummary {
     if (run.warnings().size() > warnings.size()) {
       warnings = run.warnings();
     }
-    if (run.passed()) {
+    if (run.verdict() == Verdict.PASSED) {
       passed++;
+    } else if (run.verdict() == Verdict.UNDECIDED) {
+      undecided++;
     } else {
       failed++;
       if (run.expectations().stream().anyMatch(ExpectationResult::untested)) {
@@ -62,8 +74,46 @@ public final class SweepSummary {
     for (ExpectationResult expectation : run.expectations()) {
       if (expectation.scope() == Scope.SOME_SEED) {
         someSeedHits.merge(expectation.what(), expectation.met() ? 1 : 0, Integer::sum);
+      } else if (expectation.undecided()) {
+        undecidedExpectations.add(expectation.what());
       }
     }
+    addRefusals(run);
+  }
+
+  private void addRefusals(SeedOutcome run) {
+    Set<String> counted = new HashSet<>();
+    for (RefusedCommand each : run.refusals()) {
+      String key = each.describe();
+      boolean hasRoom =
+          each.invalid() || refusals.size() < MAX_REFUSALS || refusals.containsKey(key);
+      if (hasRoom && counted.add(key)) {
+        refusals.merge(
+            key, new RefusalCount(each, run.seed(), 1), (earlier, next) -> earlier.plusOne());
+      }
+    }
+  }
+
+  /** The refused commands, each with one reason, in the order in which they first occurred. */
+  public List<RefusalCount> refusals() {
+    return List.copyOf(refusals.values());
+  }
+
+  /** The expectations that at least one run left undecided. */
+  public List<String> undecidedExpectations() {
+    return List.copyOf(undecidedExpectations);
+  }
+
+  /**
+   * How many {@code some-seed} expectations have failed: every run decided them, and none met them.
+   */
+  public long neverMet() {
+    return someSeedHits.entrySet().stream()
+        .filter(
+            hits ->
+                hits.getValue() == 0
+                    && (undecided == 0 || !undecidedExpectations.contains(hits.getKey())))
+        .count();
   }
 
   /** Those of the scenario. */
@@ -77,7 +127,7 @@ public final class SweepSummary {
   }
 
   public int runs() {
-    return passed + failed;
+    return passed + failed + undecided;
   }
 
   public int passed() {
@@ -86,6 +136,10 @@ public final class SweepSummary {
 
   public int failed() {
     return failed;
+  }
+
+  public int undecided() {
+    return undecided;
   }
 
   /** How many of the failed runs have an expectation that was not tested. */
@@ -133,7 +187,10 @@ public final class SweepSummary {
     if (!isComplete()) {
       return Optional.empty();
     }
-    return Optional.of(someSeedHits.containsValue(0) ? Verdict.FAILED : Verdict.PASSED);
+    if (neverMet() > 0) {
+      return Optional.of(Verdict.FAILED);
+    }
+    return Optional.of(undecided > 0 ? Verdict.UNDECIDED : Verdict.PASSED);
   }
 
   /** Writes the summary of a sweep that has ended or was stopped. */
@@ -144,6 +201,13 @@ public final class SweepSummary {
         .putUnlessEmpty("assumptions", assumptions)
         .putUnlessEmpty("warnings", warnings)
         .putUnlessEmpty("historyWarnings", historyWarnings);
+    if (undecided > 0) {
+      json.put("undecided", undecided);
+    }
+    json.putUnlessEmpty("undecidedExpectations", undecidedExpectations());
+    if (!refusals.isEmpty()) {
+      json.putObjects("refusals", refusals(), (out, each) -> each.writeTo(out));
+    }
     if (untested > 0) {
       json.put("notTested", untested);
     }
@@ -165,6 +229,19 @@ public final class SweepSummary {
                 .put("met", hits.getValue() > 0)
                 .put("metIn", hits.getValue()));
     json.putLowerCase("verdict", verdict().orElse(null));
+  }
+
+  /** A command that some runs refused for the same reason. */
+  public record RefusalCount(RefusedCommand first, long firstSeed, int runs) {
+
+    private RefusalCount plusOne() {
+      return new RefusalCount(first, firstSeed, runs + 1);
+    }
+
+    private void writeTo(JsonObject json) {
+      RunJson.refusal(json, first);
+      json.put("firstSeed", firstSeed).put("runs", runs);
+    }
   }
 
   /** One criterion over all runs. */

@@ -97,6 +97,7 @@ public record TextResults(Console console, String replayCommand) implements Resu
         .firstFailingSeed()
         .ifPresent(seed -> expectations("Failures of seed " + seed, summary.firstFailures()));
     totals(summary);
+    refusals(summary);
     Assumptions.lines(summary.assumptions()).forEach(console::println);
     SampleWarnings.lines(summary.warnings()).forEach(console::println);
     // The runs scroll past as they end, so the last screen is the one that users see.
@@ -122,6 +123,22 @@ public record TextResults(Console console, String replayCommand) implements Resu
           criterion.count(Judgement.MET),
           criterion.count(Judgement.NOT_MET),
           criterion.count(Judgement.NOT_APPLICABLE));
+    }
+  }
+
+  private void refusals(SweepSummary summary) {
+    if (summary.refusals().isEmpty()) {
+      return;
+    }
+    console.paragraph("Refused commands");
+    for (SweepSummary.RefusalCount each : summary.refusals()) {
+      console.printf(
+          "  %s%n    %s in %s, first with seed %d: %s%n",
+          each.first().command(),
+          each.first().invalid() ? "invalid" : "refused",
+          Sentences.count(each.runs(), "run"),
+          each.firstSeed(),
+          each.first().reason());
     }
   }
 

@@ -154,7 +154,7 @@ record ForkText(Console console) {
     boolean passed = report.verdict() == Report.Verdict.PASSED;
     opening.result(
         passed ? Paint.GOOD : Paint.WORST,
-        label + (passed ? "passed" : "FAILED") + ReportText.reasons(report));
+        label + ReportText.verdict(report) + ReportText.reasons(report));
   }
 
   /** The names of the measures with this change, from the largest difference on. */

@@ -242,13 +242,15 @@ final class RunSummary {
 
   private Section expectations() {
     List<ExpectationResult> all = report.expectations();
-    long skipped = all.stream().filter(each -> each.scope() == Scope.NO_SEED).count();
+    int undecided = report.undecidedExpectations().size();
     long met = all.stream().filter(each -> each.met() && each.scope() != Scope.NO_SEED).count();
     Section section =
         section(
             "Expectations: "
                 + (all.isEmpty() ? "none" : met + " of " + all.size() + " met")
-                + (skipped == 0 ? "" : ", " + skipped + " skipped because the run ended early"));
+                + (undecided == 0
+                    ? ""
+                    : ", " + undecided + " undecided because the run ended early"));
     for (ExpectationResult each : all) {
       if (each.failsTheRun() || each.untested()) {
         section.rows.add(line(Paint.BAD, "  " + ReportText.status(each) + ": " + each.what()));
@@ -260,7 +262,9 @@ final class RunSummary {
       if (invariants.add(each.invariant())) {
         String title = each.invariant() + " violated at " + DisplayText.clock(each.atNanos());
         addFailure(
-            section, title + (run.passed() ? " (allowed by the scenario)" : ""), each.detail());
+            section,
+            title + (report.verdict() == Report.Verdict.FAILED ? "" : " (allowed by the scenario)"),
+            each.detail());
       }
     }
     for (ExpectationResult each : all) {

@@ -17,6 +17,7 @@ import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.ArrayDeque;
@@ -243,7 +244,7 @@ public final class Bastion implements AutoCloseable {
         return act.then().apply(RUN_ENDED);
       }
       return lines.element().permission().isGranted(act, run.performedCount())
-          ? await(act, perform(act.line()), run.nowNanos() + MAX_WAIT_NANOS)
+          ? await(act, perform(act), run.nowNanos() + MAX_WAIT_NANOS)
           : act.then().apply(Outcome.refused("only the trainer can inject faults"));
     }
 
@@ -260,9 +261,9 @@ public final class Bastion implements AutoCloseable {
     }
   }
 
-  private String perform(String line) {
+  private String perform(Turn.Act act) {
     try {
-      return run.perform(line);
+      return run.perform(new TimedCommand(run.nowNanos(), act.line(), "", !act.isInjection()));
     } catch (FaultSyntaxException e) {
       throw new IllegalStateException("a tool generated an invalid command", e);
     }

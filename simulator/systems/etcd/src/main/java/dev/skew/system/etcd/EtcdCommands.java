@@ -8,6 +8,7 @@ import dev.skew.system.etcd.etcdctl.EtcdAction;
 import dev.skew.system.etcd.etcdctl.EtcdAction.Request;
 import dev.skew.system.etcd.server.AdminRequest;
 import dev.skew.system.etcd.server.EtcdServer;
+import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.NodeFault;
 import dev.skew.world.fault.UnitAct;
 import dev.skew.world.fault.spi.ActiveFault;
@@ -46,8 +47,16 @@ final class EtcdCommands {
   static <F extends Request> FaultType<F> answered(
       FaultType<F> type, BiConsumer<ActiveFault<F>, EtcdServer> send) {
     return type.refuse(EtcdCommands::refuseVia)
+        .referringTo(
+            Request::via, (request, reason, cluster) -> isUnknownMember(request.via(), cluster))
         .apply(active -> send.accept(active, server(active).orElseThrow()))
         .answered();
+  }
+
+  private static boolean isUnknownMember(String name, FaultScope cluster) {
+    return !name.isEmpty()
+        && cluster.withRole(EtcdSystem.ROLE).stream()
+            .noneMatch(member -> member.id().name().equals(name));
   }
 
   private static Optional<Reason> refuseVia(ActiveFault<? extends Request> active) {

@@ -107,6 +107,7 @@ final class RecoveryFaults {
                   "delete a snapshot and all its copies (rm)",
                   args -> new EtcdAction.DeleteSnapshot(args.get(FILE)))
               .refuse(active -> refuseMissing(active, active.fault().file()))
+              .referringTo(EtcdAction.DeleteSnapshot::file, EtcdReason.NO_SNAPSHOT)
               .apply(active -> etcd(active).recovery().delete(active.fault().file())),
           action("snapshot-restore", RestoreSnapshot.class)
               .onAllNodes()
@@ -123,6 +124,7 @@ final class RecoveryFaults {
                   (fault, nodes, choices) ->
                       refuseMembers(nodes, newMembers(fault, nodes, choices)))
               .refuse(RecoveryFaults::refuseRestore)
+              .referringTo(RestoreSnapshot::file, EtcdReason.NO_SNAPSHOT)
               .apply(RecoveryFaults::restore)
               .answered(),
           action("force-new-cluster", ForceNewCluster.class)

@@ -6,6 +6,7 @@ import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.Cordons;
+import dev.skew.world.fault.EndFault;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.Mitigation.ClientTimeout;
@@ -17,6 +18,7 @@ import dev.skew.world.fault.RunbookAct.FreezeWrites;
 import dev.skew.world.fault.RunbookAct.Front;
 import dev.skew.world.fault.RunbookAct.ResumeWrites;
 import dev.skew.world.fault.RunbookAct.Scope;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.Choices;
 import dev.skew.world.fault.spi.FaultClass;
@@ -27,8 +29,17 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The commands for clients and their load balancers, and {@code chaos clear}. */
+/** The commands for clients and their load balancers, and those that end faults. */
 final class ClientFaults {
+
+  private static final Flag<String> ID =
+      new Flag<>(
+          "id",
+          "ID",
+          text -> text,
+          ChaosLine::quote,
+          null,
+          "the ID of the command or timeline entry");
 
   private static final Flag<String> WORKLOAD = Flag.name("name", "workload name (default: all)");
   private static final Flag<Double> FACTOR =
@@ -94,7 +105,16 @@ final class ClientFaults {
               .atOnce()
               .make("clear all active faults", args -> new Fault.Clear())
               .select(ClientFaults::allServers)
-              .apply(clear -> clear.active(Fault.class).forEach(ActiveFault::end)));
+              .apply(clear -> clear.active(Fault.class).forEach(ActiveFault::end)),
+          // The nemesis applies this command, because it also affects steps that have not started.
+          FaultType.of("", "end", EndFault.class)
+              .withoutNodes()
+              .atOnce()
+              .with(ID, EndFault::id)
+              .make(
+                  "end the faults of one command or timeline entry",
+                  args -> new EndFault(args.get(ID)))
+              .preflight((end, nodes, choices) -> Optional.of(Refusal.END_IN_SCENARIO.with())));
 
   private ClientFaults() {}
 
@@ -104,7 +124,7 @@ final class ClientFaults {
   }
 
   private static Optional<Reason> checkWorkload(String name, FaultScope scope) {
-    return Refusal.ifUnknown("workload", name, scope.workloads());
+    return Refusal.ifUnknown("workload", name, scope.workloads(), scope.knowsAllNames());
   }
 
   private static void scale(ActiveFault<Fault.Workload> active) {

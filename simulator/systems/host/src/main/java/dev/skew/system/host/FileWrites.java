@@ -31,6 +31,7 @@ final class FileWrites {
               "replace a configuration file, which the server reads at its next start",
               args -> new WriteFile(args.get(PATH), args.get(TEXT)))
           .refuse(FileWrites::refuse)
+          .referringTo(WriteFile::path, HostReason.NO_CONFIG_FILE)
           .apply(
               active ->
                   active

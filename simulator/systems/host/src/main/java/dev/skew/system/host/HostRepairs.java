@@ -2,7 +2,6 @@ package dev.skew.system.host;
 
 import static dev.skew.world.fault.spi.FaultType.Layer.MACHINE;
 
-import dev.skew.kernel.Reason;
 import dev.skew.system.host.tools.HostAction.FreeDisk;
 import dev.skew.system.host.tools.HostAction.Remove;
 import dev.skew.system.host.tools.HostAction.Restart;
@@ -18,6 +17,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** The {@code chaos host} actions with which an operator removes the cause of a host fault. */
 final class HostRepairs {
@@ -37,7 +37,8 @@ final class HostRepairs {
                       "stop a process other than the server; its files remain",
                       args -> new Stop(args.get(PROCESS))),
               (stop, host) -> process(host, stop.process()).map(each -> () -> host.stop(each)),
-              (stop, node) -> HostReason.NO_SUCH_PROCESS.with(node, stop.process())),
+              Stop::process,
+              HostReason.NO_SUCH_PROCESS),
           repair(
               FaultType.on(MACHINE, "host", "restart", Restart.class)
                   .atOnce()
@@ -47,7 +48,8 @@ final class HostRepairs {
                       args -> new Restart(args.get(PROCESS))),
               (restart, host) ->
                   process(host, restart.process()).map(each -> () -> host.restart(each)),
-              (restart, node) -> HostReason.NO_SUCH_PROCESS.with(node, restart.process())),
+              Restart::process,
+              HostReason.NO_SUCH_PROCESS),
           repair(
               FaultType.on(MACHINE, "host", "remove", Remove.class)
                   .atOnce()
@@ -56,14 +58,16 @@ final class HostRepairs {
                       "delete files; an open file keeps its space",
                       args -> new Remove(args.get(PATH))),
               (remove, host) -> clearing(host, remove.path(), true),
-              (remove, node) -> HostReason.NO_SUCH_FILE.with(node, remove.path())),
+              Remove::path,
+              HostReason.NO_SUCH_FILE),
           repair(
               FaultType.on(MACHINE, "host", "truncate", Truncate.class)
                   .atOnce()
                   .with(PATH, Truncate::path)
                   .make("empty a log file", args -> new Truncate(args.get(PATH))),
               (truncate, host) -> clearing(host, truncate.path(), false),
-              (truncate, node) -> HostReason.NO_SUCH_FILE.with(node, truncate.path())),
+              Truncate::path,
+              HostReason.NO_SUCH_FILE),
           FaultType.on(MACHINE, "host", "free-disk", FreeDisk.class)
               .atOnce()
               .make("delete the file that a full-disk fault has left", args -> new FreeDisk())
@@ -81,7 +85,8 @@ final class HostRepairs {
   private static <F extends Fault> FaultType<F> repair(
       FaultType<F> type,
       BiFunction<F, OperatingSystem, Optional<Runnable>> change,
-      BiFunction<F, NodeId, Reason> missing) {
+      Function<F, String> target,
+      HostReason ifMissing) {
     BiFunction<ActiveFault<F>, NodeId, Optional<Runnable>> onNode =
         (active, node) ->
             change
@@ -92,7 +97,8 @@ final class HostRepairs {
                 NodeFaults.refuseFirst(
                     active,
                     node -> onNode.apply(active, node).isEmpty(),
-                    node -> missing.apply(active.fault(), node)))
+                    node -> ifMissing.with(node, target.apply(active.fault()))))
+        .referringTo(target, ifMissing)
         .apply(
             active ->
                 active.nodes().forEach(node -> onNode.apply(active, node).orElseThrow().run()));

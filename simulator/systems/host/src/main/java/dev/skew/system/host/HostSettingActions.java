@@ -37,6 +37,7 @@ final class HostSettingActions {
                   "set whether a unit starts at boot, or can start at all",
                   args -> new HostAction.ChangeUnitFile(args.get(UNIT), args.get(CHANGE)))
               .refuse(active -> UnitActions.refuse(active).or(() -> refuseUnknown(active)))
+              .referringTo(HostAction.ChangeUnitFile::unit, HostReason.NO_SUCH_UNIT)
               .apply(active -> active.nodes().forEach(node -> change(active, node))),
           FaultType.on(MACHINE, "host", "set-limit", HostAction.SetLimit.class)
               .atOnce()

@@ -45,6 +45,8 @@ final class MonitoringFaults {
                           args.get(JOB), args.get(SERVICE), args.get(ZONE), args.get(OTHER_ZONES)))
               .validate(MonitoringFaults::validate)
               .refuse(MonitoringFaults::refuse)
+              .referringTo(
+                  fault -> fault.job() + "/" + fault.service(), HostReason.NO_SCRAPE_TARGETS)
               .naming((fault, scope) -> fault.service())
               .drill(HostClasses.named("lost-telemetry")),
           FaultType.of("monitoring", "stop", MonitoringStop.class)

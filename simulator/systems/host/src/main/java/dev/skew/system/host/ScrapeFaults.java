@@ -38,6 +38,7 @@ final class ScrapeFaults {
               args -> new LostTelemetry(args.get(JOB), args.get(NODE), args.get(KEEP_TARGETS)))
           .validate(ScrapeFaults::validate)
           .refuse(ScrapeFaults::refuse)
+          .referringTo(fault -> fault.job() + "/" + fault.node(), HostReason.NO_SCRAPE_TARGETS)
           .naming(ScrapeFaults::placeOf)
           .drill(HostClasses.named("lost-telemetry"));
 

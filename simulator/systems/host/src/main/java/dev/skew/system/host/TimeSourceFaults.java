@@ -56,7 +56,10 @@ final class TimeSourceFaults {
               "make an NTP server wrong or unreachable for all nodes",
               args -> new TimeSourceFault(args.get(NAME), args.get(STATE), args.get(ERROR)))
           .select((fault, selector, choices) -> serversUsing(fault.name(), choices.scope()))
-          .validate((fault, scope) -> Refusal.ifUnknown("time source", fault.name(), names(scope)))
+          .validate(
+              (fault, scope) ->
+                  Refusal.ifUnknown(
+                      "time source", fault.name(), names(scope), scope.knowsAllNames()))
           .reconcile(TimeSourceFaults::reconcile)
           .drill(FaultClass.CLOCK)
           .cause(HostClasses.named("time-source"));
@@ -87,6 +90,9 @@ final class TimeSourceFaults {
               args -> new RemoveSource(args.get(NAME), args.get(TEMPORARY)))
           .select((action, selector, choices) -> withClients(selector, choices))
           .refuse(TimeSourceFaults::refuseRemove)
+          .referringTo(
+              RemoveSource::name,
+              (action, reason, cluster) -> !names(cluster).contains(action.name()))
           .apply(
               active -> change(active, active.fault().name(), false, active.fault().isTemporary()));
 

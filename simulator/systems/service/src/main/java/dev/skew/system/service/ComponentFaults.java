@@ -225,7 +225,10 @@ final class ComponentFaults {
                     scope,
                     services ->
                         Refusal.ifUnknown(
-                            "name", dns.name(), List.copyOf(services.hosts().keySet()))))
+                            "name",
+                            dns.name(),
+                            List.copyOf(services.hosts().keySet()),
+                            scope.knowsAllNames())))
         .naming(
             (dns, scope) ->
                 ServiceScope.of(scope).map(each -> each.hosts().get(dns.name())).orElse(""))

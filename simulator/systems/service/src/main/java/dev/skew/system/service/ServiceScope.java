@@ -29,11 +29,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks the names in a command against the services of a scenario. An empty name passes. */
-record ServiceScope(ServiceGraph graph, Model model) {
+record ServiceScope(ServiceGraph graph, Model model, boolean knowsAllNames) {
 
   /** For the questions that do not depend on the model. */
   ServiceScope(ServiceGraph graph) {
-    this(graph, Model.DEFAULT);
+    this(graph, Model.DEFAULT, false);
   }
 
   /** Runs a check, unless errors in the scenario hide its services. */
@@ -59,7 +59,11 @@ record ServiceScope(ServiceGraph graph, Model model) {
         .find(CallGraph.class)
         .filter(calls -> !instances.isEmpty() && Placed.areKnown(scope))
         .map(
-            calls -> new ServiceScope(ServicePlan.graph(calls, complete(instances, calls)), model));
+            calls ->
+                new ServiceScope(
+                    ServicePlan.graph(calls, complete(instances, calls)),
+                    model,
+                    scope.knowsAllNames()));
   }
 
   /** A service without instances is reported elsewhere, and must not hide other errors. */
@@ -200,13 +204,14 @@ record ServiceScope(ServiceGraph graph, Model model) {
 
   Optional<Reason> checkEdge(String edge) {
     List<String> known = graph.edges().stream().map(each -> each.name().toString()).toList();
-    return Refusal.ifUnknown("edge", edge, known);
+    return Refusal.ifUnknown("edge", edge, known, knowsAllNames);
   }
 
   Optional<Reason> checkStore(String service, String store) {
     List<String> stores =
         callees(service, "").stream().filter(each -> graph.instancesOf(each).isEmpty()).toList();
-    return checkService(service).or(() -> Refusal.ifUnknown("data store", store, stores));
+    return checkService(service)
+        .or(() -> Refusal.ifUnknown("data store", store, stores, knowsAllNames));
   }
 
   Optional<Reason> checkReceivesRequests(String service) {

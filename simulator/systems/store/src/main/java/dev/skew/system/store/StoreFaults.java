@@ -71,6 +71,7 @@ final class StoreFaults {
                       Refusal.ifUnknown(
                           "keyspace", merge.keyspace(), StoreSystem.keyspaceNames(scope)))
               .refuse(SiblingMerge::refusal)
+              .referringTo(Merge::keep, StoreReason.UNKNOWN_MERGE_POLICY)
               .apply(SiblingMerge::apply),
           FaultType.of("store", "timeout", StoreTimeout.class)
               .withoutNodes()

@@ -3,9 +3,11 @@ package dev.skew.world.fault.nemesis;
 import dev.skew.kernel.EventQueue;
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.Trace;
+import dev.skew.world.fault.EndFault;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.SelectionRefusedException;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.Choices;
@@ -14,8 +16,10 @@ import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Starts, tracks and ends faults independently of each other. */
 final class FaultTracker {
@@ -25,6 +29,11 @@ final class FaultTracker {
   private final FaultTargets targets;
   private final List<Active<?>> active = new ArrayList<>();
   private final List<FaultAuditEntry> auditLog = new ArrayList<>();
+
+  /** The entries that have had an active fault, or steps that were yet to start. */
+  private final Set<String> lasting = new HashSet<>(); // never iterated
+
+  private final Set<String> ended = new HashSet<>(); // never iterated
   private long count;
 
   FaultTracker(EventQueue queue, Trace trace, FaultTargets targets) {
@@ -52,15 +61,43 @@ final class FaultTracker {
     return active.stream().anyMatch(each -> each.injection.isDisruptive());
   }
 
+  /** Notes that an entry has further steps or repetitions, so that it can be ended. */
+  void expectMore(String entry) {
+    lasting.add(entry);
+  }
+
+  boolean canEnd(String entry) {
+    return lasting.contains(entry);
+  }
+
   /**
-   * Starts a fault on nodes selected now.
+   * Starts a fault on nodes selected now. An entry that was ended runs only its remaining repairs.
    *
    * @throws SelectionRefusedException before any change is made
    */
   void start(String entry, FaultCommand command, Choices choices) {
+    if (ended.contains(entry) && !command.fault().isRemedy()) {
+      return;
+    }
+    if (command.fault() instanceof EndFault end && !canEnd(end.id())) {
+      throw new SelectionRefusedException(Refusal.NOTHING_TO_END.with(end.id()));
+    }
+
     Injection injection =
         new Injection(++count, entry, command, choices.of(command), queue.nowNanos());
     new Active<>(command.fault(), injection, choices).start();
+    if (command.fault() instanceof EndFault end) {
+      end(end.id());
+    }
+  }
+
+  private void end(String entry) {
+    ended.add(entry);
+    for (Active<?> each : List.copyOf(active)) {
+      if (each.entry().equals(entry)) {
+        each.end();
+      }
+    }
   }
 
   private void record(FaultEvent event, FaultAuditEntry.Kind kind, List<NodeId> nodes) {
@@ -96,7 +133,7 @@ final class FaultTracker {
             nodes());
       }
       if (type.staysActive(command)) {
-        active.add(this);
+        activate();
       }
       type.runApply(this);
       command.duration().ifPresent(this::endAfter);
@@ -105,6 +142,11 @@ final class FaultTracker {
     @Override
     public String entry() {
       return injection.entry();
+    }
+
+    private void activate() {
+      active.add(this);
+      lasting.add(entry());
     }
 
     private void endAfter(Duration time) {
@@ -143,7 +185,7 @@ final class FaultTracker {
     @Override
     public void keep(List<NodeId> nodes, Duration time) {
       injection = injection.withNodes(nodes);
-      active.add(this);
+      activate();
       endAfter(time);
     }
 

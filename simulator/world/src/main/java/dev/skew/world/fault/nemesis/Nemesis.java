@@ -60,6 +60,7 @@ public final class Nemesis {
     if (repeat != null) {
       long next = occurrence.dueNanos() + repeat.every().toNanos();
       if (next <= repeat.until().toNanos()) {
+        tracker.expectMore(occurrence.planned().name());
         scheduleOccurrence(occurrence.next(next));
       }
     }
@@ -93,6 +94,13 @@ public final class Nemesis {
   /** The active faults, in the order of injection. */
   public List<Injection> active() {
     return tracker.list();
+  }
+
+  /**
+   * Whether an entry has started something that {@code chaos end} applies to, even if that is over.
+   */
+  public boolean canEnd(String entry) {
+    return tracker.canEnd(entry);
   }
 
   /** All injections, ends and rejections so far, in time order. */
@@ -129,6 +137,7 @@ public final class Nemesis {
       if (step.after().isZero()) {
         runStep(name, step.command(), choices);
       } else {
+        tracker.expectMore(name);
         queue.schedule(
             queue.nowNanos() + step.after().toNanos(),
             payload -> runStep(name, step.command(), choices),

@@ -1,6 +1,7 @@
 package dev.skew.world.fault.spi;
 
 import dev.skew.kernel.Reason;
+import dev.skew.kernel.ReasonCode;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScope;
@@ -35,6 +36,8 @@ public final class FaultType<F extends Fault> {
       (fault, scope) -> Optional.empty();
   private Preflight<F> preflight = (fault, nodes, choices) -> Optional.empty();
   private Function<ActiveFault<F>, Optional<Reason>> refusal = active -> Optional.empty();
+  private Function<F, String> referredName = fault -> "";
+  private AbsenceCheck<F> absence = (fault, reason, cluster) -> false;
   private Consumer<ActiveFault<F>> apply = active -> {};
   private Consumer<ActiveFault<F>> undo = active -> {};
   private Predicate<F> isOneTime = fault -> false;
@@ -77,6 +80,12 @@ public final class FaultType<F extends Fault> {
   @FunctionalInterface
   public interface Preflight<F> {
     Optional<Reason> check(F fault, List<NodeId> nodes, Choices choices);
+  }
+
+  /** Tells whether what a failed command names is absent from the running cluster. */
+  @FunctionalInterface
+  public interface AbsenceCheck<F> {
+    boolean isAbsent(F fault, Reason reason, FaultScope cluster);
   }
 
   FaultType(Verb<F> verb, Layer layer, boolean isServerSetup) {
@@ -131,6 +140,21 @@ public final class FaultType<F extends Fault> {
   public FaultType<F> refuse(Function<ActiveFault<F>, Optional<Reason>> handler) {
     refusal = handler;
     return this;
+  }
+
+  /**
+   * Declares a name that only a run can look up, such as that of a process. Other names belong in
+   * {@link #validate}.
+   */
+  public FaultType<F> referringTo(Function<F, String> name, AbsenceCheck<F> check) {
+    referredName = name;
+    absence = check;
+    return this;
+  }
+
+  /** The same for a command that is refused with a code if, and only if, the name is absent. */
+  public FaultType<F> referringTo(Function<F, String> name, ReasonCode ifAbsent) {
+    return referringTo(name, (fault, reason, cluster) -> reason.is(ifAbsent));
   }
 
   public FaultType<F> apply(Consumer<ActiveFault<F>> handler) {
@@ -316,6 +340,15 @@ public final class FaultType<F extends Fault> {
 
   public Optional<Reason> refusal(ActiveFault<F> active) {
     return runValidation(active.fault(), active.targets()).or(() -> refusal.apply(active));
+  }
+
+  /**
+   * The name that {@link #referringTo} declares, if a command has failed and the name is absent.
+   */
+  public Optional<String> absentName(F fault, Reason reason, FaultScope cluster) {
+    return absence.isAbsent(fault, reason, cluster)
+        ? Optional.of(referredName.apply(fault))
+        : Optional.empty();
   }
 
   public void runApply(ActiveFault<F> active) {

@@ -105,6 +105,15 @@ public record Verb<F extends Fault>(
     bindings.forEach(binding -> binding.write(typed, line));
   }
 
+  /** The values of the flags that hold text, such as names, including the defaults. */
+  public List<String> textValues(Fault fault) {
+    return bindings.stream()
+        .map(binding -> binding.get().apply(type.cast(fault)))
+        .filter(String.class::isInstance)
+        .map(String.class::cast)
+        .toList();
+  }
+
   /** Its summary, and the flags that differ from their defaults, without the dashes. */
   public String inWords(Fault fault) {
     StringJoiner text = new StringJoiner(", ", summary + ": ", "").setEmptyValue(summary);

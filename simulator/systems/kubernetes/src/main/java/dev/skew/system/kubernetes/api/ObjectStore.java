@@ -7,10 +7,12 @@ import dev.skew.kernel.SimTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ public final class ObjectStore {
   private final Map<Class<?>, Map<ObjectKey, ApiObject<?>>> byClass =
       new HashMap<>(); // never iterated
   private final Map<String, List<Pod>> byNode = new HashMap<>(); // never iterated
+  private final Set<ObjectKey> removed = new HashSet<>(); // never iterated
   private long nowNanos;
   private long version;
   private long serial;
@@ -99,6 +102,11 @@ public final class ObjectStore {
     return Optional.ofNullable(objects.get(key));
   }
 
+  /** Whether an object exists, or has existed. */
+  public boolean hasEverHad(ObjectKey key) {
+    return objects.containsKey(key) || removed.contains(key);
+  }
+
   public <T> Optional<T> find(Class<T> type, ObjectKey key) {
     return find(key).filter(type::isInstance).map(type::cast);
   }
@@ -166,12 +174,13 @@ public final class ObjectStore {
     if (object instanceof Pod pod && !pod.node().isEmpty()) {
       Objects.requireNonNull(byNode.get(pod.node())).remove(pod);
     }
+    removed.add(object.key());
     object.onRemoved();
     onChanged();
   }
 
   /** Estimated heap of the objects and events. */
   public long estimatedBytes() {
-    return objects.size() * 2_000L + events.estimatedBytes();
+    return objects.size() * 2_000L + removed.size() * 150L + events.estimatedBytes();
   }
 }

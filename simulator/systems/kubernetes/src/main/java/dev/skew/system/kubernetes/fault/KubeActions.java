@@ -157,6 +157,9 @@ public final class KubeActions {
     return type.validate((action, scope) -> KubeFaults.lacksCluster(scope))
         .preflight((action, nodes, choices) -> preflight(action, choices.scope()))
         .locatedAt(action -> action.object().name())
+        .referringTo(
+            action -> action.object().toString(),
+            (action, reason, cluster) -> neverExisted(action, cluster))
         .refuse(
             active ->
                 rejection(
@@ -171,6 +174,16 @@ public final class KubeActions {
               cluster.sync();
               endLiftedCordons(active, cluster);
             });
+  }
+
+  private static boolean neverExisted(KubeAction action, FaultScope scope) {
+    Optional<ObjectKey> key = scope.find(KubernetesSettings.class).map(action::key);
+    return !(action instanceof Apply)
+        && key.isPresent()
+        && scope
+            .find(KubernetesCluster.class)
+            .filter(cluster -> !cluster.store().hasEverHad(key.get()))
+            .isPresent();
   }
 
   /** A change of its manifest can make a cordoned node schedulable. */

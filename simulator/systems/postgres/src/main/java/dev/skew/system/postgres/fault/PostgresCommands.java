@@ -5,6 +5,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.postgres.cluster.PostgresDeployment;
 import dev.skew.system.postgres.cluster.Servers;
+import dev.skew.system.postgres.engine.DataDirectory;
 import dev.skew.system.postgres.engine.Postgres;
 import dev.skew.system.postgres.patroni.Operations;
 import dev.skew.system.postgres.server.DatabaseHost;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +77,15 @@ public final class PostgresCommands {
 
   static Servers servers(ActiveFault<?> active) {
     return active.get(PostgresDeployment.class).servers();
+  }
+
+  /** Whether something is certainly absent. A server that does not run may have it. */
+  static boolean noServerHas(FaultScope cluster, Predicate<DataDirectory> hasIt) {
+    Optional<Servers> servers =
+        cluster.find(PostgresDeployment.class).map(PostgresDeployment::servers);
+    return cluster.withRole(PostgresSettings.ROLE).stream()
+        .map(member -> servers.flatMap(all -> all.postgres(member.id())))
+        .allMatch(server -> server.isPresent() && !hasIt.test(server.get().data()));
   }
 
   static Optional<Reason> refuseUnlessRunning(ActiveFault<?> active) {

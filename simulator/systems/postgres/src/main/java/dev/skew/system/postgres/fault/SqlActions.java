@@ -155,7 +155,12 @@ final class SqlActions {
           immediate(
               action("drop-slot", DropSlot.class)
                   .with(SLOT, DropSlot::name)
-                  .make("drop an inactive replication slot", args -> new DropSlot(args.get(SLOT))),
+                  .make("drop an inactive replication slot", args -> new DropSlot(args.get(SLOT)))
+                  .referringTo(
+                      DropSlot::name,
+                      (action, reason, cluster) ->
+                          PostgresCommands.noServerHas(
+                              cluster, data -> data.slot(action.name()).isPresent())),
               (action, server) -> server.administration().dropSlot(action.name())),
           always(
               action("checkpoint", Checkpoint.class)
@@ -188,7 +193,17 @@ final class SqlActions {
                   .with(GID, FinishPrepared::gid)
                   .make(
                       "commit or roll back a prepared transaction",
-                      args -> new FinishPrepared(args.get(GID))),
+                      args -> new FinishPrepared(args.get(GID)))
+                  .referringTo(
+                      FinishPrepared::gid,
+                      (action, reason, cluster) ->
+                          PostgresCommands.noServerHas(
+                              cluster,
+                              data ->
+                                  data.database()
+                                      .prepared()
+                                      .filter(each -> each.gid().equals(action.gid()))
+                                      .isPresent())),
               (action, server, done) ->
                   server.administration().finishPrepared(action.gid(), done)));
 

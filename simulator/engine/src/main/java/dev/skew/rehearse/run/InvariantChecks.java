@@ -1,0 +1,205 @@
+package dev.skew.rehearse.run;
+
+import dev.skew.rehearse.meter.Verdicts;
+import dev.skew.rehearse.scenario.Expectation;
+import dev.skew.rehearse.scenario.Expectation.Probe;
+import dev.skew.rehearse.scenario.Invariant;
+import dev.skew.rehearse.scenario.RetentionSettings;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.StoreUse;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.Report.ViolationReport;
+import dev.skew.rehearse.timeline.LastEvents;
+import dev.skew.rehearse.timeline.TimelineWriter;
+import dev.skew.world.check.CheckKind;
+import dev.skew.world.check.CheckOptions;
+import dev.skew.world.check.CheckSuite;
+import dev.skew.world.check.StoreView;
+import dev.skew.world.check.Violation;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the checkers of a run's data stores, and stops the run at a violation that is not allowed.
+ */
+final class InvariantChecks {
+
+  /** The number of violations that a report lists; the rest are only counted. */
+  private static final int MAX_VIOLATIONS = 50;
+
+  private final Cluster cluster;
+  private final Scenario scenario;
+  private final Verdicts verdicts;
+  private final TimelineWriter timeline;
+  private final Set<Invariant> tolerated = EnumSet.noneOf(Invariant.class);
+  private final List<ViolationReport> violations = new ArrayList<>();
+  private final Map<@Nullable String, Optional<String>> checkedByWorkload =
+      new HashMap<>(); // never iterated
+  private final List<CheckedTarget> checkedTargets = new ArrayList<>();
+
+  /** The targets whose replicas are eventually consistent. */
+  private final List<CheckedTarget> converging;
+
+  private long violationCount;
+  private boolean violated;
+  private boolean disturbed;
+  private long healedNanos = -1;
+
+  InvariantChecks(Cluster cluster, Scenario scenario, Verdicts verdicts, TimelineWriter timeline) {
+    this.cluster = cluster;
+    this.scenario = scenario;
+    this.verdicts = verdicts;
+    this.timeline = timeline;
+    for (Expectation expectation : scenario.expect()) {
+      if (expectation.probe() instanceof Probe.OfInvariant probe
+          && probe.verdict() != Expectation.Verdict.HOLDS) {
+        tolerated.add(probe.invariant());
+      }
+    }
+    for (Deployment system : cluster.deployments()) {
+      system.checks().ifPresent(checks -> system.attach(addChecks(system, checks)));
+    }
+    this.converging =
+        checkedTargets.stream()
+            .filter(each -> !each.options().includes(CheckKind.LINEARIZABILITY))
+            .toList();
+  }
+
+  /**
+   * A workload target and its checkers.
+   *
+   * @param view the stored data, for final and convergence checks
+   */
+  private record CheckedTarget(
+      String target, CheckOptions options, CheckSuite checks, StoreView view) {}
+
+  private CheckSuite addChecks(Deployment system, Deployment.Checks spec) {
+    String target = system.system().target().orElseThrow().name();
+    RetentionSettings retention = scenario.machinery().retention();
+    CheckSuite checks =
+        new CheckSuite(
+            spec.options(),
+            retention.writeDigests(),
+            retention.acknowledgedWrites(),
+            violation -> onViolation(target, violation));
+    verdicts.add(target, checks);
+    checkedTargets.add(new CheckedTarget(target, spec.options(), checks, spec.data()));
+    return checks;
+  }
+
+  void observeHistories() {
+    for (CheckedTarget each : checkedTargets) {
+      cluster.history(each.target()).observe(each.checks());
+    }
+  }
+
+  /** Runs the checks of the stored data, which can find further violations. */
+  void finish(long atNanos) {
+    checkedTargets.forEach(each -> each.checks().finish(atNanos, each.view()));
+  }
+
+  /** Whether there was a violation that the scenario does not allow. */
+  boolean isViolated() {
+    return violated;
+  }
+
+  long violationCount() {
+    return violationCount;
+  }
+
+  /** The first violations, in order. */
+  List<ViolationReport> violations() {
+    return List.copyOf(violations);
+  }
+
+  long estimatedBytes() {
+    return checkedTargets.stream().mapToLong(each -> each.checks().estimatedBytes()).sum();
+  }
+
+  /**
+   * Called at each sample of the run.
+   *
+   * @param faultNanos the last time at which a fault was active
+   */
+  void trackConvergence(long atNanos, long faultNanos, boolean nowDisturbed) {
+    if (converging.isEmpty()) {
+      return;
+    }
+    if (nowDisturbed && !disturbed) {
+      converging.forEach(each -> each.checks().onDisturbed(atNanos));
+    } else if (!nowDisturbed && faultNanos > healedNanos) {
+      // This also covers a one-time fault, or one that ended between two samples.
+      healedNanos = faultNanos;
+      converging.forEach(each -> each.checks().onHealed(faultNanos));
+    }
+    disturbed = nowDisturbed;
+    for (CheckedTarget each : converging) {
+      if (each.checks().awaitsConvergence()) {
+        each.checks().lookAt(atNanos, each.view());
+      }
+    }
+  }
+
+  private void onViolation(String target, Violation violation) {
+    Invariant invariant = invariant(violation);
+    verdicts.onViolation(invariant);
+    if (!invariant.isAlwaysJudged() && !isNamed(invariant, target)) {
+      return; // an optional invariant that no expectation names is counted but not listed
+    }
+    boolean fatal = isFatal(invariant);
+    timeline.onViolation(violation);
+    violationCount++;
+    if (violations.size() < MAX_VIOLATIONS) {
+      violations.add(
+          new ViolationReport(
+              violation.atNanos(),
+              violation.invariant(),
+              violation.evidence().isEmpty()
+                  ? violation.detail()
+                  : violation.detail() + "\n" + violation.evidence(),
+              fatal && !violated ? LastEvents.of(cluster.trace()) : List.of()));
+    }
+    if (fatal) {
+      violated = true;
+      cluster.actors().halt();
+    }
+  }
+
+  /** A violation ends the run, unless the scenario expects or tolerates it. */
+  private boolean isFatal(Invariant invariant) {
+    return !tolerated.contains(invariant) && invariant.isAlwaysJudged();
+  }
+
+  /** Whether an expectation names an invariant for a target. */
+  private boolean isNamed(Invariant invariant, String target) {
+    for (Expectation expectation : scenario.expect()) {
+      if (expectation.probe() instanceof Probe.OfInvariant probe
+          && probe.invariant() == invariant
+          && checkedTargetOf(expectation).orElse(target).equals(target)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Optional<String> checkedTargetOf(Expectation expectation) {
+    return checkedByWorkload.computeIfAbsent(
+        expectation.workload(), name -> StoreUse.checkedTarget(name, scenario));
+  }
+
+  private static Invariant invariant(Violation violation) {
+    for (Invariant invariant : Invariant.values()) {
+      if (invariant.label().equals(violation.invariant())) {
+        return invariant;
+      }
+    }
+    throw new AssertionError("no invariant " + violation.invariant());
+  }
+}
