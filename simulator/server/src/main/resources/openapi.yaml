@@ -274,13 +274,29 @@ paths:
       tags: [Sandboxes]
       operationId: setClock
       summary: Control virtual time
+      description: |
+        `step` and `run-until` fast-forward and then pause. They respond at once, unless the request has `"wait": true` or a condition.
+
+        A request that waits is stored, and continues if the client disconnects or the server restarts. After four minutes, the server responds with 503.
+        Repeat the request with the same `id` to keep waiting, or to get its result again. It gets 409 if the clock is changed before it arrives.
       security: [{ trainer: [] }]
+      parameters:
+        - name: Idempotency-Key
+          in: header
+          description: Alternative to the `id` field.
+          schema: { type: string }
       requestBody:
         required: true
         content:
           application/json:
             schema: { $ref: "#/components/schemas/ClockOrder" }
             examples:
+              wait:
+                summary: Advance one second, and respond after that
+                value: { action: step, by: 1s, wait: true, id: first-step }
+              condition:
+                summary: Advance until a target is up, for at most a minute
+                value: { action: run-until, query: up == 1, within: 1m, id: target-up }
               speed: { summary: Run at 10x speed, value: { speed: 10 } }
               step: { summary: "Advance ten seconds, then pause", value: { action: step, by: 10s } }
               run-until:
@@ -290,7 +306,7 @@ paths:
               pause: { summary: Pause, value: { action: pause } }
       responses:
         "200":
-          description: The new clock state.
+          description: The new clock state. For a request that waits, the state in which it left the clock.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Time" }
@@ -328,7 +344,7 @@ paths:
       security: [{ trainer: [] }]
       responses:
         "200":
-          description: The commands in time order, including those that shell tools issued.
+          description: The commands in time order, including scheduled ones and those that shell tools issued.
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Commands" }
@@ -957,7 +973,8 @@ paths:
                       type: object
                       required: [entry, command, nodes, from, to]
                       properties:
-                        entry: { type: string, description: "Name of the timeline entry, or ID of the command." }
+                        id: { type: string, description: "The `id` of its command or timeline entry, by which it can be ended." }
+                        entry: { type: string, description: "Its name in the trace: that of the timeline entry, or `command-0` for the first command." }
                         command: { type: string }
                         routine: { type: boolean, description: "In a drill, a harmless change that needs no diagnosis." }
                         nodes: { type: array, items: { type: string } }
@@ -966,6 +983,26 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
+
+  /api/sandboxes/{id}/faults/{fault}:
+    parameters:
+      - { $ref: "#/components/parameters/id" }
+      - { name: fault, in: path, required: true, description: The `id` of a command or timeline entry., schema: { type: string }, example: delay }
+    delete:
+      tags: [Sandboxes]
+      operationId: endFault
+      summary: End one fault, or cancel a scheduled command
+      description: |
+        Runs `chaos end --id FAULT`, which leaves other faults active. Ending a fault again has no effect.
+        A command whose time is yet to come is removed instead. A one-time action, such as a step of a clock, cannot be ended, and gets 409.
+      security: [{ trainer: [] }]
+      responses:
+        "204": { description: The fault is not active. }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
+        "429": { $ref: "#/components/responses/TooMany" }
 
   /api/sandboxes/{id}/dashboards:
     parameters: [{ $ref: "#/components/parameters/id" }]
@@ -4165,7 +4202,7 @@ paths:
                       properties:
                         sandbox: { type: string, description: Sandbox ID. }
                         ended: { type: string, format: date-time }
-                        verdict: { enum: [passed, failed, null], description: Null if the sandbox was deleted before the run ended. }
+                        verdict: { enum: [passed, failed, undecided, null], description: Null if the sandbox was deleted before the run ended. }
                         medal: { enum: [gold, silver, bronze, fail, null], description: Null if the run was not a drill. }
                   dashboard:
                     description: Dated at the end of the latest run; null if there are no runs.
@@ -4473,6 +4510,7 @@ components:
               seeds: { type: integer }
               done: { type: integer }
               failed: { type: integer }
+              undecided: { type: integer, description: Runs that neither passed nor failed. }
               firstFailingSeed: { type: [integer, "null"] }
               over: { type: boolean }
               error: { type: string, description: Present if an internal error ended the job early. }
@@ -5449,12 +5487,19 @@ components:
         verdict:
           description: |
             `passed` if every run passed and each `some-seed` expectation was met at least once.
+            `undecided` if nothing failed, but a run is undecided.
             Null if the sweep was interrupted and no run had failed.
           type: [string, "null"]
-          enum: [passed, failed, null]
+          enum: [passed, failed, undecided, null]
         runs: { type: integer }
         passed: { type: integer }
         failed: { type: integer }
+        undecided: { type: integer, description: Runs that neither passed nor failed; absent if there are none. }
+        undecidedExpectations: { type: array, items: { type: string }, description: The expectations that a run left undecided; absent if there are none. }
+        refusals:
+          description: Each refused command with its reason, as it first occurred; absent if there are none.
+          type: array
+          items: { $ref: "#/components/schemas/RefusedCommand" }
         notTested: { type: integer, description: Failed runs with an expectation that was not tested. }
         firstFailingSeed: { type: [integer, "null"] }
         interrupted: { type: boolean, description: Whether some seeds did not run. }
@@ -7323,6 +7368,8 @@ components:
         state: { $ref: "#/components/schemas/State" }
         speed: { type: number, description: Virtual seconds per wall-clock second. }
         virtualSeconds: { $ref: "#/components/schemas/Seconds" }
+        met: { type: boolean, description: "Only for a request that waits: whether its condition held or, without a condition, whether its time was reached. False at the deadline, or if the run ended first." }
+        detail: { type: string, description: "Why a condition did not hold, such as an unknown metric or an alert that is only pending." }
     ClockOrder:
       type: object
       properties:
@@ -7331,13 +7378,20 @@ components:
           description: Can be omitted if only `speed` is set.
         speed: { type: number, minimum: 0, maximum: 1000000, description: Virtual seconds per wall-clock second. }
         by: { type: string, description: Duration of a `step`. The default is `1s`. }
-        until: { type: string, description: "Target of `run-until`, measured from the start of the run." }
+        until: { type: string, description: "Target of `run-until`, or the deadline of its condition, measured from the start of the run." }
+        wait: { type: boolean, description: Respond only when a `step` or `run-until` has arrived. A condition implies it. }
+        query: { type: string, maxLength: 4000, description: "Condition of `run-until`: this PromQL expression returns a series. Conditions are checked at the start, at each whole virtual second and at the deadline." }
+        alert: { type: string, description: "Condition of `run-until`: the alert with this name fires." }
+        resolved: { type: string, description: "Condition of `run-until`: the alert with this name does not fire." }
+        within: { type: string, description: "Deadline of a condition, measured from the current virtual time. Alternative to `until`." }
+        id: { type: string, description: "Idempotency key of a request that waits, of up to 1000 characters. A sandbox remembers its latest 1000 such requests." }
     CommandOrder:
       type: object
       required: [command]
       properties:
         command: { type: string, description: A command in timeline syntax. }
-        id: { type: string, description: Idempotency key of up to 1000 characters. A command repeated with the same ID is applied once. }
+        id: { type: string, description: Idempotency key of up to 1000 characters. A command repeated with the same ID is applied once. It is also the ID of the command's faults. }
+        at: { type: string, description: "Virtual time at which to run it, measured from the start of the run (trainer only). The command is checked like a timeline entry. The default is now." }
     Done:
       type: object
       required: [id, command, at, refused, outcome]
@@ -7345,7 +7399,9 @@ components:
         id: { type: string }
         command: { type: string }
         at: { $ref: "#/components/schemas/Seconds" }
+        scheduled: { type: boolean, description: Whether its time is yet to come. Repeat the request after that time to get its outcome. }
         refused: { type: boolean, description: Whether the command was rejected. }
+        reason: { type: string, description: Why it was rejected. }
         outcome:
           type: array
           items:
@@ -7759,6 +7815,16 @@ components:
         mean: { type: number }
         low: { type: number }
         high: { type: number }
+    RefusedCommand:
+      type: object
+      required: [at, command, reason, invalid]
+      properties:
+        at: { $ref: "#/components/schemas/Seconds" }
+        command: { type: string }
+        reason: { type: string }
+        invalid: { type: boolean, description: "Whether it keeps the run from passing, because it names something that never existed or that the system cannot do. False for a responder's commands." }
+        firstSeed: { type: integer, description: "In a sweep, the smallest seed that refused it for this reason." }
+        runs: { type: integer, description: "In a sweep, the number of runs that did." }
     Report:
       type: object
       description: The result in the format of `skew run --format json`, with a timeline.
@@ -7767,7 +7833,17 @@ components:
         scenario: { type: string }
         model: { type: integer, description: Version of the simulation model. }
         seed: { type: integer }
-        verdict: { enum: [passed, failed] }
+        verdict:
+          enum: [passed, failed, undecided]
+          description: "`undecided` if nothing failed, but the list `undecided` has entries. Models 1 to 5 report `passed` instead."
+        undecided:
+          type: array
+          items: { type: string }
+          description: The expectations that the run has not decided yet, and its invalid commands; absent if there are none.
+        refusals:
+          type: array
+          items: { $ref: "#/components/schemas/RefusedCommand" }
+          description: The first 50 invalid commands and the first 50 other refusals; absent if there are none.
         traceHash: { type: string }
         virtualSeconds: { $ref: "#/components/schemas/Seconds" }
         wallSeconds: { type: number, description: Wall-clock duration of the run. }
@@ -7785,7 +7861,7 @@ components:
               met: { type: boolean }
               tested: { type: boolean, description: False if missing series left the expectation untested; otherwise omitted. }
               detail: { type: string }
-              seeds: { enum: [every-seed, some-seed, no-seed] }
+              seeds: { enum: [every-seed, some-seed, no-seed], description: "`no-seed` if it is undecided, in which case `met` is its state so far." }
         violations:
           type: array
           items:

@@ -29,6 +29,8 @@ import dev.skew.serve.http.routing.ServerMetrics;
 import dev.skew.serve.http.routing.Streams;
 import dev.skew.serve.http.sandbox.ApplicableFaultEndpoints;
 import dev.skew.serve.http.sandbox.Attempts;
+import dev.skew.serve.http.sandbox.ClockEndpoints;
+import dev.skew.serve.http.sandbox.CommandEndpoints;
 import dev.skew.serve.http.sandbox.CommandRateLimiter;
 import dev.skew.serve.http.sandbox.CourseEndpoints;
 import dev.skew.serve.http.sandbox.DebriefEndpoints;
@@ -141,8 +143,9 @@ public final class HttpServer {
                 documents(),
                 new PeopleEndpoints(personal.people(), personal).all(),
                 new ScenarioEndpoints(scenarios).all(),
-                new SandboxEndpoints(sandboxes, archiver, scenarios, factory, rate(), course)
-                    .all(pacer),
+                new SandboxEndpoints(sandboxes, archiver, scenarios, factory, course).all(),
+                new ClockEndpoints(sandboxes).all(),
+                new CommandEndpoints(sandboxes, rate()).all(pacer),
                 new ApplicableFaultEndpoints(sandboxes, blocking).all(),
                 training(archiver, factory, course),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),

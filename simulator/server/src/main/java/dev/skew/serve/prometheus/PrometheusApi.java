@@ -1,6 +1,5 @@
 package dev.skew.serve.prometheus;
 
-import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.promql.PromqlException;
@@ -42,9 +41,7 @@ public final class PrometheusApi {
    */
   public PrometheusApi(
       Monitoring monitoring, ClockMap clock, LongSupplier nowMillis, QueryLimits limits) {
-    long scrapeMillis = monitoring.scrapeSettings().intervalNanos() / SimTime.MILLISECOND;
-    QueryAnnotations annotations =
-        new QueryAnnotations(new MissingSeries(monitoring.series()), scrapeMillis);
+    QueryAnnotations annotations = QueryAnnotations.of(monitoring);
     PromqlOptions options = monitoring.profile().promqlOptions();
     QueryEndpoints queries =
         new QueryEndpoints(monitoring.series(), clock, nowMillis, limits, annotations, options);

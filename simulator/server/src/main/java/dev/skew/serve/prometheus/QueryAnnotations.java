@@ -1,5 +1,6 @@
 package dev.skew.serve.prometheus;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleStatus;
 import dev.skew.observe.lint.Finding;
@@ -7,6 +8,7 @@ import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlResult;
+import dev.skew.rehearse.monitor.Monitoring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +19,11 @@ import java.util.function.Function;
  * and lint findings.
  */
 record QueryAnnotations(MissingSeries missing, long scrapeMillis) {
+
+  static QueryAnnotations of(Monitoring monitoring) {
+    long scrapeMillis = monitoring.scrapeSettings().intervalNanos() / SimTime.MILLISECOND;
+    return new QueryAnnotations(new MissingSeries(monitoring.series()), scrapeMillis);
+  }
 
   /**
    * The annotations of a query.

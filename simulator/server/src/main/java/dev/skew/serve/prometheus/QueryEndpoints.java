@@ -88,15 +88,7 @@ record QueryEndpoints(
     if (!parameters.text("timeout").isEmpty()) {
       timeoutMillis = Math.min(timeoutMillis, parameters.durationMillis("timeout"));
     }
-    long timeoutNanos = timeoutMillis * 1_000_000;
-    long startNanos = System.nanoTime();
-    return new PromqlEngine(
-        options.withLimits(
-            new PromqlOptions.Limits(
-                limits.points(),
-                limits.samples(),
-                () -> System.nanoTime() - startNanos >= timeoutNanos,
-                limits.onSamples())));
+    return limits.engine(options, timeoutMillis);
   }
 
   /**

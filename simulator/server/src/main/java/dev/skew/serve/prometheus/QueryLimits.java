@@ -1,5 +1,6 @@
 package dev.skew.serve.prometheus;
 
+import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
 import java.time.Duration;
 import java.util.function.LongConsumer;
@@ -23,5 +24,15 @@ public record QueryLimits(int points, long samples, Duration timeout, LongConsum
 
   public QueryLimits(int points, long samples, Duration timeout) {
     this(points, samples, timeout, count -> {});
+  }
+
+  /** An engine within these limits, whose evaluations time out after this wall time from now. */
+  PromqlEngine engine(PromqlOptions options, long timeoutMillis) {
+    long timeoutNanos = timeoutMillis * 1_000_000;
+    long startNanos = System.nanoTime();
+    return new PromqlEngine(
+        options.withLimits(
+            new PromqlOptions.Limits(
+                points, samples, () -> System.nanoTime() - startNanos >= timeoutNanos, onSamples)));
   }
 }

@@ -28,6 +28,9 @@ final class PacedRun implements AutoCloseable {
     /** The checkpoint is null if there is none to store. */
     void onProgress(SandboxRun run, @Nullable Checkpoint checkpoint);
 
+    /** The run has paused at the end of a move. */
+    void onMoveEnded(String id, ClockMove.Result result);
+
     void onLimitReached();
   }
 
@@ -67,6 +70,9 @@ final class PacedRun implements AutoCloseable {
   /** The number of commands that are being stored. */
   private int holds;
 
+  /** The move in progress, if any. */
+  private @Nullable MoveWatch move;
+
   PacedRun(
       BuiltRun built,
       RunSetup setup,
@@ -83,6 +89,7 @@ final class PacedRun implements AutoCloseable {
     this.slicer = new Slicer(clock.monotonicNanos());
     this.memory = new MemoryGuard(lease, clock.nanos());
     this.throttle = new ProgressThrottle(clock.nanos());
+    this.move = stored.moves().inProgress().map(each -> new MoveWatch(each, run)).orElse(null);
   }
 
   /** Whether the run is still replaying its stored history. */
@@ -93,7 +100,7 @@ final class PacedRun implements AutoCloseable {
   /** Replays one slice of the stored history. The pace counts from the end of the replay. */
   void recover() {
     check(isRecovering(), "the run has nothing to replay at %d ns", run.nowNanos());
-    advanceToward(stored.reachedNanos());
+    advanceToward(stored::reachedNanos);
     if (!isRecovering()) {
       run.rebaseClock(status.advancedAtMillis());
       pacer.set(pacer.pace(), run.nowNanos(), clock.nanos());
@@ -115,16 +122,20 @@ final class PacedRun implements AutoCloseable {
   /** Simulates one slice of the virtual time that is due at the current pace. */
   NextSlice advance() {
     check(!isRecovering(), "the replay is incomplete at %d ns", run.nowNanos());
-    if (holds > 0 || run.isOver() || memory.limit().isPresent()) {
+    if (holds > 0 || memory.limit().isPresent()) {
       return NextSlice.NONE;
     }
-    long dueNanos = pacer.dueNanos(clock.nanos());
+    checkMove();
+    if (run.isOver()) {
+      return NextSlice.NONE;
+    }
+    long wallNanos = clock.nanos();
     boolean wasSkipping = isSkipping();
-    advanceToward(dueNanos);
+    advanceToward(() -> pacer.dueNanos(wallNanos));
     if (wasSkipping && !isSkipping()) {
       recordSpeed();
     }
-    if (isBefore(dueNanos)) {
+    if (isBefore(pacer.dueNanos(wallNanos))) {
       if (pacer.resetIfLagging(run.nowNanos(), clock.nanos())) {
         recordSpeed();
       }
@@ -133,8 +144,15 @@ final class PacedRun implements AutoCloseable {
     return isPaused() ? NextSlice.NONE : NextSlice.AFTER_DELAY;
   }
 
+  /** Fast-forwards until the move ends or the pace is changed. */
+  void startMove(ClockMove started) {
+    setPace(pacer.pace().fastForwardTo(started.untilNanos()));
+    move = new MoveWatch(started, run);
+  }
+
   /** Changes the pace. A run that is resumed at a memory limit is checked against it again. */
   void setPace(Pace pace) {
+    move = null;
     pacer.set(pace, run.nowNanos(), clock.nanos());
     if (pace.state() != Pace.State.PAUSED) {
       memory.clearLimit();
@@ -177,21 +195,27 @@ final class PacedRun implements AutoCloseable {
   }
 
   /**
-   * Executes a stored command during its hold.
+   * Executes a stored command during its hold, or schedules it if it is for a later time.
    *
    * @return empty if an earlier command at the same time has ended the run
    */
-  Optional<CommandResult> execute(String line, boolean byTrainer) {
+  Optional<CommandResult> execute(StoredCommand command) {
     check(holds > 0, "a command was executed without a hold at %d ns", run.nowNanos());
     if (run.isOver()) {
       return Optional.empty();
     }
-    verifier.onCommand(run.nowNanos());
+    verifier.onCommand(command.command().atNanos());
     try {
-      return Optional.of(run.execute(line, byTrainer));
+      return Optional.of(run.commands().add(command));
     } catch (FaultSyntaxException e) {
       throw new IllegalStateException("a stored command is invalid", e);
     }
+  }
+
+  /** Removes a scheduled command during a hold. */
+  void cancel(int index) {
+    check(holds > 0, "a command was canceled without a hold at %d ns", run.nowNanos());
+    verifier.onCommand(run.commands().cancel(index).atNanos());
   }
 
   void release() {
@@ -224,17 +248,41 @@ final class PacedRun implements AutoCloseable {
     run.close();
   }
 
-  private void advanceToward(long targetNanos) {
+  /** The target changes if a move ends on the way. */
+  private void advanceToward(LongSupplier targetNanos) {
     check(holds == 0, "the run advanced during %d holds", holds);
     slicer.runSlice(
-        () -> isBefore(targetNanos),
-        stepNanos -> run.advanceTo(Math.min(targetNanos, run.nowNanos() + stepNanos)));
+        () -> isBefore(targetNanos.getAsLong()),
+        stepNanos -> stepTo(Math.min(targetNanos.getAsLong(), run.nowNanos() + stepNanos)));
     if (run.isOver()) {
       verifier.onEnd();
     }
     verifier.divergence().ifPresent(status::setDivergence);
     if (isStopped() || memory.isCheckDue(clock.nanos())) {
       checkMemory();
+    }
+  }
+
+  private void stepTo(long nanos) {
+    if (move == null || isRecovering()) {
+      run.advanceTo(nanos);
+    } else {
+      run.advanceTo(Math.min(nanos, move.nextCheckNanos()));
+      checkMove();
+    }
+  }
+
+  /** Pauses the run if its move ends at the current time. */
+  private void checkMove() {
+    MoveWatch watch = move;
+    if (watch != null) {
+      watch
+          .check()
+          .ifPresent(
+              result -> {
+                setPace(pacer.pace().paused());
+                listener.onMoveEnded(watch.id(), result);
+              });
     }
   }
 

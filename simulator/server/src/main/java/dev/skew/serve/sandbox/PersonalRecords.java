@@ -108,6 +108,7 @@ record PersonalRecords(String name, SandboxState state) {
     return new SandboxState(
         state.plan(),
         state.pace(),
+        state.moves(),
         state.commands().stream()
             .map(it -> new StoredCommand(it.id(), it.command(), it.byTrainer(), hide(it.by())))
             .toList(),

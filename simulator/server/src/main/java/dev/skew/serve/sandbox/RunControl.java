@@ -1,6 +1,9 @@
 package dev.skew.serve.sandbox;
 
+import dev.skew.kernel.text.JsonNumbers;
+import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.sandbox.SandboxException.Kind;
+import dev.skew.serve.sandbox.SandboxProtocol.Cancel;
 import dev.skew.serve.sandbox.SandboxProtocol.Execute;
 import dev.skew.serve.sandbox.SandboxProtocol.Held;
 import dev.skew.serve.sandbox.SandboxProtocol.IsOver;
@@ -19,7 +22,7 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
  *
  * <p>A command takes three steps. The run is held and reports its virtual time, the command is
  * stored with that time, and the run executes it. Each hold of the current run ends with exactly
- * one execution or release. A caller that gets no reply can retry with the same ID.
+ * one execution, cancellation or release. A caller that gets no reply can retry with the same ID.
  */
 record RunControl(RunLoader loader, SandboxEffects effects, ActorSystem<?> system) {
 
@@ -33,9 +36,36 @@ record RunControl(RunLoader loader, SandboxEffects effects, ActorSystem<?> syste
                 : effects.forward(run, new RunProtocol.Hold(command)));
   }
 
+  Effect<SandboxEvent, SandboxState> onCancel(SandboxState state, Cancel cancel) {
+    return effects.withRun(
+        state, cancel.replyTo(), run -> effects.forward(run, new RunProtocol.Hold(cancel)));
+  }
+
   Effect<SandboxEvent, SandboxState> onHeld(SandboxState state, Held held) {
+    return held.change() instanceof Cancel cancel
+        ? cancel(state, cancel, held)
+        : execute(state, (Execute) held.change(), held);
+  }
+
+  private Effect<SandboxEvent, SandboxState> cancel(SandboxState state, Cancel cancel, Held held) {
     ActorRef<RunProtocol.Command> run = held.runActor();
-    Execute command = held.command();
+    if (!loader.isCurrent(run)) {
+      return onCancel(state, cancel);
+    }
+    int index = state.indexOf(cancel.id());
+    if (index < 0 || state.commands().get(index).command().atNanos() <= held.atNanos()) {
+      run.tell(RunProtocol.Release.RELEASE);
+      return effects.reply(cancel.replyTo(), false);
+    }
+    return effects
+        .store(new SandboxEvent.CommandCanceled(cancel.id()), cancel.replyTo())
+        .thenRun(() -> run.tell(new RunProtocol.Cancel(index)))
+        .thenReply(cancel.replyTo(), stored -> StatusReply.success(true));
+  }
+
+  private Effect<SandboxEvent, SandboxState> execute(
+      SandboxState state, Execute command, Held held) {
+    ActorRef<RunProtocol.Command> run = held.runActor();
     if (!loader.isCurrent(run)) { // The run was unloaded in the meantime.
       return onExecute(state, command);
     }
@@ -43,17 +73,29 @@ record RunControl(RunLoader loader, SandboxEffects effects, ActorSystem<?> syste
       run.tell(RunProtocol.Release.RELEASE);
       return replyToDuplicate(state, command, run);
     }
-    SandboxException refusal = StorageLimits.refusal(state, command);
+    long atNanos = command.atNanos().orElse(held.atNanos());
+    SandboxException refusal =
+        atNanos < held.atNanos()
+            ? tooLate(atNanos, held.atNanos())
+            : StorageLimits.refusal(state, command);
     if (refusal != null) {
       run.tell(RunProtocol.Release.RELEASE);
       return effects.reject(command.replyTo(), refusal);
     }
-    SandboxEvent given =
+    SandboxEvent.CommandGiven given =
         new SandboxEvent.CommandGiven(
-            command.id(), held.atNanos(), command.line(), command.byTrainer(), command.by());
-    RunProtocol.Execute execute =
-        new RunProtocol.Execute(command.line(), command.byTrainer(), command.replyTo());
-    return effects.store(given, command.replyTo()).thenRun(() -> run.tell(execute));
+            command.id(), atNanos, command.line(), command.byTrainer(), command.by());
+    SandboxEvent event =
+        atNanos > held.atNanos() ? new SandboxEvent.CommandScheduled(given) : given;
+    RunProtocol.Execute execute = new RunProtocol.Execute(given.toCommand(), command.replyTo());
+    return effects.store(event, command.replyTo()).thenRun(() -> run.tell(execute));
+  }
+
+  private static SandboxException tooLate(long atNanos, long nowNanos) {
+    return new SandboxException(
+        Kind.MALFORMED,
+        "at must not be before the current time (%s s), got %s s"
+            .formatted(JsonNumbers.seconds(nowNanos), JsonNumbers.seconds(atNanos)));
   }
 
   private static boolean isStored(SandboxState state, Execute command) {
@@ -63,8 +105,9 @@ record RunControl(RunLoader loader, SandboxEffects effects, ActorSystem<?> syste
   private Effect<SandboxEvent, SandboxState> replyToDuplicate(
       SandboxState state, Execute command, ActorRef<RunProtocol.Command> run) {
     int index = state.indexOf(command.id());
-    String storedLine = state.commands().get(index).command().line();
-    if (!storedLine.equals(command.line())) {
+    TimedCommand stored = state.commands().get(index).command();
+    if (!stored.line().equals(command.line())
+        || command.atNanos().orElse(stored.atNanos()) != stored.atNanos()) {
       // The message omits the stored command, which may reveal a fault.
       return effects.reject(
           command.replyTo(),
@@ -72,7 +115,8 @@ record RunControl(RunLoader loader, SandboxEffects effects, ActorSystem<?> syste
           "a different command already has the id " + command.id());
     }
     return effects.forward(
-        run, new RunProtocol.Query<>(loaded -> loaded.resultOf(index), command.replyTo()));
+        run,
+        new RunProtocol.Query<>(loaded -> loaded.commands().resultOf(index), command.replyTo()));
   }
 
   Effect<SandboxEvent, SandboxState> onQuery(SandboxState state, Query<?> query) {

@@ -27,16 +27,19 @@ final class RunProtocol {
   }
 
   /** Pauses the run until a command is executed or dropped, and reports the current time. */
-  record Hold(SandboxProtocol.Execute command) implements Command {
+  record Hold(SandboxProtocol.CommandChange change) implements Command {
     @Override
-    public ActorRef<StatusReply<CommandResult>> replyTo() {
-      return command.replyTo();
+    public ActorRef<? extends StatusReply<?>> replyTo() {
+      return change.replyTo();
     }
   }
 
-  /** Executes a stored command, and ends a {@link Hold}. */
-  record Execute(String line, boolean byTrainer, ActorRef<StatusReply<CommandResult>> replyTo)
+  /** Executes or schedules a stored command, and ends a {@link Hold}. */
+  record Execute(StoredCommand command, ActorRef<StatusReply<CommandResult>> replyTo)
       implements Command {}
+
+  /** Removes a scheduled command, and ends a {@link Hold}. */
+  record Cancel(int index) implements Command {}
 
   /** Ends a {@link Hold} without executing a command. */
   enum Release implements Command {
@@ -44,6 +47,8 @@ final class RunProtocol {
   }
 
   record SetPace(Pace pace) implements Command {}
+
+  record StartMove(ClockMove move) implements Command {}
 
   /** A query, which is deferred until recovery is complete. */
   record Query<T>(Function<SandboxRun, T> function, ActorRef<StatusReply<T>> replyTo)

@@ -19,29 +19,39 @@ final class SandboxEffects {
   private final EffectFactories<SandboxEvent, SandboxState> factories;
   private final String id;
   private final RunLoader loader;
+  private final MoveWaiters waiters;
 
   /** The caller of the latest write. An entity has at most one write in progress. */
   private @Nullable ActorRef<? extends StatusReply<?>> writer;
 
   SandboxEffects(
-      EffectFactories<SandboxEvent, SandboxState> factories, String id, RunLoader loader) {
+      EffectFactories<SandboxEvent, SandboxState> factories,
+      String id,
+      RunLoader loader,
+      MoveWaiters waiters) {
     this.factories = factories;
     this.id = id;
     this.loader = loader;
+    this.waiters = waiters;
   }
 
-  /** Persists an event, and remembers the caller to notify if that fails. */
+  /**
+   * Persists an event, and remembers the caller to notify if that fails. Many events end a move of
+   * the clock, so its callers are answered here.
+   */
   EffectBuilder<SandboxEvent, SandboxState> store(
       SandboxEvent event, ActorRef<? extends StatusReply<?>> replyTo) {
     writer = replyTo;
-    return factories.persist(event);
+    return factories.persist(event).thenRun(waiters::settle);
   }
 
   void onPersistFailed() {
     String reason =
         "the journal is not writable and the outcome is unknown; retry, using the same id for a"
             + " command";
-    new SandboxException(Kind.UNSTORED, reason).sendTo(Objects.requireNonNull(writer));
+    SandboxException failure = new SandboxException(Kind.UNSTORED, reason);
+    failure.sendTo(Objects.requireNonNull(writer));
+    waiters.rejectAll(failure);
   }
 
   /** Loads the run and continues with its actor, or tells the caller why there is no run. */

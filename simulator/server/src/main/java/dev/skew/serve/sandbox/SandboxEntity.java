@@ -54,7 +54,8 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
  * command with its virtual time; all other state is recovered by replay.
  *
  * <p>This class handles the life cycle: creation, moves between servers and deletion. It passes
- * other requests to {@link RunControl}, {@link ActivityRecorder} and {@link SandboxLookups}.
+ * other requests to {@link RunControl}, {@link MoveControl}, {@link ActivityRecorder} and {@link
+ * SandboxLookups}.
  */
 public final class SandboxEntity
     extends EventSourcedBehavior<SandboxProtocol.Command, SandboxEvent, SandboxState> {
@@ -69,6 +70,7 @@ public final class SandboxEntity
   private final RunLoader loader;
   private final SandboxEffects effects;
   private final SandboxLookups lookups;
+  private final MoveWaiters waiters = new MoveWaiters();
 
   /** Creates the behavior for a standalone server. */
   public static Behavior<Command> create(String id, SandboxRunFactory runFactory) {
@@ -93,7 +95,7 @@ public final class SandboxEntity
     this.id = id;
     SandboxStatus status = new SandboxStatus();
     this.loader = new RunLoader(context, id, runFactory, status);
-    this.effects = new SandboxEffects(Effect(), id, loader);
+    this.effects = new SandboxEffects(Effect(), id, loader, waiters);
     this.lookups = new SandboxLookups(server, status, () -> runFactory.alerts().rejections(id));
   }
 
@@ -126,14 +128,20 @@ public final class SandboxEntity
   public SignalHandler<SandboxState> signalHandler() {
     return newSignalHandlerBuilder()
         .onSignal(RecoveryCompleted.instance(), loader::onRecovered)
-        .onSignal(PostStop.instance(), state -> loader.onEntityStopped())
+        .onSignal(PostStop.instance(), state -> onStopped())
         .onSignal(JournalPersistFailed.class, (state, failed) -> effects.onPersistFailed())
         .build();
+  }
+
+  private void onStopped() {
+    loader.onEntityStopped();
+    waiters.rejectAll(RunFailures.unloaded());
   }
 
   @Override
   public CommandHandler<Command, SandboxEvent, SandboxState> commandHandler() {
     RunControl control = new RunControl(loader, effects, context.getSystem());
+    MoveControl moves = new MoveControl(loader, effects, waiters, context.getSystem());
     ActivityRecorder activity = new ActivityRecorder(loader, effects, context.getSystem());
     return newCommandHandlerBuilder()
         .forAnyState()
@@ -145,12 +153,15 @@ public final class SandboxEntity
         .onCommand(Failed.class, this::onFailed)
         .onCommand(Idle.class, this::onIdle)
         .onCommand(Execute.class, control::onExecute)
+        .onCommand(SandboxProtocol.Cancel.class, control::onCancel)
         .onCommand(Held.class, control::onHeld)
         .onCommand(Query.class, control::onQuery)
         .onCommand(IsOver.class, control::onIsOver)
         .onCommand(SetPace.class, control::onSetPace)
         .onCommand(LimitReached.class, control::onLimitReached)
         .onCommand(Progress.class, control::onProgress)
+        .onCommand(SandboxProtocol.MoveClock.class, moves::onMoveClock)
+        .onCommand(SandboxProtocol.Arrived.class, moves::onArrived)
         .onCommand(Silence.class, activity::onSilence)
         .onCommand(ExpireSilence.class, activity::onExpireSilence)
         .onCommand(Acknowledge.class, activity::onAcknowledge)
@@ -213,6 +224,9 @@ public final class SandboxEntity
   }
 
   private Effect<SandboxEvent, SandboxState> onFailed(SandboxState state, Failed failed) {
+    if (loader.isCurrent(failed.runActor())) {
+      waiters.rejectAll(failed.reason());
+    }
     loader.onFailed(failed);
     return Effect().none();
   }

@@ -9,6 +9,7 @@ import dev.skew.serve.journal.Stored;
 import dev.skew.training.lesson.LessonState;
 import dev.skew.training.room.Message;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The journal events of a sandbox, which determine its history and its pace. */
@@ -32,10 +33,23 @@ sealed interface SandboxEvent extends Stored {
   record CommandGiven(String id, long atNanos, String line, boolean byTrainer, @Nullable String by)
       implements SandboxEvent {
 
-    TimedCommand toCommand() {
-      return new TimedCommand(atNanos, line);
+    StoredCommand toCommand() {
+      return new StoredCommand(
+          id, new TimedCommand(atNanos, line), byTrainer, Objects.requireNonNullElse(by, ""));
     }
   }
+
+  /** A command was issued for a later time. */
+  record CommandScheduled(CommandGiven command) implements SandboxEvent {}
+
+  /** A scheduled command was withdrawn before its time. */
+  record CommandCanceled(String id) implements SandboxEvent {}
+
+  /** A client has started to advance the clock, and waits for the result. */
+  record MoveStarted(ClockMove move) implements SandboxEvent {}
+
+  /** The move in progress has ended, and the run is paused. */
+  record MoveEnded(ClockMove.Result result) implements SandboxEvent {}
 
   record PaceSet(Pace pace) implements SandboxEvent {}
 

@@ -10,6 +10,7 @@ import dev.skew.training.progress.Attempt;
 import dev.skew.training.room.Message;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.NotInfluenceReceiveTimeout;
@@ -58,6 +59,12 @@ public final class SandboxProtocol {
     MOVE
   }
 
+  /** A change of the commands, for which the run is held at its current time. */
+  sealed interface CommandChange extends Command {
+    @Override
+    ActorRef<? extends StatusReply<?>> replyTo();
+  }
+
   /**
    * Executes a fault command or operator action.
    *
@@ -65,6 +72,7 @@ public final class SandboxProtocol {
    * @param byTrainer whether its faults count as hidden faults of the drill
    * @param isOnCall whether the caller has the on-call role, whose commands are limited
    * @param by the person who issues it; empty if unknown
+   * @param atNanos when to execute it; empty for the current time
    */
   public record Execute(
       String id,
@@ -72,7 +80,37 @@ public final class SandboxProtocol {
       boolean byTrainer,
       boolean isOnCall,
       String by,
+      OptionalLong atNanos,
       ActorRef<StatusReply<CommandResult>> replyTo)
+      implements CommandChange {
+
+    /** A command for the current time. */
+    public Execute(
+        String id,
+        String line,
+        boolean byTrainer,
+        boolean isOnCall,
+        String by,
+        ActorRef<StatusReply<CommandResult>> replyTo) {
+      this(id, line, byTrainer, isOnCall, by, OptionalLong.empty(), replyTo);
+    }
+  }
+
+  /** Withdraws a scheduled command. The reply is false if it is unknown or its time has come. */
+  public record Cancel(String id, ActorRef<StatusReply<Boolean>> replyTo)
+      implements CommandChange {}
+
+  /**
+   * Starts a {@link ClockMove}, or joins the one that it repeats. The reply comes when that has
+   * ended.
+   *
+   * @param nowNanos the current virtual time
+   */
+  public record MoveClock(
+      @Nullable String id,
+      ClockMove.Goal goal,
+      long nowNanos,
+      ActorRef<StatusReply<ClockMove>> replyTo)
       implements Command {}
 
   public record SetPace(UnaryOperator<Pace> change, ActorRef<StatusReply<Pace>> replyTo)
@@ -221,7 +259,11 @@ public final class SandboxProtocol {
       implements Command {}
 
   /** The run is paused at this time until a command is stored. */
-  record Held(ActorRef<RunProtocol.Command> runActor, Execute command, long atNanos)
+  record Held(ActorRef<RunProtocol.Command> runActor, CommandChange change, long atNanos)
+      implements Command {}
+
+  /** The run has paused at the end of a move. */
+  record Arrived(ActorRef<RunProtocol.Command> runActor, String moveId, ClockMove.Result result)
       implements Command {}
 
   /** The run has advanced. */

@@ -38,7 +38,6 @@ import dev.skew.serve.prometheus.PrometheusApi;
 import dev.skew.serve.prometheus.QueryLimits;
 import dev.skew.training.progress.Notice;
 import dev.skew.training.review.Review;
-import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,7 +59,7 @@ public final class SandboxRun implements AutoCloseable {
 
   private final RunRequest request;
   private final Consumer<Checkpoint> checkpoints;
-  private final List<Integer> injections;
+
   private final MonitoringSetup setup;
   private final Routing routing;
   private final Monitoring monitoring;
@@ -77,6 +76,7 @@ public final class SandboxRun implements AutoCloseable {
   private final SharedReplay<List<DrillScript.ShellLine>> referencePath = new SharedReplay<>();
   private final Map<String, RemoteApi.Server> remotes = new HashMap<>();
   private final Run run;
+  private final SandboxCommands commands;
   private final long fixedBytes;
   private final ClockMap clock;
   private final PrometheusApi wallClockApi;
@@ -108,13 +108,16 @@ public final class SandboxRun implements AutoCloseable {
       Consumer<Checkpoint> checkpoints) {
     this.request = request;
     this.checkpoints = checkpoints;
-    this.injections = new ArrayList<>(injections);
+
     this.setup = setup;
     this.routing = setup.alerting().routingFor(request.scenario());
     this.monitoring = setup.monitoring(request);
     this.site = new SiteRecorder(request.scenario());
     this.drill = new DrillMonitor(request);
-    injections.forEach(drill::markInjection);
+    // The commands at time 0 run as the run begins.
+    injections.stream()
+        .filter(index -> request.commands().get(index).atNanos() == 0)
+        .forEach(drill::markInjection);
     drill.follow(monitoring, setup.alerting());
     this.checklists = new Checklists(runbooks, site, monitoring);
     this.clock = new ClockMap(wallMillis, monitoring.millisAt(0), 0);
@@ -124,6 +127,7 @@ public final class SandboxRun implements AutoCloseable {
         MemoryEstimate.fixedBytes(request.scenario())
             + MemoryEstimate.ruleBytes(setup.rules().groups());
     this.run = Run.begin(request, new CombinedListener());
+    this.commands = new SandboxCommands(run, drill, faults, injections);
   }
 
   private PrometheusApi prometheus(ClockMap clockMap) {
@@ -175,7 +179,7 @@ public final class SandboxRun implements AutoCloseable {
 
     @Override
     public boolean endsRun(long atNanos) {
-      return endsWhenResolved && drill.endsRun(atNanos);
+      return endsWhenResolved && !commands.hasScheduled() && drill.endsRun(atNanos);
     }
 
     @Override
@@ -205,16 +209,25 @@ public final class SandboxRun implements AutoCloseable {
 
   /** The request that reproduces the run so far. */
   public RunRequest request() {
-    return new RunRequest(
-        request.scenario(),
-        request.seed(),
-        run.commands().subList(0, run.performedCount()),
-        OptionalLong.of(nowNanos()));
+    return requestWith(commands.executed());
+  }
+
+  /** The same with the commands that the trainer has scheduled, for a replay that goes further. */
+  public RunRequest plannedRequest() {
+    return requestWith(commands.planned());
+  }
+
+  private RunRequest requestWith(List<TimedCommand> timed) {
+    return new RunRequest(request.scenario(), request.seed(), timed, OptionalLong.of(nowNanos()));
+  }
+
+  public SandboxCommands commands() {
+    return commands;
   }
 
   /** The zero-based indexes of the trainer's commands. */
   public List<Integer> injections() {
-    return List.copyOf(injections);
+    return commands.injections();
   }
 
   /** The number of commands executed so far. */
@@ -265,36 +278,8 @@ public final class SandboxRun implements AutoCloseable {
   }
 
   void advanceTo(long nanos) {
+    commands.beforeAdvanceTo(nanos);
     run.advanceTo(nanos);
-  }
-
-  /** Executes a command at the current virtual time. */
-  CommandResult execute(String line, boolean byTrainer) throws FaultSyntaxException {
-    if (byTrainer) {
-      injections.add(run.performedCount());
-      drill.markInjection(run.performedCount());
-    }
-    run.perform(line);
-    return resultOf(run.performedCount() - 1);
-  }
-
-  /**
-   * The immediate result of a command; responses from nodes arrive later, in the event feed.
-   *
-   * @param index the command's zero-based index
-   */
-  CommandResult resultOf(int index) {
-    TimedCommand command = run.commands().get(index);
-    String id = Run.commandId(index);
-    return new CommandResult(
-        index,
-        command.atNanos(),
-        command.line(),
-        faults.stream()
-            .filter(each -> each.atNanos() == command.atNanos())
-            .map(TimedFaultEvent::event)
-            .filter(event -> event.entry().equals(id))
-            .toList());
   }
 
   /** The faults and operator actions so far, in time order. For the trainer only. */

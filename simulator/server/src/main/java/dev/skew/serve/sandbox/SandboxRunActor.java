@@ -150,10 +150,16 @@ final class SandboxRunActor extends AbstractBehavior<Command> {
       onHold(hold);
     } else if (command instanceof Execute execute) {
       onExecute(execute);
+    } else if (command instanceof RunProtocol.Cancel cancel) {
+      run.cancel(cancel.index());
+      release();
     } else if (command == Release.RELEASE) {
       release();
     } else if (command instanceof SetPace setPace) {
       run.setPace(setPace.pace());
+      requestSlice();
+    } else if (command instanceof RunProtocol.StartMove start) {
+      run.startMove(start.move());
       requestSlice();
     } else {
       throw new IllegalArgumentException("unhandled message " + command);
@@ -167,11 +173,11 @@ final class SandboxRunActor extends AbstractBehavior<Command> {
       return;
     }
     long atNanos = run.hold();
-    setup.entity().tell(new SandboxProtocol.Held(getContext().getSelf(), hold.command(), atNanos));
+    setup.entity().tell(new SandboxProtocol.Held(getContext().getSelf(), hold.change(), atNanos));
   }
 
   private void onExecute(Execute execute) {
-    run.execute(execute.line(), execute.byTrainer())
+    run.execute(execute.command())
         .ifPresentOrElse(
             result -> execute.replyTo().tell(StatusReply.success(result)),
             () -> execute.reject(PacedRun.runEnded()));
@@ -210,6 +216,11 @@ final class SandboxRunActor extends AbstractBehavior<Command> {
     public void onProgress(SandboxRun run, @Nullable Checkpoint checkpoint) {
       setup.entity().tell(new SandboxProtocol.Progress(sender, run.nowNanos(), checkpoint));
       setup.onProgress().accept(run);
+    }
+
+    @Override
+    public void onMoveEnded(String id, ClockMove.Result result) {
+      setup.entity().tell(new SandboxProtocol.Arrived(sender, id, result));
     }
 
     @Override

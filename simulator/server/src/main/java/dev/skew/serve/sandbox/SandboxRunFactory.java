@@ -157,7 +157,6 @@ public final class SandboxRunFactory {
   private static void resumeDrill(SandboxRun run, RunRequest request, SandboxState state) {
     run.endWhenResolved();
     run.drill().keepOpenUntil(state.reachedNanos());
-    request.commands().forEach(each -> run.drill().keepOpenUntil(each.atNanos() + 1));
     state.handling().claims(request.scenario()).forEach(run.drill()::onClaim);
   }
 

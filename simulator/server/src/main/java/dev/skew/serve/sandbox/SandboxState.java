@@ -7,7 +7,6 @@ import dev.skew.training.lesson.LessonState;
 import dev.skew.training.room.Message;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The stored state of a sandbox.
  *
  * @param plan null before creation and after deletion
- * @param commands in time order; those of a recording may lie in the future
+ * @param commands in time order; scheduled and inherited ones may lie in the future
  * @param reachedNanos the latest stored virtual time
  * @param checkpoints used to verify a recovery
  * @param score the final score as JSON; null until the run has ended
@@ -24,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 record SandboxState(
     @Nullable SandboxDefinition plan,
     Pace pace,
+    ClockMoves moves,
     List<StoredCommand> commands,
     long reachedNanos,
     ResponderActivity handling,
@@ -34,12 +34,21 @@ record SandboxState(
 
   static final SandboxState NONE =
       new SandboxState(
-          null, Pace.running(1), List.of(), 0, ResponderActivity.NONE, List.of(), null, null);
+          null,
+          Pace.running(1),
+          ClockMoves.NONE,
+          List.of(),
+          0,
+          ResponderActivity.NONE,
+          List.of(),
+          null,
+          null);
 
   static final String INHERITED_ID_PREFIX = "past-";
 
-  /** Snapshots of the first release have no checkpoints. */
+  /** Snapshots of the first release have no checkpoints, and those before journal 7 no moves. */
   SandboxState {
+    moves = moves == null ? ClockMoves.NONE : moves;
     checkpoints = checkpoints == null ? List.of() : checkpoints;
   }
 
@@ -49,7 +58,8 @@ record SandboxState(
 
   /** Whether virtual time passes without any request. */
   boolean advances() {
-    return plan != null && score == null && pace.stateAt(reachedNanos) != Pace.State.PAUSED;
+    boolean isRunning = score == null && pace.stateAt(reachedNanos) != Pace.State.PAUSED;
+    return plan != null && (isRunning || moves.inProgress().isPresent());
   }
 
   SandboxState with(SandboxEvent event) {
@@ -60,24 +70,33 @@ record SandboxState(
       return replaced.state();
     }
     if (event instanceof SandboxEvent.CommandGiven given) {
-      return new SandboxState(
-          plan,
-          pace,
-          withCommand(given),
-          Math.max(reachedNanos, given.atNanos()),
-          handling,
-          Checkpoints.until(checkpoints, given.atNanos()),
-          score,
-          damage);
+      return withCommand(given).reaching(given.atNanos());
+    }
+    if (event instanceof SandboxEvent.CommandScheduled scheduled) {
+      return withCommand(scheduled.command());
+    }
+    if (event instanceof SandboxEvent.CommandCanceled canceled) {
+      return withoutCommand(canceled.id());
     }
     if (event instanceof SandboxEvent.PaceSet set) {
-      return new SandboxState(
-          plan, set.pace(), commands, reachedNanos, handling, checkpoints, score, damage);
+      return withClock(set.pace(), moves.interruptedAt(reachedNanos));
+    }
+    if (event instanceof SandboxEvent.MoveStarted started) {
+      ClockMove move = started.move();
+      return withClock(
+              pace.fastForwardTo(move.untilNanos()),
+              moves.interruptedAt(move.fromNanos()).with(move))
+          .reaching(move.fromNanos());
+    }
+    if (event instanceof SandboxEvent.MoveEnded ended) {
+      return withClock(pace.paused(), moves.endedWith(ended.result()))
+          .reaching(ended.result().atNanos());
     }
     if (event instanceof SandboxEvent.Reached reached) {
       return new SandboxState(
           plan,
           pace,
+          moves,
           commands,
           reached.atNanos(),
           handling,
@@ -87,11 +106,19 @@ record SandboxState(
     }
     if (event instanceof SandboxEvent.Finished finished) {
       return new SandboxState(
-          plan, pace, commands, reachedNanos, handling, checkpoints, finished.score(), damage);
+          plan,
+          pace,
+          moves,
+          commands,
+          reachedNanos,
+          handling,
+          checkpoints,
+          finished.score(),
+          damage);
     }
     if (event instanceof SandboxEvent.Unreadable entry) {
       return new SandboxState(
-          plan, pace, commands, reachedNanos, handling, checkpoints, score, entry.reason());
+          plan, pace, moves, commands, reachedNanos, handling, checkpoints, score, entry.reason());
     }
     return event instanceof SandboxEvent.Deleted ? NONE : withActivity(event);
   }
@@ -101,6 +128,7 @@ record SandboxState(
     return new SandboxState(
         created.plan(),
         created.pace(),
+        ClockMoves.NONE,
         IntStream.range(0, past.size())
             .mapToObj(
                 index -> new StoredCommand(INHERITED_ID_PREFIX + index, past.get(index), false, ""))
@@ -162,6 +190,7 @@ record SandboxState(
     return new SandboxState(
         plan,
         pace.paused(),
+        moves.interruptedAt(reachedNanos),
         List.copyOf(commands.subList(0, start.commands())),
         start.atNanos(),
         ResponderActivity.NONE.with(lesson),
@@ -199,20 +228,38 @@ record SandboxState(
 
   private SandboxState with(ResponderActivity activity) {
     return new SandboxState(
-        plan, pace, commands, reachedNanos, activity, checkpoints, score, damage);
+        plan, pace, moves, commands, reachedNanos, activity, checkpoints, score, damage);
   }
 
   /** Inserts a command after all commands up to its time, and before future ones. */
-  private List<StoredCommand> withCommand(SandboxEvent.CommandGiven given) {
+  private SandboxState withCommand(SandboxEvent.CommandGiven given) {
     List<StoredCommand> all = new ArrayList<>(commands);
-    all.add(
-        countUntil(given.atNanos()),
-        new StoredCommand(
-            given.id(),
-            given.toCommand(),
-            given.byTrainer(),
-            Objects.requireNonNullElse(given.by(), "")));
-    return List.copyOf(all);
+    all.add(countUntil(given.atNanos()), given.toCommand());
+    return withCommands(all, given.atNanos());
+  }
+
+  private SandboxState withoutCommand(String id) {
+    List<StoredCommand> all = new ArrayList<>(commands);
+    StoredCommand removed = all.remove(indexOf(id));
+    return withCommands(all, removed.command().atNanos());
+  }
+
+  private SandboxState withCommands(List<StoredCommand> all, long changedNanos) {
+    return new SandboxState(
+        plan,
+        pace,
+        moves,
+        List.copyOf(all),
+        reachedNanos,
+        handling,
+        Checkpoints.until(checkpoints, changedNanos),
+        score,
+        damage);
+  }
+
+  private SandboxState withClock(Pace newPace, ClockMoves newMoves) {
+    return new SandboxState(
+        plan, newPace, newMoves, commands, reachedNanos, handling, checkpoints, score, damage);
   }
 
   private int countUntil(long nanos) {

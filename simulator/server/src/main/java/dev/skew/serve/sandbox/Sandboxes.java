@@ -19,12 +19,16 @@ import org.apache.pekko.actor.typed.Scheduler;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.apache.pekko.pattern.StatusReply;
+import org.jspecify.annotations.Nullable;
 
 /** A client for all sandboxes by ID, on whichever server they run. */
 public final class Sandboxes {
 
   /** Longer than the journal takes to reconnect after an outage. */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  /** Less than the timeout of an HTTP request. */
+  private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(4);
 
   /** Requests to a failed server get no reply, so they are retried with a short timeout. */
   private static final int MAX_ATTEMPTS = 18;
@@ -183,6 +187,23 @@ public final class Sandboxes {
   /** Applies a function to a sandbox's run, on the run's thread. Waits for its history. */
   public <T> CompletionStage<T> query(String id, Function<SandboxRun, T> function) {
     return askRun(id, replyTo -> new SandboxProtocol.Query<>(function, replyTo));
+  }
+
+  /** Moves a sandbox's clock, and completes when the move has ended. A timeout does not stop it. */
+  public CompletionStage<ClockMove> moveClock(
+      String id, @Nullable String moveId, ClockMove.Goal goal, long nowNanos) {
+    return this.<ClockMove>ask(
+            id,
+            replyTo -> new SandboxProtocol.MoveClock(moveId, goal, nowNanos, replyTo),
+            MOVE_TIMEOUT)
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    failure instanceof TimeoutException
+                        ? new SandboxException(
+                            SandboxException.Kind.UNAVAILABLE,
+                            "the clock has not arrived yet; repeat the request to keep waiting")
+                        : failure));
   }
 
   /** Whether a run has ended, on whichever server it is. Waits for its history. */

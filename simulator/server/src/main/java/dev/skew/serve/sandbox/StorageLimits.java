@@ -100,6 +100,10 @@ final class StorageLimits {
         sizes, command.id().length() + command.line().length(), Integer::longValue);
   }
 
+  static @Nullable SandboxException refusal(ClockMove move) {
+    return move.id().length() > MAX_FIELD_LENGTH ? tooLong("id") : null;
+  }
+
   private static SandboxException tooLong(String field) {
     return new SandboxException(
         Kind.MALFORMED, "%s must have at most %d characters".formatted(field, MAX_FIELD_LENGTH));

@@ -11,9 +11,16 @@ import dev.skew.rehearse.simulation.TimedCommand;
  */
 public record StoredCommand(String id, TimedCommand command, boolean byTrainer, String by) {
 
-  /** Journal 3 stored no person. */
+  /**
+   * Journal 3 stored no person. An inherited command keeps the ID and origin that it had before.
+   */
   public StoredCommand {
     by = by == null ? "" : by;
+    if (byTrainer) {
+      command = new TimedCommand(command.atNanos(), command.line(), id, false);
+    } else if (!id.startsWith(SandboxState.INHERITED_ID_PREFIX)) {
+      command = TimedCommand.ofResponder(command.atNanos(), command.line());
+    }
   }
 
   public void writeTo(JsonObject json) {

@@ -308,6 +308,11 @@ class ContractIT {
           "",
           call.operation());
     }
+    if (call.route().endsWith("/faults/{fault}")) {
+      server.post(
+          sandbox.path() + "/commands",
+          "{\"id\": \"delay\", \"command\": \"chaos network delay --latency 1ms\"}");
+    }
     if (call.route().equals("DELETE /api/incidents/{incident}")) {
       return new DocumentedCall(
           call.route(), call.method(), "/api/incidents/" + newIncident(), "", call.operation());

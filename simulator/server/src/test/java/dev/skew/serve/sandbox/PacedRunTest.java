@@ -8,6 +8,7 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.sandbox.PacedRun.NextSlice;
 import java.time.Clock;
 import java.time.Instant;
@@ -17,6 +18,8 @@ import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PacedRunTest {
 
@@ -29,7 +32,7 @@ class PacedRunTest {
           - { role: etcd, count: 1 }
       """;
 
-  private static final String COMMAND = "chaos network heal";
+  private static final StoredCommand COMMAND = command("heal", 1, "chaos network heal");
   private static final long AMPLE_BYTES = 1 << 30;
 
   private final SandboxStatus status = new SandboxStatus();
@@ -58,13 +61,13 @@ class PacedRunTest {
       run.release();
 
       assertThat(advanceAfterSeconds(run, 1)).isEqualTo(NextSlice.NONE);
-      assertThat(run.execute(COMMAND, true).orElseThrow().atNanos()).isEqualTo(heldAtNanos);
+      assertThat(run.execute(COMMAND).orElseThrow().atNanos()).isEqualTo(heldAtNanos);
 
       run.release();
 
       assertThat(advanceAfterSeconds(run, 1)).isEqualTo(NextSlice.AFTER_DELAY);
       assertThatThrownBy(run::release).hasMessageContaining("without a hold");
-      assertThatThrownBy(() -> run.execute(COMMAND, true)).hasMessageContaining("without a hold");
+      assertThatThrownBy(() -> run.execute(COMMAND)).hasMessageContaining("without a hold");
     }
   }
 
@@ -109,6 +112,67 @@ class PacedRunTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"0", "1700", "2000"})
+  void aMoveEndsAtTheSameTimeWhereverARestartInterruptsIt(long reachedMillis) throws Exception {
+    SandboxState stored =
+        SandboxState.NONE
+            .with(new SandboxEvent.MoveStarted(untilSecond(1.5)))
+            .with(new SandboxEvent.Reached(reachedMillis * SimTime.MILLISECOND, null));
+
+    try (PacedRun run = load(stored, AMPLE_BYTES)) {
+      if (run.isRecovering()) {
+        run.recover();
+      }
+
+      assertThat(advanceAfterSeconds(run, 0)).isEqualTo(NextSlice.NONE);
+      assertThat(reports).containsExactly("m: CONDITION at 2000 ms", "reached 2 s");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, m: CONDITION at 0 ms", "3.2, m: CONDITION at 3500 ms", "3.6, m: TIME at 3500 ms"})
+  void aConditionIsAlsoCheckedAtTheStartAndAtTheDeadline(double second, String result)
+      throws Exception {
+    try (PacedRun run = load(0, AMPLE_BYTES)) {
+      run.startMove(untilSecond(second));
+      advanceAfterSeconds(run, 0);
+
+      assertThat(reports).startsWith(result);
+    }
+  }
+
+  @Test
+  void aScheduledFaultStaysTheTrainersWhenAResponderActsBeforeIt() throws Exception {
+    try (PacedRun run = load(0, AMPLE_BYTES)) {
+      run.hold();
+      run.execute(command("later", 2, "chaos node crash --nodes etcd-0"));
+      run.execute(
+          new StoredCommand(
+              "now", new TimedCommand(0, "chaos unit restart --nodes etcd-0"), false, ""));
+      run.release();
+      advanceAfterSeconds(run, 3);
+
+      run.query(
+          played -> {
+            assertThat(played.injections()).containsExactly(1);
+            assertThat(played.drill().faults()).hasSize(1);
+          });
+    }
+  }
+
+  /** A move whose condition holds from a second of the run on, with a deadline at 3.5 seconds. */
+  private static ClockMove untilSecond(double second) {
+    StopCondition condition =
+        new StopCondition(StopCondition.Kind.QUERY, "vector(time() % 60) >= " + second);
+    return new ClockMove(
+        "m", new ClockMove.Goal(3500 * SimTime.MILLISECOND, false, condition), 0, null);
+  }
+
+  private static StoredCommand command(String id, int second, String line) {
+    return new StoredCommand(id, new TimedCommand(second * SimTime.SECOND, line), true, "");
+  }
+
   /** The wall clock stands still during a slice, so one slice simulates all that is due. */
   private NextSlice advanceAfterSeconds(PacedRun run, int seconds) {
     wallNanos += seconds * SimTime.SECOND;
@@ -118,6 +182,10 @@ class PacedRunTest {
   }
 
   private PacedRun load(long reachedNanos, long budgetBytes) throws Exception {
+    return load(SandboxState.NONE.with(new SandboxEvent.Reached(reachedNanos, null)), budgetBytes);
+  }
+
+  private PacedRun load(SandboxState stored, long budgetBytes) throws Exception {
     RunRequest request = RunRequest.of(ScenarioReader.read("s.yaml", SCENARIO, Model.DEFAULT), 1);
     RunSetup setup =
         new RunSetup(
@@ -125,7 +193,7 @@ class PacedRunTest {
             (wanted, checkpoints) ->
                 new SandboxRun(
                     wanted, List.of(), MonitoringSetup.of(List.of()), List.of(), 0, checkpoints),
-            SandboxState.NONE.with(new SandboxEvent.Reached(reachedNanos, null)),
+            stored,
             TestInbox.<SandboxProtocol.Command>create().getRef(),
             status,
             run -> {});
@@ -142,6 +210,12 @@ class PacedRunTest {
     @Override
     public void onProgress(SandboxRun run, @Nullable Checkpoint checkpoint) {
       reports.add("reached " + run.nowNanos() / SimTime.SECOND + " s");
+    }
+
+    @Override
+    public void onMoveEnded(String id, ClockMove.Result result) {
+      reports.add(
+          id + ": " + result.outcome() + " at " + result.atNanos() / SimTime.MILLISECOND + " ms");
     }
 
     @Override

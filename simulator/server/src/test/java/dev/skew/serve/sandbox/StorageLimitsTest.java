@@ -45,6 +45,7 @@ class StorageLimitsTest {
     return new SandboxState(
         null,
         Pace.running(1),
+        ClockMoves.NONE,
         nCopies(count, command),
         0,
         ResponderActivity.NONE,
@@ -106,6 +107,7 @@ class StorageLimitsTest {
         new SandboxState(
             lesson,
             Pace.running(1),
+            ClockMoves.NONE,
             state(10_000, "a", true).commands(),
             0,
             ResponderActivity.NONE,

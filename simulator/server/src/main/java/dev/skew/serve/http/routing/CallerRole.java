@@ -15,9 +15,10 @@ public enum CallerRole {
   /**
    * Checks that this role may run a command; only the trainer may inject faults.
    *
+   * @return the parsed command
    * @throws HttpProblem if the command is invalid or forbidden
    */
-  public void authorize(String command) {
+  public FaultScript authorize(String command) {
     FaultScript script;
     try {
       script = FaultGrammar.parse(command.strip());
@@ -28,5 +29,6 @@ public enum CallerRole {
       throw new HttpProblem(
           StatusCodes.FORBIDDEN, "only the trainer can inject faults: " + command);
     }
+    return script;
   }
 }

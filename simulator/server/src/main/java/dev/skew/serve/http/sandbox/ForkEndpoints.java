@@ -107,7 +107,7 @@ public final class ForkEndpoints {
   /** Lists the past and scheduled actions that a branch can omit. */
   private CompletionStage<HttpResponse> listActions(Call call) {
     return sandboxes
-        .query(call.id(), SandboxRun::request)
+        .query(call.id(), SandboxRun::plannedRequest)
         .thenApply(
             request ->
                 Bodies.json(
@@ -134,13 +134,14 @@ public final class ForkEndpoints {
     }
     return sandboxes
         .query(
-            call.id(), run -> new Baseline(run.request(), run.nowNanos(), run.setup().alerting()))
+            call.id(),
+            run -> new Baseline(run.plannedRequest(), run.nowNanos(), run.setup().alerting()))
         .thenComposeAsync(base -> createBranch(call, request, base), blocking);
   }
 
   private CompletionStage<HttpResponse> createBranch(
       Call call, ForkRequest request, Baseline base) {
-    long at = request.at() == null ? base.nowNanos() : SandboxEndpoints.nanos(request.at());
+    long at = request.at() == null ? base.nowNanos() : SandboxEndpoints.nanos("at", request.at());
     List<TimedCommand> with =
         Objects.requireNonNullElse(request.with(), List.<Addition>of()).stream()
             .map(each -> command(each, at))
@@ -216,7 +217,7 @@ public final class ForkEndpoints {
       throw HttpProblem.badRequest("with: each entry requires a command");
     }
     return new TimedCommand(
-        addition.at() == null ? atNanos : SandboxEndpoints.nanos(addition.at()),
+        addition.at() == null ? atNanos : SandboxEndpoints.nanos("with.at", addition.at()),
         addition.command());
   }
 

@@ -9,6 +9,7 @@ import dev.skew.rehearse.recording.RecordingWriter;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.runs.result.FinishedRun;
@@ -203,7 +204,11 @@ public record HistoryEndpoints(
         .query(
             call.id(),
             sandboxRun ->
-                new ReplayInputs(sandboxRun.request(), sandboxRun.setup(), sandboxRun.routing()))
+                new ReplayInputs(
+                    sandboxRun.request(),
+                    sandboxRun.setup(),
+                    sandboxRun.routing(),
+                    sandboxRun.commands().refusals()))
         .thenApplyAsync(this::evaluate, blocking)
         .thenCompose(
             evaluation ->
@@ -246,13 +251,17 @@ public record HistoryEndpoints(
   }
 
   /** The inputs and monitoring configuration of a sandbox's run. */
-  private record ReplayInputs(RunRequest request, MonitoringSetup setup, Routing routing) {}
+  private record ReplayInputs(
+      RunRequest request, MonitoringSetup setup, Routing routing, List<RefusedCommand> refusals) {}
 
   private Evaluation evaluate(ReplayInputs inputs) {
     long startNanos = System.nanoTime();
     Monitoring monitoring = inputs.setup().monitoring(inputs.request());
+    // The replay ends before the commands at the current time, which the sandbox may have refused.
     Report report =
-        runner.run(inputs.request(), new Listeners(List.of(monitoring, inputs.setup().alerting())));
+        runner
+            .run(inputs.request(), new Listeners(List.of(monitoring, inputs.setup().alerting())))
+            .withRefusals(inputs.refusals());
     return new Evaluation(
         new FinishedRun(
             report,

@@ -7,8 +7,6 @@ import dev.skew.alerts.trial.Experiment;
 import dev.skew.alerts.trial.NamedFault;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
-import dev.skew.kernel.TraceJson;
-import dev.skew.kernel.text.JsonNumbers;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.drill.DrillLog;
@@ -22,11 +20,9 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
-import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.sandbox.AttemptSettings;
-import dev.skew.serve.sandbox.CommandResult;
 import dev.skew.serve.sandbox.Directory;
 import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.LessonSettings;
@@ -34,52 +30,44 @@ import dev.skew.serve.sandbox.MissedScrape;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.SandboxDefinition;
-import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.SandboxStatus;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.training.course.Course;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.TimelineEntry;
-import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.nemesis.PlannedEntry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
-/** Endpoints that create and delete sandboxes, control their clocks and run commands. */
+/** Endpoints that create, show and delete sandboxes. */
 public record SandboxEndpoints(
     Sandboxes sandboxes,
     RunArchiver archiver,
     ScenarioDirectory scenarios,
     SandboxFactory factory,
-    CommandRateLimiter rate,
     Course course) {
 
   /** How long a deletion waits for the run to be added to the team's record. */
   private static final int RECORD_TIMEOUT_SECONDS = 10;
 
-  public List<Endpoint> all(DrillPacer pacer) {
+  public List<Endpoint> all() {
     return List.of(
         Access.SERVER.post("/api/sandboxes", CreateRequest.class, this::create),
         Access.PERSON.get("/api/sandboxes", this::list),
         Access.ON_CALL.get(SANDBOX, this::show),
-        Access.TRAINER.delete(SANDBOX, this::delete),
-        Access.TRAINER.post("/api/sandboxes/{id}/clock", ClockRequest.class, this::clock),
-        Access.TRAINER.get("/api/sandboxes/{id}/commands", SandboxEndpoints::commands),
-        Access.ON_CALL.post("/api/sandboxes/{id}/commands", pacer.withStepCost(this::command)));
+        Access.TRAINER.delete(SANDBOX, this::delete));
   }
 
   /**
@@ -173,7 +161,7 @@ public record SandboxEndpoints(
   }
 
   static long stepNanos(String step) {
-    long nanos = nanos(step);
+    long nanos = nanos("step", step);
     if (nanos < SimTime.SECOND || nanos > 300 * SimTime.SECOND) {
       throw HttpProblem.badRequest("step must be between 1s and 5m, got " + step);
     }
@@ -240,7 +228,7 @@ public record SandboxEndpoints(
     return speed == 0 ? Pace.running(1).paused() : running(speed);
   }
 
-  private static Pace running(double speed) {
+  static Pace running(double speed) {
     try {
       return Pace.running(speed);
     } catch (IllegalArgumentException e) {
@@ -315,7 +303,7 @@ public record SandboxEndpoints(
     }
   }
 
-  private static void writeTime(JsonObject json, SandboxRun run, Pace pace) {
+  static void writeTime(JsonObject json, SandboxRun run, Pace pace) {
     String state =
         run.isOver() ? "over" : pace.stateAt(run.nowNanos()).name().toLowerCase(Locale.ROOT);
     json.put("state", state)
@@ -333,134 +321,12 @@ public record SandboxEndpoints(
         .thenApply(id -> HttpResponse.create().withStatus(StatusCodes.NO_CONTENT));
   }
 
-  /**
-   * A request to control the clock.
-   *
-   * @param action pause, resume, speed, step or run-until; optional if a speed is given
-   * @param by the length of a step, such as 10s
-   * @param until the virtual time at which to pause, such as 5m
-   */
-  record ClockRequest(
-      @Nullable String action,
-      @Nullable Double speed,
-      @Nullable String by,
-      @Nullable String until) {}
-
-  private CompletionStage<HttpResponse> clock(Call call, ClockRequest request) {
-    return sandboxes
-        .query(call.id(), run -> change(request, run.nowNanos(), run.endNanos()))
-        .thenCompose(
-            change ->
-                sandboxes.<Pace>ask(
-                    call.id(), replyTo -> new SandboxProtocol.SetPace(change, replyTo)))
-        .thenCompose(pace -> new RoomActions(sandboxes, call).onClockSet().thenApply(noted -> pace))
-        .thenCompose(pace -> sandboxes.query(call.id(), run -> paceResponse(call, run, pace)));
-  }
-
-  private static HttpResponse paceResponse(Call call, SandboxRun run, Pace pace) {
-    if (pace.state() != Pace.State.PAUSED) {
-      DrillPacer.requireNoLimit(call);
-    }
-    return Bodies.json(json -> writeTime(json, run, pace));
-  }
-
-  /** Validates the speed now: the sandbox applies the change later, to its pace at that time. */
-  private static UnaryOperator<Pace> toSpeed(double speed) {
-    Pace next = running(speed);
-    return pace -> next;
-  }
-
-  private static UnaryOperator<Pace> change(ClockRequest request, long nowNanos, long endNanos) {
-    String action =
-        request.action() == null ? (request.speed() == null ? "" : "speed") : request.action();
-    return switch (action) {
-      case "pause" -> Pace::paused;
-      case "resume" ->
-          request.speed() == null ? pace -> Pace.running(pace.speed()) : toSpeed(request.speed());
-      case "speed" -> {
-        double speed = HttpProblem.required(request.speed(), "speed", "a number such as 10");
-        yield speed == 0 ? Pace::paused : toSpeed(speed);
-      }
-      case "step" -> {
-        long by = nanos(request.by() == null ? "1s" : request.by());
-        yield pace -> pace.fastForwardTo(nowNanos + by);
-      }
-      case "run-until" -> {
-        long until =
-            nanos(HttpProblem.required(request.until(), "until", "a virtual time such as 5m"));
-        if (until < nowNanos || until > endNanos) {
-          throw HttpProblem.badRequest(
-              "until must be between the current time (%s s) and the end (%s s), got %s"
-                  .formatted(
-                      JsonNumbers.seconds(nowNanos),
-                      JsonNumbers.seconds(endNanos),
-                      request.until()));
-        }
-        yield pace -> pace.fastForwardTo(until);
-      }
-      default ->
-          throw HttpProblem.badRequest(
-              "action must be pause, resume, speed, step or run-until, got '" + action + "'");
-    };
-  }
-
-  static long nanos(String duration) {
+  /** Reads a field that holds a duration or a virtual time. */
+  static long nanos(String field, String duration) {
     try {
       return Quantities.duration(duration).toNanos();
     } catch (IllegalArgumentException | ArithmeticException e) {
-      throw HttpProblem.badRequest(e);
+      throw HttpProblem.badRequest(field + ": " + e.getMessage());
     }
-  }
-
-  private static CompletionStage<HttpResponse> commands(Call call) {
-    return Responses.json(
-        json ->
-            json.putObjects(
-                "commands", call.sandbox().commands(), (out, each) -> each.writeTo(out)));
-  }
-
-  /**
-   * @param id the idempotency key
-   */
-  record CommandRequest(@Nullable String command, @Nullable String id) {}
-
-  private CompletionStage<HttpResponse> command(Call call) {
-    return call.json(CommandRequest.class).thenCompose(request -> execute(call, request));
-  }
-
-  private CompletionStage<HttpResponse> execute(Call call, CommandRequest request) {
-    String line =
-        HttpProblem.required(
-            request.command(),
-            "command",
-            "a fault command or operator action, such as chaos network heal");
-    call.role().authorize(line);
-    rate.acquire(call.id());
-    String id =
-        request.id() == null
-            ? call.header("Idempotency-Key").orElseGet(() -> UUID.randomUUID().toString())
-            : request.id();
-    return sandboxes
-        .<CommandResult>ask(
-            call.id(),
-            replyTo ->
-                new SandboxProtocol.Execute(
-                    id, line.strip(), call.isTrainer(), !call.isTrainer(), call.name(), replyTo))
-        .thenApply(result -> commandResponse(id, result));
-  }
-
-  private static HttpResponse commandResponse(String id, CommandResult result) {
-    boolean isRejected = result.outcome().stream().anyMatch(FaultEvent.Refused.class::isInstance);
-    return Bodies.json(
-        json -> {
-          json.put("id", id)
-              .put("command", result.line())
-              .putSeconds("at", result.atNanos())
-              .put("refused", isRejected);
-          json.put(
-              "outcome",
-              result.outcome().stream()
-                  .map(event -> new JsonObject.Raw(new TraceJson().fieldsOf(event).toString())));
-        });
   }
 }

@@ -33,7 +33,7 @@ record StepEndpoint(Sandboxes sandboxes, BudgetedRunner runner, Executor blockin
 
     static Origin of(SandboxRun run) {
       return new Origin(
-          run.request(),
+          run.plannedRequest(),
           run.isOver() ? run.nowNanos() : run.endNanos(),
           ServerGroup.of(run.premises()).stream().map(ServerGroup::role).toList());
     }

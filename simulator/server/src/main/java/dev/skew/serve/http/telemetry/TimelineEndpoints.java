@@ -30,10 +30,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Endpoints that summarize a run for navigation: its timeline, faults and log. */
@@ -106,31 +104,27 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
 
   private CompletionStage<HttpResponse> faults(Call call) {
     boolean isDrill = call.sandbox().plan().isDrill();
-    Set<Long> actionNanos =
-        call.sandbox().actions().stream().map(TimedCommand::atNanos).collect(Collectors.toSet());
+
     return sandboxes.query(
         call.id(),
         run -> {
           // An operator action is not a fault.
           List<FaultPeriod> faults =
               run.faultHistory().periods().stream()
-                  .filter(each -> !actionNanos.contains(each.fromNanos()))
+                  .filter(each -> !run.commands().isByResponder(each.entry()))
                   .toList();
           return Bodies.json(
               json ->
                   json.putSeconds("virtualSeconds", run.nowNanos())
-                      .putObjects(
-                          "faults",
-                          faults,
-                          (out, each) ->
-                              fault(out, each, isDrill && run.drill().isRoutine(each.entry()))));
+                      .putObjects("faults", faults, (out, each) -> fault(out, each, run, isDrill)));
         });
   }
 
-  private static void fault(JsonObject json, FaultPeriod fault, boolean isRoutine) {
-    json.put("entry", fault.entry())
+  private static void fault(JsonObject json, FaultPeriod fault, SandboxRun run, boolean isDrill) {
+    json.put("id", run.commands().idOf(fault.entry()))
+        .put("entry", fault.entry())
         .put("command", fault.command())
-        .put("routine", isRoutine)
+        .put("routine", isDrill && run.drill().isRoutine(fault.entry()))
         .put("nodes", fault.nodes().stream().map(NodeId::name));
     span(json, fault.fromNanos(), fault.toNanos());
   }

@@ -1,0 +1,194 @@
+package dev.skew.serve.http.sandbox;
+
+import dev.skew.kernel.TraceJson;
+import dev.skew.kernel.text.JsonNumbers;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.sandbox.CommandResult;
+import dev.skew.serve.sandbox.SandboxCommands;
+import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.sandbox.StoredCommand;
+import dev.skew.world.fault.EndFault;
+import dev.skew.world.fault.FaultCommand;
+import dev.skew.world.fault.FaultScript;
+import dev.skew.world.fault.NodeSelector;
+import dev.skew.world.fault.grammar.ChaosLine;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.jspecify.annotations.Nullable;
+
+/** Endpoints that run, schedule and list commands, and that end their faults. */
+public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
+
+  public List<Endpoint> all(DrillPacer pacer) {
+    return List.of(
+        Access.TRAINER.get("/api/sandboxes/{id}/commands", CommandEndpoints::list),
+        Access.ON_CALL.post("/api/sandboxes/{id}/commands", pacer.withStepCost(this::command)),
+        Access.TRAINER.delete("/api/sandboxes/{id}/faults/{fault}", this::endFault));
+  }
+
+  private static CompletionStage<HttpResponse> list(Call call) {
+    return Responses.json(
+        json ->
+            json.putObjects(
+                "commands", call.sandbox().commands(), (out, each) -> each.writeTo(out)));
+  }
+
+  /**
+   * @param id the idempotency key, and the name of the command's faults
+   * @param at the virtual time at which to run it, such as 5m; now by default
+   */
+  record CommandRequest(@Nullable String command, @Nullable String id, @Nullable String at) {}
+
+  private CompletionStage<HttpResponse> command(Call call) {
+    return call.json(CommandRequest.class).thenCompose(request -> command(call, request));
+  }
+
+  private CompletionStage<HttpResponse> command(Call call, CommandRequest request) {
+    String line =
+        HttpProblem.required(
+                request.command(),
+                "command",
+                "a fault command or operator action, such as chaos network heal")
+            .strip();
+    FaultScript script = call.role().authorize(line);
+    rate.acquire(call.id());
+    String id = idempotencyKey(call, request.id()).orElseGet(() -> UUID.randomUUID().toString());
+    CompletionStage<OptionalLong> time =
+        request.at() == null
+            ? CompletableFuture.completedStage(OptionalLong.empty())
+            : scheduledTime(call, script, request.at());
+    return time.thenCompose(atNanos -> execute(call, id, line, atNanos))
+        .thenApply(result -> response(id, result));
+  }
+
+  /** The key in a request's body, or else in its header. */
+  static Optional<String> idempotencyKey(Call call, @Nullable String field) {
+    return Optional.ofNullable(field).or(() -> call.header("Idempotency-Key"));
+  }
+
+  /** Nobody waits for the result of a scheduled command, so it is checked like a timeline entry. */
+  private CompletionStage<OptionalLong> scheduledTime(Call call, FaultScript script, String at) {
+    if (!call.isTrainer()) {
+      throw new HttpProblem(
+          StatusCodes.FORBIDDEN, "only the trainer can schedule a command; remove at");
+    }
+    long atNanos = SandboxEndpoints.nanos("at", at);
+    return sandboxes.query(
+        call.id(),
+        run -> {
+          if (atNanos >= run.endNanos()) {
+            throw HttpProblem.badRequest(
+                "at must be before the end of the run (%s s), got %s"
+                    .formatted(JsonNumbers.seconds(run.endNanos()), at));
+          }
+          List<String> problems = run.commands().problemsOf(script);
+          if (!problems.isEmpty()) {
+            throw HttpProblem.badRequest("command: " + String.join("; ", problems));
+          }
+          return OptionalLong.of(atNanos);
+        });
+  }
+
+  private CompletionStage<CommandResult> execute(
+      Call call, String id, String line, OptionalLong atNanos) {
+    return sandboxes.ask(
+        call.id(),
+        replyTo ->
+            new SandboxProtocol.Execute(
+                id, line, call.isTrainer(), !call.isTrainer(), call.name(), atNanos, replyTo));
+  }
+
+  private static HttpResponse response(String id, CommandResult result) {
+    Optional<String> refusal =
+        result.outcome().stream()
+            .filter(FaultEvent.Refused.class::isInstance)
+            .map(event -> ((FaultEvent.Refused) event).reason())
+            .findFirst();
+    return Bodies.json(
+        json -> {
+          json.put("id", id)
+              .put("command", result.line())
+              .putSeconds("at", result.atNanos())
+              .put("scheduled", result.isScheduled())
+              .put("refused", refusal.isPresent())
+              .putIfPresent("reason", refusal);
+          json.put(
+              "outcome",
+              result.outcome().stream()
+                  .map(event -> new JsonObject.Raw(new TraceJson().fieldsOf(event).toString())));
+        });
+  }
+
+  /** Cancels the command with an ID if it is scheduled, and otherwise ends what it has started. */
+  private CompletionStage<HttpResponse> endFault(Call call) {
+    rate.acquire(call.id());
+    String fault = call.variable("fault");
+    // An inherited command is stored under another ID than that of its fault.
+    String storedId =
+        call.sandbox().commands().stream()
+            .filter(each -> each.command().id().equals(fault))
+            .map(StoredCommand::id)
+            .reduce((earlier, later) -> later)
+            .orElse(fault);
+    return sandboxes
+        .<Boolean>ask(call.id(), replyTo -> new SandboxProtocol.Cancel(storedId, replyTo))
+        .thenCompose(
+            isCanceled ->
+                isCanceled
+                    ? CompletableFuture.completedStage(noContent())
+                    : endStarted(call, fault));
+  }
+
+  /** The command's own ID follows from the fault, so that a repeated request changes nothing. */
+  private CompletionStage<HttpResponse> endStarted(Call call, String fault) {
+    return sandboxes
+        .query(call.id(), run -> startedFault(run.commands(), fault))
+        .thenCompose(
+            started ->
+                execute(
+                    call,
+                    "end-"
+                        + UUID.nameUUIDFromBytes(started.entry().getBytes(StandardCharsets.UTF_8)),
+                    ChaosLine.chaos(new EndFault(started.id())).toString(),
+                    OptionalLong.empty()))
+        .thenApply(result -> noContent());
+  }
+
+  /** The two names of a fault: that in the trace, and its ID, which stays valid in a fork. */
+  private record StartedFault(String entry, String id) {}
+
+  private static StartedFault startedFault(SandboxCommands commands, String name) {
+    if (commands.canEnd(name)) {
+      String entry = commands.entryOf(name);
+      return new StartedFault(entry, commands.idOf(entry));
+    }
+    List<String> problems =
+        commands.problemsOf(FaultScript.of(FaultCommand.of(new EndFault(name), NodeSelector.ALL)));
+    if (!problems.isEmpty()) {
+      throw HttpProblem.notFound(problems.get(0));
+    }
+    throw new HttpProblem(
+        StatusCodes.CONFLICT,
+        name
+            + " has no fault to end: it has not started, was refused, or acts only once. To undo a one-time action, send another command");
+  }
+
+  private static HttpResponse noContent() {
+    return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
+  }
+}

@@ -1,0 +1,17 @@
+package dev.skew.serve.prometheus;
+
+import dev.skew.observe.promql.PromqlException;
+
+/** A condition on the monitoring of a run, which is evaluated at the run's current time. */
+public interface MonitoredCondition {
+
+  /**
+   * Evaluates it.
+   *
+   * @throws PromqlException if the evaluation fails
+   */
+  boolean holds(long nowNanos);
+
+  /** Why it does not hold, for people; can be empty. */
+  String explain(long nowNanos);
+}

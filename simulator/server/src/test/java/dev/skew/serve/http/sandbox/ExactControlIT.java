@@ -1,0 +1,360 @@
+package dev.skew.serve.http.sandbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.serve.http.RunningServer;
+import dev.skew.testkit.Poll;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A program moves the clock, schedules and ends faults, and gets a report that it can trust. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ExactControlIT {
+
+  private static final String SYSTEM =
+      """
+      name: orders
+      duration: 3m
+      topology: { nodes: [{ role: service, service: orders, count: 2 }] }
+      services: { graph: [{ name: orders }] }
+      workloads: [{ name: users, target: services, open: { rate: 5/s } }]
+      expect: [{ measure: request-success, comparator: at-least, value: 99% }]
+      """;
+  private static final String RULES =
+      "groups: [{name: g, interval: 5s, rules: [{alert: Down, expr: up == 0, for: 30s}]}]";
+  private static final String FAIL = "chaos service fail --service orders";
+  private static final String TYPO = "chaos service fail --service ordrs";
+  private static final String CRASH = "chaos node crash --nodes orders-1";
+
+  private RunningServer server;
+
+  @BeforeAll
+  void start(@TempDir Path directory) {
+    server = new RunningServer(directory, "limits.sandboxes = 100");
+  }
+
+  @AfterAll
+  void stop() {
+    server.close();
+  }
+
+  @Test
+  void anUndecidedExpectationIsNotPassed() {
+    Box box = create(server, SYSTEM);
+    box.runUntil("10s");
+    box.command("errors", FAIL);
+    box.runUntil("170s");
+
+    assertThat(box.verdict()).isEqualTo("undecided");
+    assertThat(box.junit())
+        .contains("failures=\"1\"", "request-success", "undecided: the run stopped at 2:50");
+
+    box.runUntil("3m");
+
+    assertThat(box.verdict()).isEqualTo("failed");
+    assertThat(box.get("/report").has("undecided")).isFalse();
+  }
+
+  @Test
+  void aFrozenModelKeepsItsVerdictAndSaysWhatIsUndecided() {
+    Box box = create(server, SYSTEM + "model: 5");
+    box.command("typo", TYPO);
+    box.runUntil("10s");
+
+    assertThat(box.verdict()).isEqualTo("passed");
+    assertThat(box.get("/report").get("undecided").toString()).contains("request-success", "ordrs");
+    assertThat(box.junit()).contains("failures=\"0\"", "skipped=\"2\"");
+  }
+
+  @Test
+  void aMisspelledServiceKeepsTheReportFromPassingAlsoInARecording() {
+    Box box = create(server, SYSTEM);
+
+    assertThat(box.command("typo", TYPO).get("reason").asText()).contains("did you mean orders?");
+
+    box.runUntil("3m");
+
+    assertThat(box.verdict()).isEqualTo("undecided");
+    assertThat(box.junit()).contains("failures=\"1\"", "did you mean orders?");
+    assertThat(box.replayed().verdict()).isEqualTo("undecided");
+  }
+
+  @Test
+  void anInvalidCommandCountsBeforeTheClockMovesOn() {
+    Box box = create(server, SYSTEM.replaceAll("expect.*", ""));
+    box.runUntil("5s");
+    assertThat(box.verdict()).isEqualTo("passed");
+
+    box.command("typo", TYPO);
+
+    assertThat(box.verdict()).isEqualTo("undecided");
+  }
+
+  @Test
+  void aTraineesTypoDoesNotKeepTheReportFromPassing() {
+    Box box = create(server, SYSTEM);
+    server.send(
+        "POST",
+        box.path() + "/shell",
+        "{\"line\": \"chaos unit restart --nodes ordrs-1\"}",
+        box.onCall());
+    box.runUntil("3m");
+
+    assertThat(box.get("/report").at("/refusals/0/reason").asText()).contains("ordrs-1");
+    assertThat(box.verdict()).isEqualTo("passed");
+    assertThat(box.replayed().verdict()).isEqualTo("passed");
+  }
+
+  @Test
+  void aStepThatWaitsMovesTheClockOnceHoweverOftenItIsSent() {
+    Box box = create(server, SYSTEM);
+    String step = "{'action': 'step', 'by': '2m', 'wait': true, 'id': 'a'}";
+
+    List<JsonNode> responses =
+        IntStream.range(0, 4).parallel().mapToObj(i -> box.post("/clock", step)).toList();
+
+    assertThat(box.command("errors", FAIL).get("at").asDouble()).isEqualTo(120);
+
+    box.runUntil("130s");
+
+    assertThat(responses).containsOnly(box.post("/clock", step));
+    assertThat(box.get("").get("virtualSeconds").asDouble()).isEqualTo(130);
+    assertThat(box.send("POST", "/clock", step.replace("2m", "1s")).statusCode()).isEqualTo(409);
+  }
+
+  @Test
+  void theClockStopsInTheSecondInWhichAnAlertFiresOrResolves() {
+    Box box = create(server, SYSTEM);
+    box.command("crash", CRASH);
+
+    JsonNode early =
+        box.post("/clock", "{'action': 'run-until', 'alert': 'Down', 'within': '29s'}");
+    JsonNode fired = box.post("/clock", "{'action': 'run-until', 'alert': 'Down', 'within': '2m'}");
+    box.end("crash");
+    JsonNode resolved =
+        box.post("/clock", "{'action': 'run-until', 'resolved': 'Down', 'until': '3m'}");
+
+    JsonNode alerts = box.get("/alerts").get("alerts");
+    assertThat(early.toString()).contains("\"met\":false", "Down is pending");
+    assertThat(fired.get("met").asBoolean()).isTrue();
+    assertThat(fired.get("virtualSeconds").asDouble())
+        .isEqualTo(Math.ceil(times(alerts, "firedAt").min().orElseThrow()));
+    assertThat(resolved.get("virtualSeconds").asDouble())
+        .isEqualTo(Math.ceil(times(alerts, "resolvedAt").max().orElseThrow()));
+  }
+
+  private static DoubleStream times(JsonNode alerts, String field) {
+    return alerts.findValues(field).stream()
+        .filter(JsonNode::isNumber)
+        .mapToDouble(JsonNode::asDouble);
+  }
+
+  @Test
+  void aQueryThatNeverHoldsEndsWithTheRunAndSaysWhy() {
+    JsonNode result =
+        create(server, SYSTEM)
+            .post("/clock", "{'action': 'run-until', 'query': 'node_lod1 > 0', 'within': '1h'}");
+
+    assertThat(result.toString())
+        .contains("\"state\":\"over\"", "\"met\":false", "did you mean node_load1?");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      clock    | 'action': 'run-until', 'alert': 'Dwn', 'within': '1m'          | did you mean Down?
+      clock    | 'action': 'run-until', 'alert': 'Down'                         | needs one deadline
+      clock    | 'action': 'run-until', 'query': 'up ==', 'within': '1m'        | query:
+      clock    | 'action': 'run-until', 'query': 'up == bool 0', 'within': '1m' | remove bool
+      clock    | 'action': 'run-until', 'query': 'time()', 'within': '1m'       | instant vector
+      clock    | 'action': 'run-until', 'query': 'up > on() up', 'within': '1m' | the evaluation failed
+      clock    | 'action': 'run-until', 'until': '1s', 'wait': true             | before the current time
+      clock    | 'action': 'pause', 'wait': true                                | step or run-until
+      clock    | 'action': 'step', 'id': 'a'                                    | id requires
+      commands | 'command': 'chaos clear', 'at': '1s'                           | before the current time
+      commands | 'command': 'chaos clear', 'at': '3m'                           | before the end
+      commands | 'command': 'chaos node crash --nodes ordrs-1', 'at': '1m'      | did you mean orders-1?
+      commands | 'command': 'chaos end --id errors', 'at': '1m'                 | unknown fault ID
+      """)
+  void anInvalidRequestGetsItsReason(String route, String fields, String reason) {
+    Box box = create(server, SYSTEM);
+    box.runUntil("2s");
+
+    HttpResponse<String> response = box.send("POST", "/" + route, "{" + fields + "}");
+
+    assertThat(response.statusCode()).isEqualTo(400);
+    assertThat(response.body()).contains(reason);
+  }
+
+  @Test
+  void aWaitEndsWhenTheClockIsChangedOrTheSandboxIsDeleted() {
+    Box box = create(server, SYSTEM.replace("3m", "20d"));
+
+    CompletableFuture<Integer> paused = waitForDays(box);
+    box.post("/clock", "{'action': 'pause'}");
+    assertThat(paused.join()).isEqualTo(409);
+
+    CompletableFuture<Integer> deleted = waitForDays(box);
+    box.send("DELETE", "", "");
+    assertThat(deleted.join()).isEqualTo(404);
+  }
+
+  private static CompletableFuture<Integer> waitForDays(Box box) {
+    CompletableFuture<Integer> status =
+        CompletableFuture.supplyAsync(
+            () ->
+                box.send("POST", "/clock", "{'action': 'step', 'by': '19d', 'wait': true}")
+                    .statusCode(),
+            task -> new Thread(task).start());
+    Poll.until(() -> box.get("").get("state").asText().equals("rushing"));
+    return status;
+  }
+
+  @Test
+  void oneFaultIsEndedByItsId() {
+    Box box = create(server, SYSTEM);
+    box.command("errors", FAIL);
+    box.command("crash", CRASH);
+    box.command("once", "chaos network heal");
+    box.runUntil("10s");
+
+    assertThat(Stream.of("errors", "errors", "erors", "once").map(box::end))
+        .containsExactly(204, 204, 404, 409);
+    assertThat(box.get("/faults").get("faults"))
+        .extracting(each -> each.get("id").asText() + " " + each.get("to"))
+        .containsExactly("errors 10", "crash null");
+    assertThat(box.get("/commands").get("commands")).hasSize(4);
+  }
+
+  @Test
+  void aScheduleSurvivesARestartAndGivesTheSameRunAsCommandsAtThoseTimes(@TempDir Path directory) {
+    Box direct = create(server, SYSTEM);
+    direct.runUntil("20s");
+    String generatedId = direct.post("/commands", "{'command': '" + FAIL + "'}").get("id").asText();
+    direct.runUntil("30s");
+    direct.end(generatedId);
+    direct.runUntil("3m");
+
+    String step = "{'action': 'step', 'by': '5s', 'wait': true, 'id': 'a'}";
+    Box before;
+    try (RunningServer first = new RunningServer(directory, "")) {
+      before = create(first, SYSTEM);
+      before.schedule("errors", "20s", FAIL);
+      before.schedule("repair", "30s", "chaos end --id errors");
+      before.schedule("crash", "10s", CRASH);
+      // More events than lie between two snapshots.
+      IntStream.range(0, 100).forEach(i -> before.runUntil("0s"));
+      before.end("crash");
+      before.post("/clock", step);
+    }
+    try (RunningServer second = new RunningServer(directory, "")) {
+      Box after = new Box(second, before.path(), "");
+      assertThat(after.post("/clock", step).get("virtualSeconds").asDouble()).isEqualTo(5);
+      after.runUntil("3m");
+
+      assertThat(List.of(after.hash(), after.replayed().hash())).containsOnly(direct.hash());
+    }
+  }
+
+  @Test
+  void aForkKeepsScheduledCommandsAndOmitsAFaultWithItsEnd() {
+    Box box = create(server, SYSTEM);
+    box.schedule("errors", "20s", FAIL);
+    box.schedule("repair", "30s", "chaos end --id errors");
+
+    JsonNode comparison = box.post("/forks", "{'without': ['errors']}").get("comparison");
+
+    assertThat(comparison.at("/base/verdict").asText()).isEqualTo("failed");
+    assertThat(comparison.at("/forked/verdict").asText()).isEqualTo("passed");
+  }
+
+  private static Box create(RunningServer server, String scenario) {
+    return Box.of(
+        server,
+        server.post(
+            "/api/sandboxes",
+            JsonText.object(
+                json -> json.put("scenario", scenario).put("rules", RULES).put("speed", 0))));
+  }
+
+  /** A client of one sandbox. Bodies use single quotes. */
+  private record Box(RunningServer server, String path, String onCall) {
+
+    static Box of(RunningServer server, JsonNode created) {
+      assertThat(created.has("id")).as("%s", created).isTrue();
+      return new Box(
+          server,
+          "/api/sandboxes/" + created.get("id").asText(),
+          created.at("/tokens/onCall").asText());
+    }
+
+    HttpResponse<String> send(String method, String route, String body) {
+      return server.send(method, path + route, body.replace('\'', '"'), "");
+    }
+
+    JsonNode get(String route) {
+      return server.get(path + route);
+    }
+
+    JsonNode post(String route, String body) {
+      HttpResponse<String> response = send("POST", route, body);
+      assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
+      return RunningServer.json(response);
+    }
+
+    void runUntil(String time) {
+      post("/clock", "{'action': 'run-until', 'until': '%s', 'wait': true}".formatted(time));
+    }
+
+    JsonNode command(String id, String line) {
+      return post("/commands", "{'id': '%s', 'command': '%s'}".formatted(id, line));
+    }
+
+    void schedule(String id, String at, String line) {
+      JsonNode stored =
+          post("/commands", "{'id': '%s', 'at': '%s', 'command': '%s'}".formatted(id, at, line));
+      assertThat(stored.get("scheduled").asBoolean()).isTrue();
+    }
+
+    int end(String fault) {
+      return send("DELETE", "/faults/" + fault, "").statusCode();
+    }
+
+    String verdict() {
+      return get("/report").get("verdict").asText();
+    }
+
+    String junit() {
+      return send("GET", "/report?format=junit", "").body();
+    }
+
+    String hash() {
+      return get("").get("traceHash").asText();
+    }
+
+    /** A new sandbox that has replayed this one's recording to the end. */
+    Box replayed() {
+      Box copy =
+          of(server, server.post("/api/recordings?speed=0", send("GET", "/recording", "").body()));
+      copy.runUntil("3m");
+      return copy;
+    }
+  }
+}
