@@ -112,7 +112,7 @@ final class ClientFaults {
               .atOnce()
               .with(ID, EndFault::id)
               .make(
-                  "end the faults of one command or timeline entry",
+                  "end one fault by its ID (not in scenario files)",
                   args -> new EndFault(args.get(ID)))
               .preflight((end, nodes, choices) -> Optional.of(Refusal.END_IN_SCENARIO.with())));
 
