@@ -7382,7 +7382,7 @@ components:
         wait: { type: boolean, description: Respond only when a `step` or `run-until` has arrived. A condition implies it. }
         query: { type: string, maxLength: 4000, description: "Condition of `run-until`: this PromQL expression returns a series. Conditions are checked at the start, at each whole virtual second and at the deadline." }
         alert: { type: string, description: "Condition of `run-until`: the alert with this name fires." }
-        resolved: { type: string, description: "Condition of `run-until`: the alert with this name does not fire." }
+        alertResolved: { type: string, description: "Condition of `run-until`: the alert with this name does not fire." }
         within: { type: string, description: "Deadline of a condition, measured from the current virtual time. Alternative to `until`." }
         id: { type: string, description: "Idempotency key of a request that waits, of up to 1000 characters. A sandbox remembers its latest 1000 such requests." }
     CommandOrder:

@@ -19,6 +19,8 @@ public record ClockMove(String id, Goal goal, long fromNanos, @Nullable Result r
   public record Goal(long nanos, boolean relative, @Nullable StopCondition condition) {}
 
   /**
+   * How a move has ended.
+   *
    * @param detail why the condition did not hold or could not be evaluated; can be empty
    */
   public record Result(Outcome outcome, long atNanos, boolean runEnded, String detail) {}

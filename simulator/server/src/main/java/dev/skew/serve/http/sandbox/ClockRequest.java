@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param waits whether to respond only when the clock has paused; a condition implies it
  * @param query pauses earlier, once this PromQL expression returns a series
  * @param alert pauses earlier, once this alert fires
- * @param resolved pauses earlier, once this alert does not fire
+ * @param alertResolved pauses earlier, once this alert does not fire
  * @param within the deadline of a condition, counted from now
  * @param id the idempotency key of a request that waits
  */
@@ -34,7 +34,7 @@ record ClockRequest(
     @JsonProperty("wait") @Nullable Boolean waits,
     @Nullable String query,
     @Nullable String alert,
-    @Nullable String resolved,
+    @Nullable String alertResolved,
     @Nullable String within,
     @Nullable String id) {
 
@@ -45,7 +45,7 @@ record ClockRequest(
     return Boolean.TRUE.equals(waits)
         || query != null
         || alert != null
-        || resolved != null
+        || alertResolved != null
         || within != null;
   }
 
@@ -98,7 +98,7 @@ record ClockRequest(
     if (condition == null) {
       require(
           within == null,
-          "within is the deadline of a condition; add query, alert or resolved, or use step");
+          "within is the deadline of a condition; add query, alert or alertResolved, or use step");
       require(untilNanos() <= run.endNanos(), outOfRange(run.nowNanos(), run.endNanos()));
       return new ClockMove.Goal(untilNanos(), false, null);
     }
@@ -112,8 +112,8 @@ record ClockRequest(
 
   private @Nullable StopCondition condition(SandboxRun run) {
     require(
-        Stream.of(query, alert, resolved).filter(Objects::nonNull).count() <= 1,
-        "specify only one of query, alert and resolved; a query can combine conditions");
+        Stream.of(query, alert, alertResolved).filter(Objects::nonNull).count() <= 1,
+        "specify only one of query, alert and alertResolved; a query can combine conditions");
     if (query != null) {
       require(
           query.length() <= MAX_QUERY_LENGTH,
@@ -123,9 +123,9 @@ record ClockRequest(
     if (alert != null) {
       return validated("alert", new StopCondition(Kind.ALERT_FIRING, alert), run);
     }
-    return resolved == null
+    return alertResolved == null
         ? null
-        : validated("resolved", new StopCondition(Kind.ALERT_RESOLVED, resolved), run);
+        : validated("alertResolved", new StopCondition(Kind.ALERT_RESOLVED, alertResolved), run);
   }
 
   private static StopCondition validated(String field, StopCondition condition, SandboxRun run) {

@@ -146,7 +146,7 @@ class ExactControlIT {
     JsonNode fired = box.post("/clock", "{'action': 'run-until', 'alert': 'Down', 'within': '2m'}");
     box.end("crash");
     JsonNode resolved =
-        box.post("/clock", "{'action': 'run-until', 'resolved': 'Down', 'until': '3m'}");
+        box.post("/clock", "{'action': 'run-until', 'alertResolved': 'Down', 'until': '3m'}");
 
     JsonNode alerts = box.get("/alerts").get("alerts");
     assertThat(early.toString()).contains("\"met\":false", "Down is pending");
