@@ -2205,7 +2205,7 @@ paths:
       operationId: invite
       summary: Create an invitation
       description: |
-        Returns a further on-call token. The first token of the sandbox and the latest 50 invitations are valid.
+        Returns a further on-call token. The first token of the sandbox and the latest 50 invitations are valid until they are withdrawn.
       security: [{ trainer: [] }]
       responses:
         "200":
@@ -2219,6 +2219,37 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "409": { $ref: "#/components/responses/Conflict" }
         "429": { $ref: "#/components/responses/TooMany" }
+    delete:
+      tags: [Drills]
+      operationId: withdrawInvitations
+      summary: Withdraw all invitations
+      description: |
+        Ends every invitation so far and the sandbox's first on-call token, also for open streams. Participants keep their personal tokens.
+      security: [{ trainer: [] }]
+      responses:
+        "204": { description: Withdrawn. }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+
+  /api/sandboxes/{id}/drill/links:
+    parameters:
+      - { $ref: "#/components/parameters/id" }
+      - { name: participant, in: query, required: true, description: The name of the participant., schema: { type: string }, example: ada }
+    delete:
+      tags: [Drills]
+      operationId: withdrawLinks
+      summary: Withdraw the links of a participant
+      description: |
+        Ends all tokens of the participant, also for open streams. If they have an account, signing in no longer opens the drill
+        without a valid link. Their name, roles and messages stay.
+      security: [{ trainer: [] }]
+      responses:
+        "204": { description: Withdrawn. }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
 
   /api/sandboxes/{id}/drill/participants:
     parameters: [{ $ref: "#/components/parameters/id" }]
@@ -2229,7 +2260,9 @@ paths:
       description: |
         Returns an on-call token that names its person on every route of the sandbox. A guest cannot take the name of
         an account or of a participant. A participant gets a further token, and a trainer one for any participant.
-        A drill takes 30 participants, and none after its end.
+        A drill takes 30 participants, and none after its end. Names are compared regardless of case, Unicode form and repeated spaces.
+
+        In a hosted drill, the fields `who`, `by` and `createdBy` of other routes do not choose the author. A caller who has only an invitation acts as `unnamed guest`.
       security: [{ trainer: [] }, { onCall: [] }]
       requestBody:
         content:
@@ -2238,6 +2271,7 @@ paths:
               type: object
               properties:
                 name: { type: string, description: "Ignored if the caller is on call and has an account, or has joined." }
+                replace: { type: boolean, description: Withdraws the earlier tokens of the participant. Trainer only. }
             examples:
               guest: { summary: A guest, value: { name: bo } }
       responses:
@@ -2258,6 +2292,7 @@ paths:
     post:
       tags: [Drills]
       operationId: changeRole
+      parameters: [{ $ref: "#/components/parameters/channelCursor" }]
       summary: Take, hand over or give up a role
       description: |
         A drill has one commander, one communicator and any number of operators. Any participant can take a role.
@@ -2294,6 +2329,7 @@ paths:
     get:
       tags: [Drills]
       operationId: getChannel
+      parameters: [{ $ref: "#/components/parameters/channelCursor" }]
       summary: Read the incident channel
       description: |
         Has the messages of people and stakeholders, and the claims, hints and status updates so far, oldest first.
@@ -2304,12 +2340,14 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Channel" }
+        "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
     post:
       tags: [Drills]
       operationId: postMessage
+      parameters: [{ $ref: "#/components/parameters/channelCursor" }]
       summary: Write in the incident channel
       description: |
         In a hosted drill, only participants and trainers can write. A person can send 10 messages in 10 seconds and 300 in all.
@@ -4402,6 +4440,11 @@ components:
         use a sandbox token together with a personal one, send it in the header `X-Skew-Sandbox-Token`.
 
   parameters:
+    channelCursor:
+      name: after
+      in: query
+      description: The `cursor` of an earlier response. The response then has only the messages that are new, unless earlier ones were erased or changed.
+      schema: { type: string }
     person:
       name: person
       in: path
@@ -6988,6 +7031,7 @@ components:
         name: { type: string }
         roles: { type: array, items: { $ref: "#/components/schemas/IncidentRole" } }
         online: { type: boolean, description: Whether they have sent a request in the last 75 seconds. }
+        withdrawn: { type: boolean, description: "Whether their links were withdrawn, and they have no new one." }
         lastLine:
           type: object
           description: Their latest shell line. Only on the desk.
@@ -6998,8 +7042,9 @@ components:
         lastRead: { type: string, description: The path that their own kubectl has read last. Only on the desk. }
     ChannelMessage:
       type: object
-      required: [id, at, kind, who, text]
+      required: [id, index, at, kind, who, text]
       properties:
+        index: { type: integer, description: "Its present position in the whole channel, from 0." }
         id: { type: string }
         at: { $ref: "#/components/schemas/Seconds" }
         kind: { type: string, enum: [chat, hint, stakeholder, joined, role, update, claim] }
@@ -7007,11 +7052,13 @@ components:
         text: { type: string, description: "Plain text. For `joined` and `role`, it continues the name." }
     Channel:
       type: object
-      required: [participants, messages]
+      required: [participants, messages, partial, cursor]
       properties:
         you: { type: string, description: "The name of the caller, if they have joined." }
         participants: { type: array, items: { $ref: "#/components/schemas/Participant" } }
         messages: { type: array, items: { $ref: "#/components/schemas/ChannelMessage" } }
+        partial: { type: boolean, description: "If true, insert each message at its `index` among those that you have. If false, they are the whole channel." }
+        cursor: { type: string, description: Send it as `after` in the next request. }
     Desk:
       type: object
       required: [participants, feed, explanation, causes, upcoming]
@@ -7274,6 +7321,7 @@ components:
       type: object
       required: [name, attempts, sandboxes]
       properties:
+        otherSpellings: { type: array, items: { type: object }, description: An export like this one for each other spelling of the name with which a guest has joined a game day. }
         name: { type: string }
         account: { $ref: "#/components/schemas/Person" }
         attempts: { type: array, items: { $ref: "#/components/schemas/Attempt" } }
@@ -7328,7 +7376,7 @@ components:
               id: { type: string }
               at: { $ref: "#/components/schemas/Seconds" }
               command: { type: string }
-              by: { type: string, description: Absent unless a person ran it. }
+              by: { type: string, description: "The person who ran it, if known. In a hosted drill, it can also be `trainer` or `unnamed guest`." }
     Sandbox:
       type: object
       required: [id, state, speed, virtualSeconds, date]

@@ -99,8 +99,9 @@ sealed interface SandboxEvent extends Stored {
   /** A learner went back, which discards everything since the start of that step. */
   record LessonRewound(LessonState state) implements SandboxEvent {}
 
-  /** A message was posted, a token was issued, or both when a participant joined. */
-  record RoomChanged(@Nullable Message message, StoredRoom.@Nullable Pass pass)
+  /** A message was posted, or tokens were issued or withdrawn; see {@link RoomChange}. */
+  record RoomChanged(
+      @Nullable Message message, StoredRoom.@Nullable Pass pass, @Nullable String withdrawn)
       implements SandboxEvent {}
 
   /** The whole state was stored again, without the data of a person. */

@@ -43,7 +43,8 @@ record SandboxLookups(String server, SandboxStatus status, Supplier<List<String>
         state.score() != null,
         plan == null ? 0 : plan.seed(),
         plan == null ? null : plan.training(),
-        plan == null ? null : summary(plan.lesson(), state.handling().lesson()));
+        plan == null ? null : summary(plan.lesson(), state.handling().lesson()),
+        state.handling().room().names());
   }
 
   private static SandboxProtocol.@Nullable LessonSummary summary(

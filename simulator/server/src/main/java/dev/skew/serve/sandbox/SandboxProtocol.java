@@ -7,7 +7,6 @@ import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.training.lesson.LessonState;
 import dev.skew.training.progress.Attempt;
-import dev.skew.training.room.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -195,11 +194,15 @@ public final class SandboxProtocol {
       ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
-  /** Stores a message of the incident channel, a further token, or both. */
+  /**
+   * Stores a message of the incident channel, or a change to its tokens.
+   *
+   * @param knownWithdrawals how many withdrawals there had been when the caller was authorized
+   */
   public record ChangeRoom(
-      @Nullable Message message,
-      StoredRoom.@Nullable Pass pass,
+      RoomChange change,
       boolean byTrainer,
+      int knownWithdrawals,
       ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
@@ -219,7 +222,8 @@ public final class SandboxProtocol {
       boolean isScored,
       long seed,
       @Nullable AttemptSettings training,
-      @Nullable LessonSummary lesson)
+      @Nullable LessonSummary lesson,
+      List<String> participants)
       implements PeerMessage {
 
     /** Whether it is a lesson that this person takes. */

@@ -133,11 +133,11 @@ public final class Sandboxes {
   }
 
   /** Applies an action to one sandbox after another, and skips those that no longer exist. */
-  public static <T> CompletionStage<List<T>> inTurn(
-      List<Directory.Entry> entries, Function<Directory.Entry, CompletionStage<T>> action) {
+  public static <E, T> CompletionStage<List<T>> inTurn(
+      List<E> entries, Function<E, CompletionStage<T>> action) {
     List<T> results = new ArrayList<>();
     CompletionStage<Boolean> last = CompletableFuture.completedStage(false);
-    for (Directory.Entry entry : entries) {
+    for (E entry : entries) {
       last =
           last.thenCompose(previous -> action.apply(entry))
               .thenApply(results::add)

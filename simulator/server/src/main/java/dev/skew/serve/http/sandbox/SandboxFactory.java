@@ -197,6 +197,6 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
   /** A fork that is made with a sandbox token counts toward the owner of the original. */
   private static String owner(Call call) {
     boolean isInherited = call.description() != null && call.identity().via() == Identity.Via.NONE;
-    return isInherited ? call.sandbox().plan().owner() : call.name();
+    return isInherited ? call.sandbox().plan().owner() : call.identity().name();
   }
 }
