@@ -75,6 +75,11 @@ public final class People {
     return copySince(System.nanoTime()).thenApply(read -> read.requireCurrent().people());
   }
 
+  /** The names of all accounts, as stored now. */
+  public CompletionStage<List<String>> names() {
+    return all().thenApply(everyone -> everyone.stream().map(Person::name).toList());
+  }
+
   /** A person, as stored now. */
   public CompletionStage<Optional<Person>> get(String name) {
     return findStored(person -> person.name().equals(name));

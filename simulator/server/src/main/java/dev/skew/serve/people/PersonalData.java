@@ -10,10 +10,13 @@ import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.team.Team;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.Progress;
+import dev.skew.training.room.PersonNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -33,7 +36,16 @@ public record PersonalData(
    * @param sandboxes the number of deleted sandboxes
    * @param anonymized the number of other sandboxes from which the name was removed
    */
-  public record Erased(boolean hadAccount, int attempts, int sandboxes, int anonymized) {}
+  public record Erased(boolean hadAccount, int attempts, int sandboxes, int anonymized) {
+
+    private Erased plus(Erased other) {
+      return new Erased(
+          hadAccount || other.hadAccount,
+          attempts + other.attempts,
+          sandboxes + other.sandboxes,
+          anonymized + other.anonymized);
+    }
+  }
 
   private enum Change {
     NONE,
@@ -42,6 +54,45 @@ public record PersonalData(
   }
 
   public CompletionStage<JsonObject.Fields> export(String name) {
+    return guestSpellings(name)
+        .thenCompose(spellings -> Sandboxes.inTurn(spellings, this::exportSpelling))
+        .thenCombine(
+            exportSpelling(name),
+            (others, own) ->
+                json -> {
+                  own.writeTo(json);
+                  json.putObjects("otherSpellings", others, (out, each) -> each.writeTo(out));
+                });
+  }
+
+  /** The other spellings of a name with which guests have joined game days. */
+  private CompletionStage<List<String>> guestSpellings(String name) {
+    return participants()
+        .thenCombine(
+            people.names(),
+            (participants, accounts) ->
+                participants.stream()
+                    .filter(each -> PersonNames.same(each, name))
+                    .filter(each -> !each.equals(name) && !accounts.contains(each))
+                    .toList());
+  }
+
+  /** Everyone who has joined a stored game day, or has the result of one. */
+  private CompletionStage<Set<String>> participants() {
+    return inEachSandbox(entry -> sandboxes.summary(entry.id()))
+        .thenCombine(
+            team.trainees(),
+            (summaries, trainees) -> {
+              Set<String> names = new TreeSet<>();
+              summaries.forEach(each -> names.addAll(each.participants()));
+              trainees.stream()
+                  .filter(each -> each.gameDays() > 0)
+                  .forEach(each -> names.add(each.trainee()));
+              return names;
+            });
+  }
+
+  private CompletionStage<JsonObject.Fields> exportSpelling(String name) {
     CompletableFuture<Optional<Person>> account = people.get(name).toCompletableFuture();
     CompletableFuture<List<Attempt>> attempts = team.attempts(name).toCompletableFuture();
     CompletableFuture<Progress> progress = team.progress(name).toCompletableFuture();
@@ -73,12 +124,19 @@ public record PersonalData(
     return people
         .delete(name)
         .thenCompose(hadAccount -> eraseRecords(name, hadAccount))
+        .thenCompose(erased -> eraseGuestSpellings(name, erased))
         .thenCompose(
             erased ->
                 sandboxes
                     .rewriteList()
                     .thenRunAsync(() -> JournalCompaction.run(database), blocking)
                     .thenApply(compacted -> erased));
+  }
+
+  private CompletionStage<Erased> eraseGuestSpellings(String name, Erased soFar) {
+    return guestSpellings(name)
+        .thenCompose(spellings -> Sandboxes.inTurn(spellings, each -> eraseRecords(each, false)))
+        .thenApply(all -> all.stream().reduce(soFar, Erased::plus));
   }
 
   private CompletionStage<Erased> eraseRecords(String name, boolean hadAccount) {

@@ -71,8 +71,13 @@ record ActivityRecorder(RunLoader loader, SandboxEffects effects, ActorSystem<?>
   /** A repeated message succeeds, and is stored once. */
   Effect<SandboxEvent, SandboxState> onChangeRoom(
       SandboxState state, SandboxProtocol.ChangeRoom request) {
+    if (!request.byTrainer()
+        && state.handling().team().isOvertaken(request.change(), request.knownWithdrawals())) {
+      return effects.reject(
+          request.replyTo(), Kind.CONFLICT, "the trainer has just withdrawn a link; try again");
+    }
     Room room = state.handling().room();
-    Message message = request.message();
+    Message message = request.change().message();
     if (message != null) {
       Optional<Message> earlier = room.message(message.id());
       if (earlier.isPresent()) {
@@ -88,7 +93,7 @@ record ActivityRecorder(RunLoader loader, SandboxEffects effects, ActorSystem<?>
         return effects.reject(request.replyTo(), Kind.CONFLICT, refusal.get());
       }
     }
-    return store(state, new SandboxEvent.RoomChanged(message, request.pass()), request.replyTo());
+    return store(state, request.change().toEvent(), request.replyTo());
   }
 
   /** After a rewind, the next request replays the run from the commands that remain. */

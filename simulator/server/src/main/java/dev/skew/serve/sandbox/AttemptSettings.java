@@ -4,7 +4,6 @@ import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.AttemptRequest;
-import dev.skew.training.room.Room;
 import java.util.List;
 import java.util.Objects;
 
@@ -76,13 +75,13 @@ public record AttemptSettings(
   }
 
   /** What a result adds to the progress of trainees. */
-  public List<Attempt> credit(Attempt result, Room room) {
+  public List<Attempt> credit(Attempt result, List<String> participants) {
     if (!isHosted) {
       return trainee.isEmpty() ? List.of() : List.of(result);
     }
     // Another scenario must not pass for the course's drill of the same name.
     String listedAs = drill.isEmpty() ? "game-day/" + result.drill() : drill;
-    return room.names().stream().map(name -> result.forParticipant(name, listedAs)).toList();
+    return participants.stream().map(name -> result.forParticipant(name, listedAs)).toList();
   }
 
   /** Whether time passes only with the responder's commands. */

@@ -7,10 +7,10 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.shell.Alertmanager;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Turn;
-import dev.skew.training.progress.Attempt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.StatusReply;
 
@@ -81,9 +81,15 @@ public record SandboxAlertmanager(Routing routing, ResponderActivity activity, l
     return request.call().tool().equals(TOOL);
   }
 
-  /** The command that stores a change. A person's name, unless empty, replaces the author. */
+  /**
+   * The command that stores a change.
+   *
+   * @param author maps the author that amtool was given to the one that is stored
+   */
   public static SandboxProtocol.Command command(
-      Turn.Request request, String person, ActorRef<StatusReply<ResponderActivity>> replyTo) {
+      Turn.Request request,
+      UnaryOperator<String> author,
+      ActorRef<StatusReply<ResponderActivity>> replyTo) {
     List<String> words = request.call().words();
     String id = words.get(1);
     long atNanos = Long.parseLong(words.get(2));
@@ -97,18 +103,10 @@ public record SandboxAlertmanager(Routing routing, ResponderActivity activity, l
           new ResponderActivity.Matcher(
               words.get(i), words.get(i + 2), operator.endsWith("~"), operator.startsWith("=")));
     }
-    if (person.isEmpty() && Attempt.isReserved(words.get(4))) {
-      throw new SandboxException(SandboxException.Kind.MALFORMED, "the author" + Attempt.RESERVED);
-    }
     long untilNanos = Long.parseLong(words.get(3));
     return new SandboxProtocol.Silence(
         new ResponderActivity.StoredSilence(
-            id,
-            matchers,
-            atNanos,
-            untilNanos,
-            person.isEmpty() ? words.get(4) : person,
-            words.get(5)),
+            id, matchers, atNanos, untilNanos, author.apply(words.get(4)), words.get(5)),
         replyTo);
   }
 }

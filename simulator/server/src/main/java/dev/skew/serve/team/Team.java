@@ -72,16 +72,18 @@ public record Team(
 
   /** The progress of everyone who has finished a course drill, by name. */
   public CompletionStage<List<Progress>> trainees() {
-    return askTraining(TrainingLog.ListTrainees::new)
+    return traineeNames()
         .thenCompose(
-            trainees -> {
+            names -> {
               List<CompletableFuture<Progress>> all =
-                  trainees.names().stream()
-                      .map(name -> progress(name).toCompletableFuture())
-                      .toList();
+                  names.stream().map(name -> progress(name).toCompletableFuture()).toList();
               return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
                   .thenApply(done -> all.stream().map(CompletableFuture::join).toList());
             });
+  }
+
+  public CompletionStage<List<String>> traineeNames() {
+    return askTraining(TrainingLog.ListTrainees::new).thenApply(TrainingLog.Trainees::names);
   }
 
   private <T> CompletionStage<T> askTraining(

@@ -195,7 +195,7 @@ class ContractIT {
     return switch (call.route().substring(call.route().lastIndexOf('/'))) {
       case "/recordings" -> withRecording(call);
       case "/lesson" -> withLesson(call);
-      case "/participants", "/roles", "/desk" -> withGameDay(call);
+      case "/participants", "/roles", "/desk", "/links" -> withGameDay(call);
       case "/fit" -> withMetrics(call);
       case "/causes" -> withStart(call);
       case "/{trace}" -> withTrace(call);
@@ -264,9 +264,8 @@ class ContractIT {
     String drill = TeamServer.path(created);
     String path = call.path().replace(sandbox.path(), drill);
     JsonNode joined = server.post(drill + "/drill/participants", "{\"name\": \"ada\"}");
-    tokens.put(
-        path,
-        (path.endsWith("/desk") ? created.at("/tokens/trainer") : joined.get("token")).asText());
+    boolean needsTrainer = access(call.operation().get("security")) == Access.TRAINER;
+    tokens.put(path, (needsTrainer ? created.at("/tokens/trainer") : joined.get("token")).asText());
     return new DocumentedCall(call.route(), call.method(), path, call.body(), call.operation());
   }
 

@@ -40,57 +40,7 @@ class GameDayIT {
     server.close();
   }
 
-  private record Day(TeamServer server, String path, String invitation, String trainer) {
-
-    static Day hostedOn(TeamServer server) {
-      return hostedOn(server, TOKEN);
-    }
-
-    static Day hostedOn(TeamServer server, String host) {
-      JsonNode created =
-          server.call(host, "POST /api/course/attempts", "{'hosted': true, 'seed': 7}");
-      return new Day(
-          server,
-          TeamServer.path(created),
-          created.get("token").asText(),
-          created.get("trainerToken").asText());
-    }
-
-    String join(String name) {
-      return post(invitation, "/drill/participants", "{'name': '" + name + "'}")
-          .get("token")
-          .asText();
-    }
-
-    JsonNode post(String token, String route, String body) {
-      return server.call(token, "POST " + path + route, body);
-    }
-
-    int status(String token, String route, String body) {
-      return server.status(token, "POST " + path + route, body);
-    }
-
-    JsonNode get(String token, String route) {
-      return server.get(token, path + route);
-    }
-
-    String type(String token, String line) {
-      JsonNode reply = post(token, "/shell", "{'line': '" + line + "', 'session': 's'}");
-      return reply.get("out").asText() + reply.get("err").asText();
-    }
-
-    /** Returns once the result is stored. */
-    void finish() {
-      type(trainer, "finish");
-      get(trainer, "/drill/score");
-    }
-
-    void runTo(int seconds) {
-      server.server().runTo(path, seconds, trainer);
-    }
-  }
-
-  private Day hostWithCommand(String... arguments) {
+  private GameDay hostWithCommand(String... arguments) {
     List<String> command =
         new ArrayList<>(
             List.of("drill", "--server", server.server().uri("").toString(), "--token", TOKEN));
@@ -102,13 +52,13 @@ class GameDayIT {
             .results()
             .toList();
     assertThat(links).as("%s", answer).hasSize(2);
-    return new Day(
+    return new GameDay(
         server, "/api" + links.get(0).group(1), links.get(0).group(2), links.get(1).group(2));
   }
 
   @Test
   void aTeamPlaysADrillOfTheCourseAndEachMemberGetsTheResult() {
-    Day day = hostWithCommand("small", "--host");
+    GameDay day = hostWithCommand("small", "--host");
     String ada = day.join("ada");
     String bo = day.join("bo");
     assertThat(day.get(ada, "").get("state").asText()).isEqualTo("paused");
@@ -157,12 +107,12 @@ class GameDayIT {
   @Test
   void aScenarioIsADrillOfTheCourseOnlyIfItHasItsText(@TempDir Path directory) throws IOException {
     Path same = Files.writeString(directory.resolve("same.yaml"), TeamServer.DRILL);
-    Day ofCourse = hostWithCommand(same.toString(), "--seed", "7");
+    GameDay ofCourse = hostWithCommand(same.toString(), "--seed", "7");
     assertThat(ofCourse.get(ofCourse.invitation(), "/drill").at("/course/name").asText())
         .isEqualTo("small");
 
     Files.writeString(same, TeamServer.DRILL.replace("20s", "2s"));
-    Day easier = hostWithCommand(same.toString(), "--host");
+    GameDay easier = hostWithCommand(same.toString(), "--host");
     easier.join("cy");
     easier.finish();
 
@@ -172,7 +122,7 @@ class GameDayIT {
 
   @Test
   void announcingACommandCompletesNoRunbookStep() {
-    Day day = Day.hostedOn(server);
+    GameDay day = GameDay.hostedOn(server);
     String jo = day.join("jo");
 
     assertThat(
@@ -186,7 +136,7 @@ class GameDayIT {
 
   @Test
   void theDeskShowsWhoTickedAStep() {
-    Day day = Day.hostedOn(server);
+    GameDay day = GameDay.hostedOn(server);
 
     day.post(day.join("max"), "/runbooks/several-faults/steps/1", "");
 
@@ -201,7 +151,7 @@ class GameDayIT {
         Files.writeString(
             directory.resolve("routine.yaml"),
             TeamServer.DRILL.replace("drill:", restart + "drill:"));
-    Day day = hostWithCommand(file.toString(), "--host");
+    GameDay day = hostWithCommand(file.toString(), "--host");
 
     day.runTo(15);
 
@@ -215,7 +165,7 @@ class GameDayIT {
         Files.writeString(
             directory.resolve("long.yaml"),
             TeamServer.DRILL.replace("duration: 1m", "duration: 6h").replace("at: 10s", "at: 5h"));
-    Day day = hostWithCommand(file.toString(), "--host");
+    GameDay day = hostWithCommand(file.toString(), "--host");
     day.post(day.trainer(), "/shell", "{'line': 'finish', 'session': 's', 'interactive': true}");
 
     day.post(day.trainer(), "/clock", "{'action': 'pause'}");
@@ -237,7 +187,7 @@ class GameDayIT {
                 .replace("duration: 1m", "duration: 10m")
                 .replace(
                     "chaos node crash --nodes etcd-1", "'chaos node crash --nodes etcd-1,etcd-2'"));
-    Day day = hostWithCommand(outage.toString(), "--host");
+    GameDay day = hostWithCommand(outage.toString(), "--host");
     day.join("kim");
     day.join("lee");
     assertThat(day.post(day.trainer(), "/shell", "{'line': 'wait'}").at("/notices/0/kind").asText())
@@ -255,7 +205,7 @@ class GameDayIT {
 
   @Test
   void moreGuestsThanTheirQuotaReadThePostmortemAtOnce(@TempDir Path directory) {
-    Day day = Day.hostedOn(server, server.person("host", "trainer"));
+    GameDay day = GameDay.hostedOn(server, server.person("host", "trainer"));
     List<String> guests = IntStream.range(0, 8).mapToObj(i -> day.join("guest " + i)).toList();
     day.finish();
 
@@ -286,7 +236,7 @@ class GameDayIT {
 
   @Test
   void nobodyActsUnderTheNameOfAnother() {
-    Day day = Day.hostedOn(server);
+    GameDay day = GameDay.hostedOn(server);
     String dee = day.join("dee");
     String account = server.person("eve", "trainee");
 
@@ -294,7 +244,11 @@ class GameDayIT {
         .isEqualTo(409);
     assertThat(day.status(day.invitation(), "/drill/participants", "{'name': 'eve'}"))
         .isEqualTo(409);
-    assertThat(day.status(day.invitation(), "/drill/hint", "{'who': 'dee'}")).isEqualTo(403);
+    assertThat(
+            day.post(day.invitation(), "/drill/claim", "{'who': 'dee', 'claim': 'nothing'}")
+                .get("who")
+                .asText())
+        .isEqualTo("unnamed guest");
     assertThat(day.status(day.invitation(), "/drill/channel", "{'text': 'hello'}")).isEqualTo(403);
     assertThat(day.status(dee, "/drill/channel", "{'text': 'hello', 'as': 'Support'}"))
         .isEqualTo(403);
@@ -307,13 +261,13 @@ class GameDayIT {
         .isEqualTo("trainer");
     assertThat(server.status(account, "POST /api/course/attempts", "{'hosted': true}"))
         .isEqualTo(403);
-    assertThat(server.status(dee, "GET " + Day.hostedOn(server).path(), "")).isEqualTo(401);
+    assertThat(server.status(dee, "GET " + GameDay.hostedOn(server).path(), "")).isEqualTo(401);
   }
 
   @Test
   void messagesAreLimitedAndChangeNoTraceHash() {
-    Day quiet = Day.hostedOn(server);
-    Day loud = Day.hostedOn(server);
+    GameDay quiet = GameDay.hostedOn(server);
+    GameDay loud = GameDay.hostedOn(server);
     String fay = loud.join("fay");
     loud.runTo(15);
 
@@ -336,8 +290,8 @@ class GameDayIT {
   void aChangeThroughTheKubernetesApiHasItsAuthor() throws IOException {
     JsonNode created =
         server.call(TOKEN, "POST /api/sandboxes", "{'scenario': 'shop', 'drill': true}");
-    Day day =
-        new Day(server, TeamServer.path(created), created.at("/tokens/onCall").asText(), TOKEN);
+    GameDay day =
+        new GameDay(server, TeamServer.path(created), created.at("/tokens/onCall").asText(), TOKEN);
     String gus = day.join("gus");
     day.runTo(10);
     day.post(TOKEN, "/clock", "{'action': 'resume'}");
@@ -355,7 +309,7 @@ class GameDayIT {
 
   @Test
   void connectJoinsByNameAndShowsTheChannel(@TempDir Path directory) {
-    Day day = Day.hostedOn(server);
+    GameDay day = GameDay.hostedOn(server);
     day.post(day.join("hal"), "/drill/channel", "{'text': 'Who has the logs?'}");
     String link = server.server().uri(day.path()) + "/drill#token=" + day.invitation();
 
@@ -373,11 +327,11 @@ class GameDayIT {
   @Tag("soak")
   void aRoomInPostgresOutlivesItsServer(@TempDir Path directory) throws Exception {
     try (PostgresServer database = PostgresServer.startIn(directory)) {
-      Day first;
+      GameDay first;
       String ada;
       JsonNode before;
       try (TeamServer own = TeamServer.join(directory, database)) {
-        first = Day.hostedOn(own);
+        first = GameDay.hostedOn(own);
         ada = first.join("ada");
         first.runTo(15);
         first.type(ada, "role take commander; say looking; claim crash etcd-1; status-update Down");
@@ -387,7 +341,7 @@ class GameDayIT {
       try (TeamServer one = TeamServer.join(directory, database);
           TeamServer other = TeamServer.join(directory, database)) {
         for (TeamServer each : List.of(one, other)) {
-          Day day = new Day(each, first.path(), first.invitation(), first.trainer());
+          GameDay day = new GameDay(each, first.path(), first.invitation(), first.trainer());
           assertThat(day.get(ada, "/drill/channel").get("messages")).hasSize(5).isEqualTo(before);
           assertThat(day.type(ada, "role")).isEqualTo("ada: commander\n");
           assertThat(day.get(day.trainer(), "/drill/postmortem").toString()).contains("looking");
@@ -400,11 +354,11 @@ class GameDayIT {
   void messagesSurviveARestartAndAreErasedWithTheirAuthor(@TempDir Path directory)
       throws Exception {
     String message = "{'text': 'a confidential remark', 'id': 'first'}";
-    Day first;
+    GameDay first;
     String leaver;
     JsonNode before;
     try (TeamServer own = TeamServer.start(directory, "")) {
-      first = Day.hostedOn(own);
+      first = GameDay.hostedOn(own);
       leaver = first.join("leaver");
       first.type(first.join("stayer"), "role take commander; say still here");
       first.type(leaver, "say a confidential line");
@@ -412,7 +366,7 @@ class GameDayIT {
     }
 
     try (TeamServer own = TeamServer.start(directory, "")) {
-      Day day = new Day(own, first.path(), first.invitation(), first.trainer());
+      GameDay day = new GameDay(own, first.path(), first.invitation(), first.trainer());
       assertThat(day.post(leaver, "/drill/channel", message).get("messages")).isEqualTo(before);
       assertThat(day.status(leaver, "/drill/channel", "{'text': 'other', 'id': 'first'}"))
           .isEqualTo(409);

@@ -134,6 +134,9 @@ class RouteAccessIT {
     if (isAllowed && route.equals("DELETE " + SANDBOX)) {
       return "DELETE " + server.attempt(server.person("spare", "trainee"));
     }
+    if (isAllowed && route.equals("DELETE " + SANDBOX + "/drill/invitations")) {
+      return route.replace(SANDBOX, server.attempt(server.person("spare", "trainee")));
+    }
     if (isAllowed && route.equals("DELETE /api/people/{person}")) {
       return "DELETE /api/people/spare";
     }

@@ -9,7 +9,7 @@ class StoredRoomTest {
 
   private static SandboxEvent.RoomChanged issued(String person, String token) {
     return new SandboxEvent.RoomChanged(
-        null, new StoredRoom.Pass(person, AccessTokens.hash(token)));
+        null, new StoredRoom.Pass(person, AccessTokens.hash(token), false), null);
   }
 
   @Test
@@ -25,10 +25,28 @@ class StoredRoomTest {
   }
 
   @Test
+  void aWithdrawalEndsTheTokensOfOnePersonAndOvertakesRequestsForMore() {
+    StoredRoom before = StoredRoom.NONE.with(issued("ada", "a")).with(issued("bo", "b"));
+    RoomChange request = RoomChange.issue(new StoredRoom.Pass("ada", "hash", false));
+
+    StoredRoom room = before.with(RoomChange.withdraw("ada").toEvent());
+
+    assertThat(room.passOf("a")).isEmpty();
+    assertThat(room.passOf("b")).isPresent();
+    assertThat(room.withdrawals().firstToken()).isFalse();
+    assertThat(room.isOvertaken(request, before.withdrawals().count())).isTrue();
+    assertThat(room.isOvertaken(request, room.withdrawals().count())).isFalse();
+    assertThat(room.without("ada").withdrawals().participants()).isEmpty();
+  }
+
+  @Test
   void aRecoveryReachesTheTimeOfTheLastMessage() {
     Message message = new Message("a", 7, Message.Kind.CHAT, "ada", "", "hello");
 
-    assertThat(SandboxState.NONE.with(new SandboxEvent.RoomChanged(message, null)).reachedNanos())
+    assertThat(
+            SandboxState.NONE
+                .with(new SandboxEvent.RoomChanged(message, null, null))
+                .reachedNanos())
         .isEqualTo(7);
   }
 

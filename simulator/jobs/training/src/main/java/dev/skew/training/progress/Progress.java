@@ -187,9 +187,13 @@ public record Progress(String trainee, List<Result> results, List<FinishedLesson
   public void writeTo(JsonObject json, Syllabus course) {
     json.put("trainee", trainee);
     json.put("passed", course.names().stream().filter(passed()::contains).count());
-    json.put("gameDays", results.stream().mapToInt(Result::gameDays).sum());
+    json.put("gameDays", gameDays());
     json.put("next", next(course)).putObjects("results", results, Progress::write);
     json.putObjects("lessons", lessons, (out, each) -> each.writeTo(out));
+  }
+
+  public int gameDays() {
+    return results.stream().mapToInt(Result::gameDays).sum();
   }
 
   private static void write(JsonObject json, Result result) {

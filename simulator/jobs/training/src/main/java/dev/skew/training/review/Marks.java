@@ -42,7 +42,7 @@ final class Marks {
     List<Change> made =
         changes.stream()
             .filter(each -> !each.isByTrainer() && each.failure().isEmpty())
-            .filter(each -> !team.authorOf(each.command()).isEmpty())
+            .filter(each -> team.knowsAuthorOf(each.command()))
             .toList();
     Map<String, Deque<Span>> byTarget = new TreeMap<>();
     for (int i = 0; i < made.size(); i++) {

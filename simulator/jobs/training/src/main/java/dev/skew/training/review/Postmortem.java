@@ -6,6 +6,7 @@ import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.training.room.Message;
+import dev.skew.training.room.Room;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -70,6 +71,9 @@ public record Postmortem(
       review.path().forEach(each -> names.add(each.who()));
       ofKinds(timeline, EntryKind.FINDING, EntryKind.CHANGE, EntryKind.UPDATE)
           .forEach(each -> names.add(each.who()));
+    }
+    if (timeline.stream().anyMatch(each -> each.who().equals(Room.UNNAMED_GUEST))) {
+      names.add(Room.UNNAMED_GUEST);
     }
     names.remove("");
     return List.copyOf(names);

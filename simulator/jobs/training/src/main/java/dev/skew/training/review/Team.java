@@ -14,6 +14,11 @@ public record Team(Room room, Map<Integer, String> authors) {
     authors = Map.copyOf(authors); // never iterated
   }
 
+  /** Whether one person is known to have entered a command. An unnamed guest can be anyone. */
+  boolean knowsAuthorOf(int command) {
+    return !authorOf(command).isEmpty() && !authorOf(command).equals(Room.UNNAMED_GUEST);
+  }
+
   /** Empty if the author is unknown. */
   String authorOf(int command) {
     return authors.getOrDefault(command, "");

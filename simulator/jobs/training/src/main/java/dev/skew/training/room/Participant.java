@@ -15,8 +15,11 @@ public record Participant(String name, List<IncidentRole> roles) {
     return roles.stream().map(IncidentRole::label).toList();
   }
 
-  public void writeTo(JsonObject json, boolean isOnline) {
-    json.put("name", name).put("roles", roleLabels()).put("online", isOnline);
+  public void writeTo(JsonObject json, boolean isOnline, boolean isWithdrawn) {
+    json.put("name", name)
+        .put("roles", roleLabels())
+        .put("online", isOnline && !isWithdrawn)
+        .put("withdrawn", isWithdrawn);
   }
 
   Participant with(IncidentRole role) {

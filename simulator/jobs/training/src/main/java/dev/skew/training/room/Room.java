@@ -20,8 +20,11 @@ public record Room(List<Participant> participants, List<Message> messages) {
   /** The author of what a trainer without an account does. */
   public static final String TRAINER = DrillScript.TRAINER;
 
-  /** The author of what a responder without a name does. */
+  /** The author of what a responder without a name does outside a hosted drill. */
   public static final String ON_CALL = DrillScript.DEFAULT_PARTICIPANT;
+
+  /** The author of what someone does in a hosted drill without having proved a name. */
+  public static final String UNNAMED_GUEST = "unnamed guest";
 
   static final int MAX_PARTICIPANTS = 30;
   static final int MAX_MESSAGES = 2_000;
@@ -32,8 +35,18 @@ public record Room(List<Participant> participants, List<Message> messages) {
     messages = List.copyOf(messages);
   }
 
+  /** Whether a name stands for callers who have none, so that no participant can take it. */
+  public static boolean isReserved(String name) {
+    return PersonNames.find(name, List.of(TRAINER, ON_CALL, UNNAMED_GUEST)).isPresent();
+  }
+
   public boolean has(String person) {
-    return names().contains(person);
+    return find(person).isPresent();
+  }
+
+  /** The name of a participant, as it was spelled when they joined. */
+  public Optional<String> find(String name) {
+    return name.isEmpty() ? Optional.empty() : PersonNames.find(name, names());
   }
 
   public List<String> names() {
@@ -73,7 +86,10 @@ public record Room(List<Participant> participants, List<Message> messages) {
               .formatted(MAX_MESSAGES, MAX_MESSAGES_PER_PERSON));
     }
     return switch (message.kind()) {
-      case CHAT, HINT, STAKEHOLDER, FINISHED, FINISH_CANCELED -> Optional.empty();
+      case CHAT, HINT, FINISHED, FINISH_CANCELED -> Optional.empty();
+      case STAKEHOLDER ->
+          find(message.subject())
+              .map(name -> name + " is a participant; give the stakeholder another name");
       case JOINED -> refusalToJoin(message.who());
       case ROLE_GIVEN -> refusalToGive(message, isByTrainer);
       case ROLE_RELEASED ->
@@ -84,10 +100,10 @@ public record Room(List<Participant> participants, List<Message> messages) {
   }
 
   private Optional<String> refusalToJoin(String name) {
-    if (Stream.of(TRAINER, ON_CALL).anyMatch(name::equalsIgnoreCase)) {
+    if (isReserved(name)) {
       return Optional.of("the name %s is reserved; choose another".formatted(name));
     }
-    if (names().stream().anyMatch(name::equalsIgnoreCase)) {
+    if (has(name)) {
       return Optional.of(
           "%s has already joined; choose another name or, if that is you, ask the trainer for your personal link"
               .formatted(name));

@@ -19,6 +19,7 @@ final class ChannelWatch {
 
   private final RemoteSandbox sandbox;
   private final Set<String> seen = new HashSet<>();
+  private String cursor = "";
   private long dueNanos = System.nanoTime();
 
   ChannelWatch(RemoteSandbox sandbox) {
@@ -33,7 +34,9 @@ final class ChannelWatch {
       return List.of();
     }
     dueNanos = System.nanoTime() + INTERVAL.toNanos();
-    JsonNode channel = JsonText.parse(sandbox.textIfPresent("/drill/channel").orElse("{}"));
+    String path = cursor.isEmpty() ? "/drill/channel" : "/drill/channel?after=" + cursor;
+    JsonNode channel = JsonText.parse(sandbox.textIfPresent(path).orElse("{}"));
+    cursor = channel.path("cursor").asText();
     String self = channel.path("you").asText();
     boolean isAlone = channel.path("participants").isEmpty();
     List<Notice> news = new ArrayList<>();

@@ -10,6 +10,7 @@ import dev.skew.serve.sandbox.AccessTokens;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.StoredRoom;
+import dev.skew.serve.sandbox.Withdrawals;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.security.GeneralSecurityException;
@@ -101,24 +102,41 @@ public record Authenticator(HttpSettings settings, People people) {
     if (token.isPresent() && AccessTokens.matches(token.get(), sandbox.keys().trainer())) {
       return CallerRole.TRAINER;
     }
-    if (token.isPresent() && AccessTokens.matches(token.get(), sandbox.keys().onCall())) {
+    boolean isWithdrawn = token.isPresent() && isWithdrawn(token.get(), stored);
+    boolean isFirstToken =
+        token.isPresent() && AccessTokens.matches(token.get(), sandbox.keys().onCall());
+    if ((isFirstToken && !isWithdrawn) || passIn(stored, request).isPresent()) {
       return CallerRole.ON_CALL;
     }
-    if (passIn(stored, request).isPresent()) {
+
+    StoredRoom team = stored.activity().team();
+    boolean isOwner = sandbox.owner().equals(identity.name());
+    // A host who tries out the invitation stays the trainer.
+    boolean hasJoined = team.hasAccount(identity.name()) && !isOwner;
+    if ((isOwner && sandbox.ownerIsOnCall()) || (hasJoined && !team.isWithdrawn(identity.name()))) {
       return CallerRole.ON_CALL;
     }
+    if (isWithdrawn || hasJoined) {
+      throw new HttpProblem(
+          StatusCodes.UNAUTHORIZED, "your link was withdrawn; ask the trainer for a new one");
+    }
+    return roleWithoutLink(sandbox, identity, request);
+  }
+
+  private static boolean isWithdrawn(String token, SandboxProtocol.Description sandbox) {
+    Withdrawals withdrawals = sandbox.activity().team().withdrawals();
+    return AccessTokens.matches(token, sandbox.plan().keys().onCall())
+        ? withdrawals.firstToken()
+        : withdrawals.tokenHashes().contains(AccessTokens.hash(token));
+  }
+
+  private CallerRole roleWithoutLink(
+      SandboxDefinition sandbox, Identity identity, HttpRequest request) {
     if (identity.via() == Via.NONE) {
-      if (token.isPresent() || !settings.isOpen()) {
+      if (sandboxToken(request).isPresent() || !settings.isOpen()) {
         throw unauthorized(request);
       }
       return sandbox.isDrill() ? CallerRole.ON_CALL : CallerRole.TRAINER;
-    }
-    if (sandbox.ownerIsOnCall() && sandbox.owner().equals(identity.name())) {
-      return CallerRole.ON_CALL;
-    }
-    // A host who tries out the invitation stays the trainer.
-    if (stored.activity().room().has(identity.name()) && !sandbox.owner().equals(identity.name())) {
-      return CallerRole.ON_CALL;
     }
     boolean isLearner = identity.has(PersonRole.TRAINEE) && sandbox.isLessonOf(identity.name());
     if (!identity.has(PersonRole.TRAINER) && !isLearner) {
@@ -176,12 +194,6 @@ public record Authenticator(HttpSettings settings, People people) {
   static Optional<StoredRoom.Pass> passIn(
       SandboxProtocol.Description sandbox, HttpRequest request) {
     return sandboxToken(request).flatMap(sandbox.activity().team()::passOf);
-  }
-
-  static void requirePass(SandboxProtocol.Description sandbox, HttpRequest request) {
-    if (passIn(sandbox, request).isEmpty()) {
-      throw unauthorized(request);
-    }
   }
 
   private static Optional<String> sandboxToken(HttpRequest request) {

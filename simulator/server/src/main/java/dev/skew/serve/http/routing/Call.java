@@ -3,12 +3,12 @@ package dev.skew.serve.http.routing;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.exposition.TextFormat;
+import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.StoredRoom;
-import dev.skew.training.room.Room;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -71,55 +72,67 @@ public record Call(
     return Objects.requireNonNull(description, "not a sandbox request");
   }
 
-  /**
-   * The person who makes the call, or empty. The token of an attempt stands for its owner, and that
-   * of a participant for them.
-   */
-  public String name() {
-    if (!identity.name().isEmpty() || description == null || isTrainer()) {
-      return identity.name();
+  public Author author() {
+    if (description == null) {
+      return Author.named(identity.name());
     }
-    return description.plan().ownerIsOnCall()
-        ? description.plan().owner()
-        : Authenticator.passIn(description, request).map(StoredRoom.Pass::person).orElse("");
+    String linkHolder =
+        Authenticator.passIn(description, request).map(StoredRoom.Pass::person).orElse("");
+    return Author.of(
+        new Author.Credentials(role, identity.name(), linkHolder),
+        description.plan(),
+        description.activity().team());
+  }
+
+  /** The name under which the caller's actions are stored, or empty. */
+  public String name() {
+    return author().name();
   }
 
   /** Whether the caller is on call in a hosted drill, and has joined it. */
   public boolean isParticipant() {
-    return !isTrainer() && sandbox().activity().room().has(name());
-  }
-
-  /** Refuses the name of a participant from a caller who has not proved to be them. */
-  public String untaken(String given) {
-    if (!sandbox().activity().room().has(given)) {
-      return given;
-    }
-    if (isTrainer()) {
-      return Room.TRAINER; // A browser remembers the name with which its trainer tried the link.
-    }
-    throw new HttpProblem(
-        StatusCodes.FORBIDDEN,
-        given + " has joined this drill; use their personal link, or another name");
+    return author().isParticipant();
   }
 
   /** Fails if the caller of a lasting connection has lost access. */
   public CompletionStage<?> confirmAccess() {
-    Authenticator authenticator = context.authenticator();
-    CompletionStage<?> confirmed = authenticator.confirm(request, identity);
-    if (description == null || Authenticator.passIn(description, request).isEmpty()) {
-      return confirmed;
+    CompletionStage<?> confirmed = context.authenticator().confirm(request, identity);
+    return description == null || isTrainer()
+        ? confirmed
+        : confirmed.thenCompose(same -> currentSandbox()).thenAccept(this::confirmRoleIn);
+  }
+
+  /** The source of a stream reports that its sandbox is gone, so that is no failure here. */
+  private CompletionStage<Description> currentSandbox() {
+    return context
+        .sandboxes()
+        .<Description>ask(id(), SandboxProtocol.Describe::new)
+        .exceptionallyCompose(
+            failure ->
+                SandboxException.findIn(failure).isPresent()
+                    ? CompletableFuture.completedStage(sandbox())
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  private void confirmRoleIn(Description current) {
+    if (context.authenticator().roleIn(current, identity, request) != role) {
+      throw new HttpProblem(StatusCodes.UNAUTHORIZED, "your role has changed; connect again");
     }
-    return confirmed
-        .thenCompose(
-            same -> context.sandboxes().<Description>ask(id(), SandboxProtocol.Describe::new))
-        .thenAccept(current -> Authenticator.requirePass(current, request));
+  }
+
+  /** Whether the caller was on call in a hosted drill, and has since lost access to it. */
+  public CompletionStage<Boolean> isShutOut() {
+    return isTrainer() || !sandbox().plan().hasHost()
+        ? CompletableFuture.completedStage(false)
+        : confirmAccess().handle((confirmed, failure) -> failure != null && isAccessLost(failure));
   }
 
   /** Whether a failure is that of {@link #confirmAccess}. */
   public static boolean isAccessLost(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof HttpProblem problem
-        && problem.status().equals(StatusCodes.UNAUTHORIZED);
+        && (problem.status().equals(StatusCodes.UNAUTHORIZED)
+            || problem.status().equals(StatusCodes.FORBIDDEN));
   }
 
   /**
@@ -128,14 +141,15 @@ public record Call(
    * because a whole class may watch through one link.
    */
   public Runnable acquire(Quotas.Kind kind) {
+    String person = identity.name().isEmpty() ? author().person() : identity.name();
     boolean isShared =
         kind == Quotas.Kind.REPLAYS
             && identity.via() == Identity.Via.NONE
             && description != null
             && !description.plan().owner().isEmpty()
-            && (name().isEmpty() || isParticipant());
+            && (person.isEmpty() || isParticipant());
     // No person's name has parentheses.
-    return context.quotas().acquire(kind, isShared ? "this sandbox (" + id() + ")" : name());
+    return context.quotas().acquire(kind, isShared ? "this sandbox (" + id() + ")" : person);
   }
 
   /** The prefix of all links, such as {@code /skew}; empty if there is none. */

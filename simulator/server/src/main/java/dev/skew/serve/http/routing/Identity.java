@@ -2,6 +2,7 @@ package dev.skew.serve.http.routing;
 
 import dev.skew.serve.people.PersonRole;
 import dev.skew.training.progress.Attempt;
+import java.text.Normalizer;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
@@ -46,10 +47,12 @@ public record Identity(String name, @Nullable PersonRole role, Via via) {
 
   /** Validates the name of a person in a request, and returns its stored form. */
   public static String name(String field, String given) {
-    if (!Attempt.isName(given)) {
+    // Some keyboards send an accent as a character of its own, or a space that does not break.
+    String name = Attempt.isName(given) ? given : Normalizer.normalize(given, Normalizer.Form.NFKC);
+    if (!Attempt.isName(name)) {
       throw HttpProblem.badRequest(field + " must be " + Attempt.NAME_RULE);
     }
-    return unreserved(field, Attempt.normalize(given));
+    return unreserved(field, Attempt.normalize(name));
   }
 
   /** Refuses the name that stands for deleted people. */

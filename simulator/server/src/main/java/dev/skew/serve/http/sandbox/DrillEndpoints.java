@@ -106,19 +106,15 @@ public record DrillEndpoints(Sandboxes sandboxes, Executor blocking) {
     return DrillTools.afterWrite(sandboxes, call, who).record(line).thenApply(stored -> result);
   }
 
-  /** The authenticated person, or else the given name, or else that of the trainee. */
+  /** The name that the credentials decide, or else the given name, or else that of the trainee. */
   static String responderName(Call call, @Nullable String who) {
-    if (!call.name().isEmpty()) {
-      return call.name();
-    }
-    if (who == null || who.isBlank()) {
-      if (call.isTrainer() && !call.sandbox().activity().room().participants().isEmpty()) {
-        return Room.TRAINER;
-      }
-      AttemptSettings training = call.sandbox().plan().training();
-      return training == null || training.trainee().isEmpty() ? Room.ON_CALL : training.trainee();
-    }
-    return call.untaken(Identity.name("who", who));
+    return call.author()
+        .nameOr(() -> who == null || who.isBlank() ? traineeName(call) : Identity.name("who", who));
+  }
+
+  private static String traineeName(Call call) {
+    AttemptSettings training = call.sandbox().plan().training();
+    return training == null || training.trainee().isEmpty() ? Room.ON_CALL : training.trainee();
   }
 
   record HintBody(@Nullable String who) {}

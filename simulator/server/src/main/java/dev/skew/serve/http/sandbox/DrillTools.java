@@ -6,20 +6,23 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Identity;
 import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.SandboxAlertmanager;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.ShellWait;
 import dev.skew.training.progress.DrillTool;
-import dev.skew.training.room.Room;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The shell commands that concern the drill instead of the cluster.
@@ -185,11 +188,16 @@ record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String w
             sandbox -> tool.run(words, new RoomActions(sandboxes, call), sandbox.activity()));
   }
 
-  /** The author of a change. In a hosted drill, that can be a name that the request gives. */
-  String author() {
-    return call.sandbox().plan().hasHost() && !who.equals(Room.ON_CALL) && !call.isTrainer()
-        ? who
-        : call.name();
+  /** Stores a change of amtool. */
+  CompletionStage<ResponderActivity> changeSilences(Turn.Request request) {
+    UnaryOperator<String> author =
+        given -> call.author().nameOr(() -> Identity.unreserved("the author", given));
+    try {
+      return sandboxes.ask(
+          call.id(), replyTo -> SandboxAlertmanager.command(request, author, replyTo));
+    } catch (HttpProblem invalidAuthor) {
+      return CompletableFuture.failedStage(invalidAuthor);
+    }
   }
 
   private ShellAnswer briefing(SandboxRun run) {

@@ -11,11 +11,13 @@ import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.sandbox.StoredRoom;
 import dev.skew.serve.team.Team;
 import dev.skew.training.DrillJob;
 import dev.skew.training.DrillReport;
 import dev.skew.training.DrillRequest;
 import dev.skew.training.progress.Attempt;
+import dev.skew.training.room.PersonNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -62,13 +64,31 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
             drill ->
                 Attempt.of(
                     id, training.trainee(), training.course(), drill, sandbox.plan().seed(), json))
-        .thenApply(result -> training.credit(result, sandbox.activity().room()))
+        .thenCombine(namesInProgress(sandbox.activity().team()), training::credit)
         .thenCompose(
             attempts ->
                 CompletableFuture.allOf(
                     attempts.stream()
                         .map(each -> team.add(each).toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new)));
+  }
+
+  /** A guest adds to their earlier progress, however they have spelled their name this time. */
+  private CompletionStage<List<String>> namesInProgress(StoredRoom stored) {
+    List<String> names = stored.room().names();
+    if (stored.guests().isEmpty()) {
+      return CompletableFuture.completedStage(names);
+    }
+    return team.traineeNames()
+        .thenApply(
+            known ->
+                names.stream()
+                    .map(
+                        name ->
+                            stored.hasAccount(name)
+                                ? name
+                                : PersonNames.find(name, known).orElse(name))
+                    .toList());
   }
 
   /** Scores again if a last claim was still in flight. */

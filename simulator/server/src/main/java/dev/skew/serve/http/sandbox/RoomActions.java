@@ -8,6 +8,7 @@ import dev.skew.serve.http.routing.Identity;
 import dev.skew.serve.sandbox.AccessTokens;
 import dev.skew.serve.sandbox.Presence;
 import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.RoomChange;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.StoredRoom;
@@ -69,8 +70,12 @@ record RoomActions(Sandboxes sandboxes, Call call) {
   }
 
   /** Gives a role to a participant, or to the caller if {@code to} is null. */
-  CompletionStage<ResponderActivity> giveRole(String role, @Nullable String to) {
-    return changeRole(Message.Kind.ROLE_GIVEN, role, to == null ? null : Identity.name("to", to));
+  CompletionStage<ResponderActivity> giveRole(String role, @Nullable String to, Room room) {
+    if (to == null) {
+      return changeRole(Message.Kind.ROLE_GIVEN, role, null);
+    }
+    String name = Identity.name("to", to);
+    return changeRole(Message.Kind.ROLE_GIVEN, role, room.find(name).orElse(name));
   }
 
   CompletionStage<ResponderActivity> releaseRole(String role) {
@@ -93,21 +98,36 @@ record RoomActions(Sandboxes sandboxes, Call call) {
   }
 
   /** Adds a participant, and returns their token. */
-  CompletionStage<String> join(String name) {
+  CompletionStage<String> join(String name, boolean isGuest) {
     requireHost();
     String token = AccessTokens.generate();
     return post(
             now -> new Message(freshId(), now, Message.Kind.JOINED, name, "", ""),
-            new StoredRoom.Pass(name, AccessTokens.hash(token)))
+            new StoredRoom.Pass(name, AccessTokens.hash(token), isGuest))
         .thenApply(stored -> token);
   }
 
   /** Returns a further token for a participant, or an invitation if the name is empty. */
   CompletionStage<String> issueToken(String name) {
     requireWithinRate(DrillEndpoints.responderName(call, null));
+    return newToken(name, RoomChange::issue);
+  }
+
+  /** Withdraws the tokens of a participant, and returns a new one. */
+  CompletionStage<String> replaceTokens(String name) {
+    return newToken(name, RoomChange::replaceWith);
+  }
+
+  /** Withdraws the tokens of a participant, or the invitations if the name is empty. */
+  CompletionStage<ResponderActivity> withdrawTokens(String name) {
+    return store(RoomChange.withdraw(name));
+  }
+
+  private CompletionStage<String> newToken(
+      String name, Function<StoredRoom.Pass, RoomChange> change) {
     String token = AccessTokens.generate();
-    return store(null, new StoredRoom.Pass(name, AccessTokens.hash(token)))
-        .thenApply(stored -> token);
+    StoredRoom.Pass pass = new StoredRoom.Pass(name, AccessTokens.hash(token), false);
+    return store(change.apply(pass)).thenApply(stored -> token);
   }
 
   CompletionStage<List<ChannelEntry>> channel(ResponderActivity activity) {
@@ -165,16 +185,16 @@ record RoomActions(Sandboxes sandboxes, Call call) {
               if (run.isOver()) {
                 throw new HttpProblem(StatusCodes.CONFLICT, "the drill has ended");
               }
-              return store(atTime.apply(run.nowNanos()), pass);
+              return store(new RoomChange(atTime.apply(run.nowNanos()), pass, null));
             })
         .thenCompose(Function.identity());
   }
 
-  private CompletionStage<ResponderActivity> store(
-      @Nullable Message message, StoredRoom.@Nullable Pass pass) {
+  private CompletionStage<ResponderActivity> store(RoomChange change) {
+    int withdrawals = call.sandbox().activity().team().withdrawals().count();
     return sandboxes.ask(
         call.id(),
-        replyTo -> new SandboxProtocol.ChangeRoom(message, pass, call.isTrainer(), replyTo));
+        replyTo -> new SandboxProtocol.ChangeRoom(change, call.isTrainer(), withdrawals, replyTo));
   }
 
   private static String idOf(String who, String key) {

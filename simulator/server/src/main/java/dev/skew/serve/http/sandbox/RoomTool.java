@@ -7,6 +7,7 @@ import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.training.room.ChannelEntry;
 import dev.skew.training.room.Message;
+import dev.skew.training.room.Room;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -60,21 +61,22 @@ enum RoomTool implements Keyword {
       case ROLE ->
           words.isEmpty()
               ? CompletableFuture.completedStage(roles(activity))
-              : changeRole(words, actions);
+              : changeRole(words, actions, activity.room());
     };
   }
 
-  private CompletionStage<ShellAnswer> changeRole(List<String> words, RoomActions actions) {
+  private CompletionStage<ShellAnswer> changeRole(
+      List<String> words, RoomActions actions, Room room) {
     String verb = words.get(0);
     if (verb.equals("take") && words.size() == 2) {
-      return actions.giveRole(words.get(1), null).thenApply(RoomTool::roles);
+      return actions.giveRole(words.get(1), null, room).thenApply(RoomTool::roles);
     }
     if (verb.equals("release") && words.size() == 2) {
       return actions.releaseRole(words.get(1)).thenApply(RoomTool::roles);
     }
     if (verb.equals("give") && words.size() > 2) {
       return actions
-          .giveRole(words.get(1), String.join(" ", words.subList(2, words.size())))
+          .giveRole(words.get(1), String.join(" ", words.subList(2, words.size())), room)
           .thenApply(RoomTool::roles);
     }
     return misuse();

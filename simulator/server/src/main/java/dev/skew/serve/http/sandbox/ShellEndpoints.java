@@ -34,6 +34,7 @@ import org.apache.pekko.http.javadsl.model.ws.TextMessage;
 import org.apache.pekko.http.javadsl.model.ws.WebSocketUpgrade;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints of the on-call shell over HTTP and WebSocket, with completion and notices. */
@@ -44,6 +45,7 @@ public record ShellEndpoints(
   private static final long MAX_LINE_LENGTH = 100_000;
 
   private static final Duration LINE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration CONFIRM_INTERVAL = Duration.ofSeconds(2);
 
   /** With the APIs for real clients, whose changes run in a shell. */
   public List<Endpoint> all(Streams streams) {
@@ -161,6 +163,7 @@ public record ShellEndpoints(
     Materializer materializer = call.materializer();
     Flow<Message, Message, NotUsed> flow =
         Flow.<Message>create()
+            .merge(untilShutOut(call), /* eagerComplete= */ true)
             .filter(Message::isText)
             .mapAsync(1, message -> text(message.asTextMessage(), materializer))
             .mapAsync(1, line -> call.confirmAccess().thenApply(confirmed -> line))
@@ -170,6 +173,14 @@ public record ShellEndpoints(
             .mapAsync(1, output -> reply(call, output, false))
             .map(fields -> TextMessage.create(JsonText.object(fields)));
     return Responses.completed(upgrade.handleMessagesWith(flow));
+  }
+
+  /** Emits nothing, and completes when the caller's link is withdrawn, to close an idle socket. */
+  private static Source<Message, ?> untilShutOut(Call call) {
+    return Source.tick(CONFIRM_INTERVAL, CONFIRM_INTERVAL, call)
+        .mapAsync(1, Call::isShutOut)
+        .takeWhile(isShutOut -> !isShutOut)
+        .mapConcat(confirmed -> List.<Message>of());
   }
 
   private static CompletionStage<String> text(TextMessage message, Materializer materializer) {
@@ -184,7 +195,7 @@ public record ShellEndpoints(
   ShellSession session(
       Call call, @Nullable String name, @Nullable String who, boolean isInteractive) {
     ShellSessionId id =
-        name == null ? null : ShellSessionId.of(call.isTrainer(), call.name(), name);
+        name == null ? null : ShellSessionId.of(call.isTrainer(), call.author().person(), name);
     ShellJournal journal =
         new ShellJournal(
             pacer.sandboxes(),

@@ -306,11 +306,8 @@ final class ShellSession {
   }
 
   private CompletionStage<ShellReply> changeSilences(Turn.Request request) {
-    return CompletableFuture.completedStage(call.name())
-        .thenCompose(
-            person ->
-                sandboxes.<ResponderActivity>ask(
-                    call.id(), replyTo -> SandboxAlertmanager.command(request, person, replyTo)))
+    return tools
+        .changeSilences(request)
         .thenApply(
             current -> {
               activity = current;
@@ -375,7 +372,7 @@ final class ShellSession {
                 act.line(),
                 isInjection,
                 !call.isTrainer(),
-                tools.author(),
+                call.name(),
                 replyTo));
   }
 
@@ -417,6 +414,12 @@ final class ShellSession {
   }
 
   private CompletionStage<ShellReply> await(ShellWait wait, long sinceWallNanos) {
+    return call.isShutOut()
+        .thenCompose(
+            isShutOut -> isShutOut ? step(this::interrupt) : keepWaiting(wait, sinceWallNanos));
+  }
+
+  private CompletionStage<ShellReply> keepWaiting(ShellWait wait, long sinceWallNanos) {
     return inspect(run -> poll(run, wait, sinceWallNanos))
         .thenCompose(
             polled -> {

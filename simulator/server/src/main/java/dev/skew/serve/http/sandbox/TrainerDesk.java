@@ -68,7 +68,10 @@ record TrainerDesk(SandboxRun run, SandboxProtocol.Description sandbox) {
 
   private void writeParticipant(JsonObject json, Participant person) {
     Presence presence = sandbox.status().presence();
-    person.writeTo(json, presence.isOnline(person.name()));
+    person.writeTo(
+        json,
+        presence.isOnline(person.name()),
+        sandbox.activity().team().isWithdrawn(person.name()));
     json.putIfPresent("lastRead", presence.lastRead(person.name()));
     sandbox.activity().lines().stream()
         .filter(each -> each.who().equals(person.name()))

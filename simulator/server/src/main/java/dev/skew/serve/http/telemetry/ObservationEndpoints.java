@@ -167,12 +167,9 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
   }
 
   static String author(Call call, @Nullable String by) {
-    if (!call.name().isEmpty()) {
-      return call.name();
-    }
-    return by == null || by.isBlank()
-        ? "anonymous"
-        : call.untaken(Identity.unreserved("the author", by));
+    return call.author()
+        .nameOr(
+            () -> by == null || by.isBlank() ? "anonymous" : Identity.unreserved("the author", by));
   }
 
   private CompletionStage<HttpResponse> silences(Call call) {

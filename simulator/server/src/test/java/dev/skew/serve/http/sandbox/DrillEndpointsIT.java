@@ -145,7 +145,7 @@ class DrillEndpointsIT {
     JsonNode fault = score().get("faults").get(0);
     assertThat(fault.get("class").asText()).isEqualTo("partition");
     assertThat(fault.get("detection").get("medal").asText()).isEqualTo("gold");
-    assertThat(fault.get("detection").get("evidence").asText()).contains("ada", "hints");
+    assertThat(fault.get("detection").get("evidence").asText()).contains("unnamed guest", "hints");
   }
 
   @Test
@@ -190,7 +190,7 @@ class DrillEndpointsIT {
     JsonNode drill = server.get(sandbox + "/drill");
     assertThat(drill.get("hints").get(0).get("hint").asText()).contains("etcdctl endpoint status");
     assertThat(drill.get("claims"))
-        .hasToString("[{\"at\":15,\"who\":\"ben\",\"claim\":\"partition etcd-0\"}]");
+        .hasToString("[{\"at\":15,\"who\":\"unnamed guest\",\"claim\":\"partition etcd-0\"}]");
   }
 
   @Test
