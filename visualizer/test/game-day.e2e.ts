@@ -133,7 +133,7 @@ async function reopen(page: Page): Promise<Page> {
 /** The server stores the message, but its reply is lost. */
 async function sayWithoutReply(page: Page, text: string): Promise<void> {
   let posts = 0;
-  await page.route("**/drill/channel", async (route) => {
+  await page.route("**/drill/channel*", async (route) => {
     if (route.request().method() === "POST" && posts++ === 0) {
       await route.fetch();
       return route.abort();
@@ -256,6 +256,69 @@ soakTest("a trainer tries a seat in a shop drill, and stays its trainer", async 
   }
 
   await click(trainer, "New link for ada");
+  await click(trainer, "New link");
   const { pathname, hash } = new URL(await trainer.getByLabel("Link of ada").inputValue());
   await (await open(pathname + hash)).getByText("ada (you)").waitFor();
 });
+
+soakTest(
+  "a trainer withdraws links, and an erased guest leaves an open channel",
+  async ({ open }) => {
+    const skew = await hostSkew();
+    const server = skew.directUrl;
+    const { id, trainerToken } = await skew.asAdmin<Hosted>(
+      "POST",
+      "/api/course/attempts",
+      INCIDENT,
+    );
+    await skew.asAdmin("PUT", "/api/people/ann", { role: "trainee" });
+    const account = await skew.asAdmin<{ token: string }>("POST", "/api/people/ann/tokens", {});
+    const trainer = await open(`/sandboxes/${id}/drill`, {
+      server,
+      token: trainerToken,
+      width: 1440,
+    });
+    const linkIn = (label: string) => trainer.getByLabel(label, { exact: true }).inputValue();
+    const first = await linkIn("Trainee link");
+
+    const ann = await open(first.replace(server, ""), { server, width: 1440 });
+    await ann.getByLabel("Your name").fill("Ann");
+    await click(ann, "Join");
+    await ann.getByText("ann has an account; sign in").waitFor();
+    await ann.getByText("I have an account").click();
+    await ann.getByLabel("Token", { exact: true }).fill(account.token);
+    await inspect(ann, "sign-in", true);
+    await click(ann, "Sign in");
+    await expect.poll(() => ann.getByLabel("Your name").inputValue()).toBe("ann");
+    await join(ann);
+
+    const cy = await open(first.replace(server, ""), { server, width: 1440 });
+    await join(cy, "cy");
+    await say(cy, "Wrong room");
+    await hears(ann, "Wrong room");
+    const poll = await ann.waitForResponse(/drill\/channel/);
+    expect(await poll.json()).toMatchObject({ partial: true, messages: [] });
+
+    await click(trainer, "Withdraw the links of cy");
+    await screenshot(trainer, "game-day-confirmation");
+    await click(trainer, "Withdraw");
+    await cy.getByText("your link was withdrawn").waitFor();
+    await inspect(cy, "withdrawn");
+    await click(trainer, "New link for trainees");
+    await click(trainer, "New link");
+    await expect.poll(() => linkIn("Trainee link")).not.toBe(first);
+    await inspect(trainer, "withdrawn-desk", true);
+    await click(trainer, "New link for cy");
+    await click(trainer, "New link");
+    await cy.goto(await linkIn("Link of cy"));
+    await cy.getByText("cy (you)").waitFor();
+    await cy.goto(first);
+    await cy.getByText("your link was withdrawn").waitFor();
+
+    await click(trainer, "End drill…");
+    await click(trainer, "End drill");
+    await list(ann, "Incident timeline").filter({ hasText: "Wrong room" }).waitFor();
+    await skew.asAdmin("DELETE", "/api/people/cy", undefined);
+    await expect.poll(() => ann.getByText("Wrong room").count()).toBe(0);
+  },
+);

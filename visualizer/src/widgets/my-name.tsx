@@ -1,16 +1,16 @@
 import { TextInput } from "@mantine/core";
-import { useChannel } from "../state/channel";
 import { useMe } from "../state/me";
 import { useMyName } from "../state/my-name";
+import { useSandbox } from "../state/sandbox";
 
 interface Look {
   label?: string;
   className?: string | undefined;
 }
 
-/** The name for actions in a sandbox, unless the user has joined it under one. */
+/** The name for actions in a sandbox. In a hosted drill, the server decides it. */
 export function ResponderName(props: Look) {
-  return useChannel().data?.you === undefined && <MyName {...props} />;
+  return !useSandbox().isHosted && <MyName {...props} />;
 }
 
 /** An input for the user's display name, unless they are signed in as a person. */

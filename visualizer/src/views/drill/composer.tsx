@@ -3,6 +3,8 @@ import { useSessionStorage } from "@mantine/hooks";
 import { type QueryClient, useQueryClient } from "@tanstack/react-query";
 import { useState, useSyncExternalStore } from "react";
 import { callApi } from "../../api/client";
+import { tokenFor } from "../../api/tokens";
+import { changeChannel } from "../../state/channel";
 import { type OpenSandbox, useClock, useSandbox } from "../../state/sandbox";
 import styles from "./channel.module.css";
 import { Outbox } from "./outbox";
@@ -16,16 +18,17 @@ type Voice = (typeof VOICES)[number];
 const outboxes = new Map<string, Outbox>();
 
 /** The outbox of this tab, which keeps sending while other views are open. */
-function outboxOf({ id, details }: OpenSandbox, queries: QueryClient): Outbox {
+function outboxOf(sandbox: OpenSandbox, queries: QueryClient): Outbox {
+  const { id } = sandbox;
   const outbox =
     outboxes.get(id) ??
-    new Outbox(`skew outbox ${id}`, async (body) => {
-      const request = { ...details, body, signal: AbortSignal.timeout(SEND_TIMEOUT_MILLIS) };
-      const channel = await callApi("/api/sandboxes/{id}/drill/channel", request, "post");
-      const filter = { queryKey: [id, "channel"] };
-      // An earlier poll would hide the message again.
-      await queries.cancelQueries(filter);
-      queries.setQueriesData(filter, channel);
+    new Outbox(`skew outbox ${id}`, (body) => {
+      const signal = AbortSignal.timeout(SEND_TIMEOUT_MILLIS);
+      // The outbox outlives a token that the trainer replaces.
+      const details = { ...sandbox.details, token: tokenFor(`sandbox ${id}`) };
+      return changeChannel({ ...sandbox, details }, queries, (request) =>
+        callApi("/api/sandboxes/{id}/drill/channel", { ...request, body, signal }, "post"),
+      );
     });
   outboxes.set(id, outbox);
   return outbox;

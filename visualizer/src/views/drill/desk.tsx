@@ -1,21 +1,19 @@
-import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { callApi, type Schema } from "../../api/client";
 import type { Problem } from "../../api/problem";
-import { invitation } from "../../api/tokens";
 import { plural } from "../../base/plural";
 import { duration, stopwatch } from "../../base/time";
 import { PEOPLE_POLL_MILLIS } from "../../state/channel";
 import { shortCommand } from "../../state/marks";
-import { usePost } from "../../state/mutations";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { ErrorMessage } from "../../widgets/error-message";
 import { FaultInjector } from "../../widgets/fault-injector";
 import { Paragraphs } from "../../widgets/paragraphs";
 import { DeskControls } from "./desk-controls";
 import styles from "./desk.module.css";
-import { LinkField, TraineeLink } from "./link-field";
+import { TraineeLink } from "./link-field";
 import { Person } from "./person";
+import { PersonalLink } from "./personal-link";
 
 interface Part {
   desk: Schema<"Desk">;
@@ -44,10 +42,10 @@ export function Desk(props: { service: string | undefined; run: (line: string) =
   });
   return (
     <div className={styles.desk}>
-      {isHosted && !isOver && (
+      {isHosted && (
         <section>
           <TraineeLink />
-          <DeskControls run={props.run} hasFault={Boolean(desk?.causes.length)} />
+          {!isOver && <DeskControls run={props.run} hasFault={Boolean(desk?.causes.length)} />}
         </section>
       )}
       {!desk && error && <ErrorMessage problem={error} retry={refetch} />}
@@ -85,9 +83,7 @@ function People({ desk }: Part) {
 }
 
 function Attendee({ participant }: { participant: Schema<"Participant"> }) {
-  const { id } = useSandbox();
-  const { name, lastLine, lastRead } = participant;
-  const link = usePost("/api/sandboxes/{id}/drill/participants");
+  const { lastLine, lastRead } = participant;
   return (
     <li>
       <Person of={participant} />
@@ -104,20 +100,7 @@ function Attendee({ participant }: { participant: Schema<"Participant"> }) {
         )}
         {!lastLine && lastRead === undefined && <p className="dim">No commands</p>}
       </div>
-      <Button
-        size="compact-xs"
-        variant="default"
-        aria-label={`New link for ${name}`}
-        title="For someone who has changed browsers"
-        loading={link.isPending}
-        onClick={() => {
-          link.mutate({ name });
-        }}
-      >
-        New link
-      </Button>
-      {link.data && <LinkField label={`Link of ${name}`} link={invitation(id, link.data.token)} />}
-      {link.error && <p role="alert">{link.error.message}</p>}
+      <PersonalLink of={participant} />
     </li>
   );
 }

@@ -6,11 +6,12 @@ import { isOutage } from "../../api/outage";
 import type { Problem } from "../../api/problem";
 import { rememberSeat, saveToken, seatsIn } from "../../api/tokens";
 import { type Channel, useChannel } from "../../state/channel";
-import { useMe } from "../../state/me";
+import { useIdentity, useMe } from "../../state/me";
 import { useMyName } from "../../state/my-name";
 import { useSandbox } from "../../state/sandbox";
 import { ErrorMessage } from "../../widgets/error-message";
 import { Panel } from "../../widgets/panel";
+import { TokenForm } from "../../widgets/token-form";
 import { useDrillState } from "./drill-state";
 import styles from "./team.module.css";
 
@@ -18,6 +19,7 @@ import styles from "./team.module.css";
 export function AfterJoining(props: { children: ReactNode }) {
   const { id, details, isHosted, isTrainee } = useSandbox();
   const { data: channel, error, refetch } = useChannel();
+  const account = useMe()?.name;
   const mustJoin = isHosted && isTrainee;
   const name = channel?.you;
   const { token } = details;
@@ -32,13 +34,14 @@ export function AfterJoining(props: { children: ReactNode }) {
   if (!channel) {
     return error ? <ErrorMessage problem={error} retry={refetch} /> : <div aria-busy />;
   }
-  return <JoinForm channel={channel} />;
+  return <JoinForm key={account} channel={channel} />;
 }
 
 function JoinForm({ channel }: { channel: Channel }) {
   const { id, details } = useSandbox();
   const title = useDrillState().data?.course?.title;
-  const account = useMe()?.name;
+  const { me, refusal } = useIdentity().data ?? {};
+  const account = me?.name;
   const [myName, setMyName] = useMyName();
   const [typed, setTyped] = useState(account ?? seatsIn(id).at(-1)?.name ?? myName);
   const queries = useQueryClient();
@@ -81,6 +84,13 @@ function JoinForm({ channel }: { channel: Channel }) {
           Join
         </Button>
       </form>
+      {!me && (
+        <details className={styles.signIn}>
+          <summary>I have an account</summary>
+          <TokenForm scope="server" />
+          {refusal !== undefined && <p role="alert">{refusal}</p>}
+        </details>
+      )}
     </Panel>
   );
 }

@@ -1,6 +1,8 @@
 import { Button, Menu } from "@mantine/core";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { type ApiRequest, callApi } from "../../api/client";
 import { invitation } from "../../api/tokens";
-import { type Channel, type Participant, useChannel } from "../../state/channel";
+import { changeChannel, type Channel, type Participant, useChannel } from "../../state/channel";
 import { usePost } from "../../state/mutations";
 import { useSandbox } from "../../state/sandbox";
 import { CopyText } from "../../widgets/copy-text";
@@ -46,9 +48,19 @@ export function Team() {
   );
 }
 
+function useRoleChange() {
+  const sandbox = useSandbox();
+  const queries = useQueryClient();
+  const route = "/api/sandboxes/{id}/drill/roles";
+  return useMutation({
+    mutationFn: (body: ApiRequest<typeof route>) =>
+      changeChannel(sandbox, queries, (details) => callApi(route, { ...details, body }, "post")),
+  });
+}
+
 function RoleLine({ role, title, job, channel }: Role & { channel: Channel }) {
   const { isTrainer } = useSandbox();
-  const change = usePost("/api/sandboxes/{id}/drill/roles");
+  const change = useRoleChange();
   const me = channel.participants.find(({ name }) => name === channel.you);
   const holders = channel.participants.filter(({ roles }) => roles.includes(role));
   const others = channel.participants.filter((each) => each !== me && !holders.includes(each));
