@@ -3,6 +3,7 @@ package dev.skew.observe.binding;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
+import dev.skew.observe.telemetry.TimeValue;
 import dev.skew.world.meter.Durations;
 import java.util.Arrays;
 import java.util.Map;
@@ -60,13 +61,20 @@ final class BoundMetric {
     this.metric =
         switch (first.form()) {
           case COUNTER -> Metric.counter(first.name(), first.help());
-          case GAUGE -> Metric.gauge(first.name(), first.help());
+          case GAUGE -> gaugeOf(first);
           case HISTOGRAM -> Metric.histogram(first.name(), first.help());
           case SUMMARY -> Metric.counter(first.name() + "_count", first.help());
         };
     this.summarySum = Metric.counter(first.name() + "_sum", first.help());
     this.bounds = first.buckets().stream().mapToDouble(Double::doubleValue).toArray();
     this.boundsNanos = first.buckets().stream().mapToLong(first.unit()::toNanos).toArray();
+  }
+
+  private static Metric gaugeOf(Binding binding) {
+    Metric gauge = Metric.gauge(binding.name(), binding.help());
+    return binding.signal().isTimestamp() && binding.flag() == Binding.Flag.NONE
+        ? gauge.withTime(new TimeValue(TimeValue.Kind.EVENT, binding.unit().fromSeconds(1)))
+        : gauge;
   }
 
   Cell cell(Labels labels) {

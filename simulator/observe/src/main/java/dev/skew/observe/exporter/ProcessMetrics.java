@@ -8,7 +8,7 @@ import dev.skew.world.node.ProcessUsage;
 public final class ProcessMetrics {
 
   static final Metric START =
-      Metric.gauge(
+      Metric.startTime(
           "process_start_time_seconds",
           "Start time of the process since the epoch. Shifts when the clock is stepped.");
 

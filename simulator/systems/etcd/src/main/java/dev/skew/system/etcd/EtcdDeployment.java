@@ -60,7 +60,7 @@ final class EtcdDeployment extends Deployment implements EtcdSite, EtcdCoordinat
           "raft_uncommitted_entries", "Number of uncommitted entries in the member's log.");
 
   static final Metric NOT_AFTER =
-      Metric.gauge(
+      Metric.eventTime(
           "x509_cert_not_after", "Expiry time of the member's certificate since the epoch.");
 
   private final ConsensusSettings settings;

@@ -27,7 +27,7 @@ final class ChronyExporter implements Exporter {
           "chrony_tracking_last_offset_seconds",
           "Offset at the last clock update. Positive if the clock was ahead.");
   static final Metric REFERENCE_TIME =
-      Metric.gauge(
+      Metric.eventTime(
           "chrony_tracking_reference_timestamp_seconds",
           "Time of the last clock update; 0 while not synchronized.");
   static final Metric SYSTEM_TIME =

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 final class ClockCollectors implements Exporter {
 
   static final Metric TIME =
-      Metric.gauge(
+      Metric.clock(
           "node_time_seconds",
           "System time in seconds since the epoch. Subtract timestamp() to get the clock skew.");
   static final Metric BOOT_TIME =
-      Metric.gauge(
+      Metric.startTime(
           "node_boot_time_seconds",
           "Node boot time in seconds since the epoch. Shifts when the clock is stepped.");
   static final Metric TIMEX_OFFSET =
@@ -70,7 +70,7 @@ final class ClockCollectors implements Exporter {
           "node_ntp_leap",
           "Leap indicator of the NTP server; 0 means no leap second is announced.");
   static final Metric NTP_REFERENCE_TIME =
-      Metric.gauge(
+      Metric.clock(
           "node_ntp_reference_timestamp_seconds",
           "When the NTP server last set its clock, by that clock.");
   static final Metric NTP_ROOT_DELAY =

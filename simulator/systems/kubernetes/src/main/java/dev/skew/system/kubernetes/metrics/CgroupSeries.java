@@ -48,11 +48,11 @@ final class CgroupSeries {
           "container_spec_cpu_quota",
           "CPU time per period in microseconds; only with a CPU limit.");
   static final Metric STARTED =
-      Metric.gauge(
+      Metric.startTime(
           "container_start_time_seconds",
           "Start time of the container in seconds since the epoch.");
   static final Metric LAST_SEEN =
-      Metric.gauge("container_last_seen", "The time of the scrape on the clock of the node.");
+      Metric.clock("container_last_seen", "The time of the scrape on the clock of the node.");
 
   /** cAdvisor gives timestamps to its measurements, but not to specifications and start times. */
   static final List<Metric> TIMESTAMPED =

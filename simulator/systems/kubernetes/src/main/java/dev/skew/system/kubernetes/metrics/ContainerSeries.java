@@ -37,11 +37,11 @@ final class ContainerSeries {
           "kube_pod_container_status_last_terminated_exitcode",
           "The exit code of the previous container.");
   static final Metric LAST_END =
-      Metric.gauge(
+      Metric.eventTime(
           "kube_pod_container_status_last_terminated_timestamp",
           "When the previous container ended, in seconds since the epoch.");
   static final Metric STARTED =
-      Metric.gauge(
+      Metric.startTime(
           "kube_pod_container_state_started",
           "Start time of the container in seconds since the epoch.");
   static final Metric REQUESTS =

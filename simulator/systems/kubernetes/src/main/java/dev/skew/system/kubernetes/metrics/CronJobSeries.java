@@ -13,22 +13,22 @@ final class CronJobSeries {
   static final Metric INFO =
       Metric.gauge("kube_cronjob_info", "The schedule and the concurrency policy.");
   static final Metric CREATED =
-      Metric.gauge(
+      Metric.startTime(
           "kube_cronjob_created", "Creation time of the cron job in seconds since the epoch.");
   static final Metric SUSPENDED =
       Metric.gauge("kube_cronjob_spec_suspend", "Whether the cron job is suspended.");
   static final Metric ACTIVE =
       Metric.gauge("kube_cronjob_status_active", "Number of jobs that have not finished.");
   static final Metric LAST_SCHEDULE =
-      Metric.gauge(
+      Metric.eventTime(
           "kube_cronjob_status_last_schedule_time",
           "The scheduled time of the last job, in seconds since the epoch.");
   static final Metric LAST_SUCCESS =
-      Metric.gauge(
+      Metric.eventTime(
           "kube_cronjob_status_last_successful_time",
           "When a job last succeeded, in seconds since the epoch.");
   static final Metric NEXT_SCHEDULE =
-      Metric.gauge(
+      Metric.eventTime(
           "kube_cronjob_next_schedule_time",
           "The scheduled time after that of the last job; absent while suspended.");
 

@@ -29,7 +29,7 @@ final class DeploymentSeries {
   static final Metric REPLICA_SET =
       Metric.gauge("kube_replicaset_owner", "The deployment that owns the replica set.");
   static final Metric CREATED =
-      Metric.gauge(
+      Metric.startTime(
           "kube_deployment_created", "Creation time of the deployment in seconds since the epoch.");
   static final Metric GENERATION =
       Metric.gauge(
@@ -45,7 +45,7 @@ final class DeploymentSeries {
           "kube_deployment_spec_strategy_rollingupdate_max_surge",
           "Number of extra pods in a rollout.");
   static final Metric SET_CREATED =
-      Metric.gauge(
+      Metric.startTime(
           "kube_replicaset_created",
           "Creation time of the replica set in seconds since the epoch.");
   static final Metric SET_DESIRED =

@@ -13,7 +13,7 @@ final class JobSeries {
   static final Metric INFO = Metric.gauge("kube_job_info", "Information about the job.");
   static final Metric OWNER = Metric.gauge("kube_job_owner", "The cron job that owns the job.");
   static final Metric CREATED =
-      Metric.gauge("kube_job_created", "Creation time of the job in seconds since the epoch.");
+      Metric.eventTime("kube_job_created", "Creation time of the job in seconds since the epoch.");
   static final Metric COMPLETIONS =
       Metric.gauge("kube_job_spec_completions", "Number of pods that must succeed.");
   static final Metric PARALLELISM =
@@ -30,10 +30,10 @@ final class JobSeries {
           "kube_job_status_failed",
           "Number of failed pods; once the job has failed, 1 for its reason.");
   static final Metric STARTED =
-      Metric.gauge(
+      Metric.eventTime(
           "kube_job_status_start_time", "Start time of the job in seconds since the epoch.");
   static final Metric COMPLETED =
-      Metric.gauge(
+      Metric.eventTime(
           "kube_job_status_completion_time", "When the job succeeded, in seconds since the epoch.");
   static final Metric COMPLETE =
       Metric.gauge(

@@ -11,7 +11,8 @@ import java.util.List;
 final class NodeSeries {
   static final Metric INFO = Metric.gauge("kube_node_info", "Information about the node.");
   static final Metric CREATED =
-      Metric.gauge("kube_node_created", "Creation time of the node in seconds since the epoch.");
+      Metric.startTime(
+          "kube_node_created", "Creation time of the node in seconds since the epoch.");
   static final Metric ROLE = Metric.gauge("kube_node_role", "The role of the node.");
   static final Metric UNSCHEDULABLE =
       Metric.gauge("kube_node_spec_unschedulable", "Whether the node is cordoned.");

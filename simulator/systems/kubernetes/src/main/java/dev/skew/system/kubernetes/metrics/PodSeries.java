@@ -20,11 +20,11 @@ final class PodSeries {
   static final Metric OWNER =
       Metric.gauge("kube_pod_owner", "The replica set, stateful set or job that owns the pod.");
   static final Metric CREATED =
-      Metric.gauge("kube_pod_created", "Creation time of the pod in seconds since the epoch.");
+      Metric.startTime("kube_pod_created", "Creation time of the pod in seconds since the epoch.");
   static final Metric STARTED =
-      Metric.gauge("kube_pod_start_time", "Start time of the pod in seconds since the epoch.");
+      Metric.startTime("kube_pod_start_time", "Start time of the pod in seconds since the epoch.");
   static final Metric DELETION =
-      Metric.gauge(
+      Metric.eventTime(
           "kube_pod_deletion_timestamp",
           "Deletion time of a terminating pod in seconds since the epoch.");
   static final Metric PHASE =
@@ -33,7 +33,7 @@ final class PodSeries {
       Metric.gauge(
           "kube_pod_status_ready", "The condition Ready of the pod; 1 for the current status.");
   static final Metric COMPLETION =
-      Metric.gauge(
+      Metric.eventTime(
           "kube_pod_completion_time",
           "When its last terminated container ended, in seconds since the epoch.");
   static final Metric SCHEDULED =

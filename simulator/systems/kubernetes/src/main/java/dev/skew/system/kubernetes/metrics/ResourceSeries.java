@@ -12,7 +12,7 @@ import java.util.Map;
  */
 final class ResourceSeries {
   static final Metric NAMESPACE =
-      Metric.gauge(
+      Metric.startTime(
           "kube_namespace_created", "Creation time of the namespace in seconds since the epoch.");
   static final Metric QUOTA =
       Metric.gauge("kube_resourcequota", "The limit (hard) and the usage (used) of a resource.");

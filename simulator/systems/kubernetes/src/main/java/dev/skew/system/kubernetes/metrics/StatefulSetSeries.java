@@ -27,7 +27,7 @@ final class StatefulSetSeries {
       Metric.gauge(
           "kube_statefulset_status_update_revision", "The revision that is being rolled out.");
   static final Metric CREATED =
-      Metric.gauge(
+      Metric.startTime(
           "kube_statefulset_created",
           "Creation time of the stateful set in seconds since the epoch.");
   static final Metric GENERATION =

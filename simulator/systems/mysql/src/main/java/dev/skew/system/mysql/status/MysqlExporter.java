@@ -44,9 +44,9 @@ public final class MysqlExporter implements Exporter {
       Metric.gauge("mysql_binlog_file_number", "Number of the current binary log file.");
 
   private static final Metric HEARTBEAT_NOW =
-      Metric.gauge("mysql_heartbeat_now_timestamp_seconds", "Current timestamp of the server.");
+      Metric.clock("mysql_heartbeat_now_timestamp_seconds", "Current timestamp of the server.");
   private static final Metric HEARTBEAT_STORED =
-      Metric.gauge(
+      Metric.clock(
           "mysql_heartbeat_stored_timestamp_seconds",
           "Timestamp of the latest heartbeat of a writer. That of a former primary keeps aging.");
 

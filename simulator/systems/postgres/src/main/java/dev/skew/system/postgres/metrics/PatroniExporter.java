@@ -86,7 +86,7 @@ record PatroniExporter(String version, boolean isNamed, Query<Status, Status> qu
             "postgres_running",
             "Whether the server runs.",
             status -> status.server().isPresent() && status.patroni().state().equals("running"))
-        .gauge(
+        .startTime(
             "postmaster_start_time",
             "Time at which the server started; 0 unless it runs.",
             status -> of(status.server(), Postgres::startedNanos) / 1e9)
@@ -106,7 +106,7 @@ record PatroniExporter(String version, boolean isNamed, Query<Status, Status> qu
             "failsafe_mode_is_active",
             "Whether failsafe mode keeps the primary.",
             status -> status.patroni().isFailsafeActive())
-        .gauge(
+        .eventTime(
             "dcs_last_seen",
             "Time of the last successful contact with the DCS.",
             status -> ServerState.seconds(status.patroni().dcsLastSeenWallNanos()))
@@ -142,7 +142,7 @@ record PatroniExporter(String version, boolean isNamed, Query<Status, Status> qu
             "xlog_replayed_location",
             "WAL position that a standby has replayed; otherwise 0.",
             status -> of(status.standby(), each -> each.data().replayed().lsn()))
-        .gauge(
+        .eventTime(
             "xlog_replayed_timestamp",
             "Time of the last commit that a standby has replayed; otherwise 0.",
             status -> of(status.standby(), each -> each.replay().lastCommitNanos()) / 1e9)

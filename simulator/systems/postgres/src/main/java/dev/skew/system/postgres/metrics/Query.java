@@ -47,6 +47,14 @@ final class Query<S, R> {
     return column(Metric.gauge(prefix + name, help), value);
   }
 
+  Query<S, R> startTime(String name, String help, ToDoubleFunction<R> seconds) {
+    return column(Metric.startTime(prefix + name, help), seconds);
+  }
+
+  Query<S, R> eventTime(String name, String help, ToDoubleFunction<R> seconds) {
+    return column(Metric.eventTime(prefix + name, help), seconds);
+  }
+
   Query<S, R> counter(String name, String help, ToDoubleFunction<R> value) {
     return column(Metric.counter(prefix + name, help), value);
   }

@@ -60,7 +60,7 @@ final class StatisticsQueries {
 
   static final Query<ServerState, ServerState> POSTMASTER =
       Query.<ServerState>single("pg_postmaster_", Labels.EMPTY)
-          .gauge(
+          .startTime(
               "start_time_seconds",
               "Time at which the server started.",
               state -> ServerState.seconds(state.server().startedNanos()));
@@ -133,15 +133,15 @@ final class StatisticsQueries {
           .gauge("n_live_tup", "Estimated number of live rows.", StatisticsQueries::liveRows)
           .gauge(
               "n_dead_tup", "Estimated number of dead rows.", state -> state.stat(Stat.DEAD_TUPLES))
-          .gauge(
+          .eventTime(
               "last_vacuum",
               "Time of the last VACUUM; 0 for never.",
               state -> date(state, Stat.LAST_VACUUM))
-          .gauge(
+          .eventTime(
               "last_autovacuum",
               "Time of the last automatic vacuum; 0 for never.",
               state -> date(state, Stat.LAST_AUTOVACUUM))
-          .gauge(
+          .eventTime(
               "last_analyze",
               "Time of the last ANALYZE; 0 for never.",
               state -> date(state, Stat.LAST_ANALYZE))

@@ -73,7 +73,7 @@ final class WalQueries {
               "received_tli",
               "Timeline of that position.",
               state -> state.server().data().wal().timeline().id())
-          .gauge(
+          .eventTime(
               "last_msg_receipt_time",
               "Time of the last message from the primary.",
               state -> state.server().receiver().receiptWallNanos() / 1e9);
