@@ -145,6 +145,12 @@ class MetricReferenceIT {
         .isEmpty();
   }
 
+  /** Covers the metrics that no run of {@link ExternalScrapesIT} exports. */
+  @Test
+  void metricsThatAreDescribedAsTimesAreDeclaredAsTimes() {
+    ExternalScrapesIT.assertDescribedTimesAreDeclared(declared());
+  }
+
   @Test
   void metricsQueriedByRunbooksAreExported() {
     assertThat(seen.keySet()).containsAll(QUERIED);

@@ -19,6 +19,14 @@ final class Candidate {
     this.isListed = isListed;
   }
 
+  /** A copy whose scrapes have no effect on those of this candidate. */
+  Candidate forAnotherScraper() {
+    return new Candidate(
+        endpoint.forAnotherScraper(),
+        new DiscoveredTarget.Resolved(lasting.labels(), lasting.config().orElseThrow()),
+        isListed);
+  }
+
   ScrapeEndpoint endpoint() {
     return endpoint;
   }

@@ -30,6 +30,11 @@ record ExporterEndpoint(
     return service.target();
   }
 
+  @Override
+  public ScrapeEndpoint forAnotherScraper() {
+    return new ExporterEndpoint(service.forAnotherScraper(), exporter, process);
+  }
+
   /** An exporter waits for a frozen server, so the scrape times out. */
   @Override
   public ScrapeAnswer respond() {

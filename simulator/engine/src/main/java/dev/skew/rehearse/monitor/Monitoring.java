@@ -85,6 +85,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
   private final List<AlertTransition> transitions = new ArrayList<>();
   private final Scenario scenario;
   private final ScrapeManager manager;
+  private final ExternalScrapes external;
   private @Nullable Cluster cluster;
 
   /** Selects scrapes that time out although the target is healthy. */
@@ -123,6 +124,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     this.manager = new ScrapeManager(scraper, dates);
     PromqlEngine engine = new PromqlEngine(profile().promqlOptions());
     this.history = new RunHistory(request, store.withoutHistory());
+    this.external = new ExternalScrapes(manager, scraper, history, dates, this::runNanos);
     this.setup =
         history.recording(
             this.groups,
@@ -130,6 +132,10 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
                 engine, history.scraped(), store::offer, Phases.spread(seed), Server.NAMELESS),
             store::setHistory);
     this.rules = new RuleEngine(this.groups, setup, dates.startMillis());
+  }
+
+  private long runNanos() {
+    return cluster == null ? 0 : cluster.queue().nowNanos();
   }
 
   static Seed phaseSeed(RunRequest request) {
@@ -382,9 +388,14 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     return scraper.targets();
   }
 
-  /** The current metrics of all targets on one page, for an external monitoring system. */
+  /** The current metrics of all targets on one page, with times at the simulated date. */
   public String page(TextFormat format) {
-    return MetricsPage.ofAll(manager.listed().stream().map(Candidate::target).toList(), format);
+    return external.combinedPage(UnaryOperator.identity(), format);
+  }
+
+  /** Its targets, for a real Prometheus. */
+  public ExternalScrapes external() {
+    return external;
   }
 
   /** The scrape schedule. */

@@ -53,6 +53,11 @@ record QueueReadingEndpoint(ScrapeEndpoint application, List<NodeHandle> servers
   }
 
   @Override
+  public ScrapeEndpoint forAnotherScraper() {
+    return new QueueReadingEndpoint(application.forAnotherScraper(), servers, queues);
+  }
+
+  @Override
   public ScrapeAnswer respond() {
     ScrapeAnswer own = application.respond();
     boolean waits = servers.stream().anyMatch(each -> !each.isUp() || each.isPaused());

@@ -132,6 +132,15 @@ final class RunHistory {
         .orElse(candidate.target());
   }
 
+  /** The same for a second scraper, once the first one knows the candidate. */
+  ScrapeTarget continuingForAnotherScraper(Candidate candidate, LongSupplier clock) {
+    Candidate copy = candidate.forAnotherScraper();
+    return scraped
+        .map(each -> each.continuing(candidate.lasting(), copy.endpoint(), clock))
+        .map(copy::withRecent)
+        .orElse(copy.target());
+  }
+
   /** How far the series reach back before the run. */
   Duration length() {
     return backdropBytes > 0

@@ -22,6 +22,14 @@ public interface ScrapeEndpoint extends Exporter {
   /** Writes the other series: those of short-lived objects, which have no past. */
   default void collectRecent(MetricSink sink) {}
 
+  /**
+   * The same page for a second scraper. An endpoint whose samples depend on earlier scrapes must
+   * return a new instance, so that one scraper does not change what the other sees.
+   */
+  default ScrapeEndpoint forAnotherScraper() {
+    return this;
+  }
+
   /** The metrics whose samples the real exporter gives their own timestamps. */
   default List<Metric> timestamped() {
     return List.of();

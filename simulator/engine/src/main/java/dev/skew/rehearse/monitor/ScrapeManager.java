@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -38,7 +39,6 @@ final class ScrapeManager implements Onlooker {
 
   private Supplier<List<Injection>> injections = List::of;
   private List<LostTelemetry> lost = List.of();
-  private List<Injection> active = List.of();
 
   /** Also those that are gone, whose series remain. */
   private final Map<Labels, ScrapedTarget> targets = new HashMap<>();
@@ -120,8 +120,7 @@ final class ScrapeManager implements Onlooker {
       nextRefreshNanos += REFRESH_NANOS;
       refresh();
     }
-    active = injections.get();
-    downtime.update(active, atNanos);
+    downtime.update(injections.get(), atNanos);
     if (downtime.isPrometheusDown(atNanos)) {
       scraper.skip(atNanos);
     } else {
@@ -144,7 +143,7 @@ final class ScrapeManager implements Onlooker {
       known.put(
           each,
           new Known(
-              old == null ? withLosses(each) : old.target(),
+              old == null ? withFaults(each, asScraped.apply(each), this::nowNanos) : old.target(),
               (old == null || isDynamic) ? each.isListed() : old.isFound(),
               lost.stream().anyMatch(fault -> !fault.keepsTargets() && fault.covers(each))));
       if (old == null) {
@@ -154,7 +153,7 @@ final class ScrapeManager implements Onlooker {
       }
     }
     forEachListed(before, known, target -> scraper.remove(target.identity()));
-    forEachListed(known, before, this::add);
+    forEachListed(known, before, target -> scraper.add(target, nowNanos));
     scraper.setLingering(
         new ScrapeQuirk.Linger().isIn(injections.get()) ? timestamped() : Set.of());
   }
@@ -166,8 +165,12 @@ final class ScrapeManager implements Onlooker {
         .collect(Collectors.toSet());
   }
 
-  private ScrapeTarget withLosses(Candidate candidate) {
-    ScrapeTarget target = asScraped.apply(candidate);
+  /**
+   * Applies the faults of the monitoring to a target of a candidate.
+   *
+   * @param clock the virtual time of the current scrape
+   */
+  ScrapeTarget withFaults(Candidate candidate, ScrapeTarget target, LongSupplier clock) {
     return new ScrapeTarget(
         target.labels(),
         sink -> {
@@ -175,12 +178,12 @@ final class ScrapeManager implements Onlooker {
             target.exporter().collect(sink);
           }
         },
-        () -> isFailed(candidate) ? ScrapeAnswer.SILENCE : target.request().get(),
+        () -> isFailed(candidate) ? ScrapeAnswer.SILENCE : respond(target, clock.getAsLong()),
         target.config());
   }
 
   private boolean isFailed(Candidate candidate) {
-    for (Injection each : active) {
+    for (Injection each : injections.get()) {
       if (each.command().fault() instanceof FailedScrapes fault
           && fault.covers(candidate.endpoint().target())) {
         return true;
@@ -200,17 +203,10 @@ final class ScrapeManager implements Onlooker {
         });
   }
 
-  private void add(ScrapeTarget target) {
-    scraper.add(
-        new ScrapeTarget(
-            target.labels(), target.exporter(), () -> respond(target), target.config()),
-        nowNanos);
-  }
-
-  private ScrapeAnswer respond(ScrapeTarget target) {
+  private ScrapeAnswer respond(ScrapeTarget target, long atNanos) {
     for (Monitoring.ScrapeFailure failure : failures) {
       if (failure.fails(
-          target.identity(), nowNanos, target.config().orElseThrow().intervalNanos())) {
+          target.identity(), atNanos, target.config().orElseThrow().intervalNanos())) {
         return ScrapeAnswer.SILENCE;
       }
     }

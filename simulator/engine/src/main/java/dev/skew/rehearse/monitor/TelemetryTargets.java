@@ -172,6 +172,7 @@ public final class TelemetryTargets {
   /** A machine, or the server of a system on a machine or in a pod. */
   private final class Server implements ScrapeEndpoint {
     private final DiscoveredTarget target;
+    private final NodeId machine;
     private final Deployment system;
     private final MachineClock clock;
     private final Supplier<Optional<Cluster.Host>> host;
@@ -181,6 +182,7 @@ public final class TelemetryTargets {
 
     Server(DiscoveredTarget target, NodeId machine, Supplier<Optional<Cluster.Host>> host) {
       this.target = target;
+      this.machine = machine;
       this.system = cluster.deployment(target.role());
       this.clock = new MachineClock(cluster.queue(), cluster.clocks().of(machine));
       this.host = host;
@@ -189,6 +191,11 @@ public final class TelemetryTargets {
     @Override
     public DiscoveredTarget target() {
       return target;
+    }
+
+    @Override
+    public ScrapeEndpoint forAnotherScraper() {
+      return new Server(target, machine, host);
     }
 
     @Override
@@ -317,8 +324,7 @@ public final class TelemetryTargets {
     }
 
     private Metric renamed(Metric metric) {
-      return new Metric(
-          names.getOrDefault(metric.name(), metric.name()), metric.type(), metric.help());
+      return metric.withName(names.getOrDefault(metric.name(), metric.name()));
     }
   }
 

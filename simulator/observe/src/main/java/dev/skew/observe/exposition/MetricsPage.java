@@ -5,8 +5,9 @@ import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
-import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
+import dev.skew.observe.telemetry.ScrapedSample;
+import dev.skew.observe.telemetry.Scraper;
 import dev.skew.observe.telemetry.TargetConfig;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ public final class MetricsPage implements MetricSink {
   private final TextFormat format;
 
   /** The samples of a family must be contiguous, whatever order they arrive in. */
-  private final Map<Metric, StringBuilder> families = new LinkedHashMap<>();
+  private final Map<String, StringBuilder> families = new LinkedHashMap<>();
 
   private MetricsPage(TextFormat format) {
     this.format = format;
@@ -29,22 +30,49 @@ public final class MetricsPage implements MetricSink {
   public static String of(Exporter exporter, TextFormat format) {
     MetricsPage page = new MetricsPage(format);
     exporter.collect(page);
-    return String.join("", page.families.values()) + format.footer();
+    return page.text();
   }
 
   /**
-   * Returns the metrics of all reachable targets on one page. Every series has its target's labels,
-   * which a scraper keeps with {@code honor_labels}.
+   * Returns the metrics of all reachable targets on one page, and {@code up} for each target. Every
+   * series has its target's labels, which a scraper keeps with {@code honor_labels}.
    */
   public static String ofAll(List<ScrapeTarget> targets, TextFormat format) {
     MetricsPage page = new MetricsPage(format);
     for (ScrapeTarget target : targets) {
-      if (target.request().get().kind() == ScrapeAnswer.Kind.PAGE) {
+      boolean isUp = target.responds();
+      page.sample(Scraper.UP, target.labels(), isUp ? 1 : 0);
+      if (isUp) {
         boolean honors = target.config().map(TargetConfig::honorLabels).orElse(false);
         target.exporter().collect(new TargetLabelSink(page, target.labels().toMap(), honors));
       }
     }
-    return String.join("", page.families.values()) + format.footer();
+    return page.text();
+  }
+
+  /**
+   * Returns the page from which a scraper with {@code honor_labels} stores exactly these samples.
+   *
+   * @param target the labels that the scraper adds to each series that lacks them
+   */
+  public static String ofTarget(Labels target, List<ScrapedSample> samples, TextFormat format) {
+    MetricsPage page = new MetricsPage(format);
+    for (ScrapedSample each : samples) {
+      String series = TextFormat.series(each.series().metric(), difference(each.series(), target));
+      page.append(each.family(), series, FloatText.general(each.value()));
+    }
+    return page.text();
+  }
+
+  /** An empty value keeps a scraper from adding a target label that relabeling has removed. */
+  private static Map<String, String> difference(Labels series, Labels target) {
+    Map<String, String> exposed = new TreeMap<>(series.toMap());
+    target.forEach(
+        (name, value) -> {
+          exposed.putIfAbsent(name, "");
+          exposed.remove(name, value);
+        });
+    return exposed;
   }
 
   private record TargetLabelSink(
@@ -88,11 +116,19 @@ public final class MetricsPage implements MetricSink {
   }
 
   private void line(Metric metric, String suffix, Labels labels, String value) {
+    append(metric, TextFormat.series(metric.name() + suffix, labels), value);
+  }
+
+  private void append(Metric family, String series, String value) {
     families
-        .computeIfAbsent(metric, name -> new StringBuilder(format.header(metric)))
-        .append(TextFormat.series(metric.name() + suffix, labels))
+        .computeIfAbsent(family.name(), name -> new StringBuilder(format.header(family)))
+        .append(series)
         .append(' ')
         .append(value)
         .append('\n');
+  }
+
+  private String text() {
+    return String.join("", families.values()) + format.footer();
   }
 }

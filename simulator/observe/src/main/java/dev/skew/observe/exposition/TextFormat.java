@@ -5,6 +5,7 @@ import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import java.util.Locale;
+import java.util.Map;
 import java.util.StringJoiner;
 
 /** The two text exposition formats. */
@@ -71,6 +72,11 @@ public enum TextFormat {
 
   /** Formats a series for either format: {@code up{job="etcd"}}, or {@code {"a.b","c.d"="e"}}. */
   static String series(String name, Labels labels) {
+    return series(name, labels.toMap());
+  }
+
+  /** The same for labels whose values may be empty. */
+  static String series(String name, Map<String, String> labels) {
     boolean isLegacy = Quotes.isLegacyMetricName(name);
     StringJoiner text = new StringJoiner(",", isLegacy ? name + "{" : "{", "}").setEmptyValue(name);
     if (!isLegacy) {

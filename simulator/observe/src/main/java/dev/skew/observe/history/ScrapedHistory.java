@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +46,8 @@ public final class ScrapedHistory implements SeriesSource {
   private final long firstMillis;
   private final PastIndex index = new PastIndex();
   private final Set<Labels> added = new HashSet<>(); // never iterated
+  private final IdentityHashMap<ScrapeTarget, List<MetricHistory>> pasts =
+      new IdentityHashMap<>(); // never iterated
   private Optional<Predicate<String>> demand = Optional.empty();
   private long joinMillis;
   private long estimatedBytes;
@@ -92,15 +95,24 @@ public final class ScrapedHistory implements SeriesSource {
    */
   public ScrapeTarget add(
       ScrapeTarget target, ScheduledMetrics schedule, Scraper scraper, LongSupplier clock) {
-    Optional<List<MetricHistory>> metrics = addPast(target, schedule, scraper, false);
-    if (metrics.isEmpty()) {
-      return target;
+    addPast(target, schedule, scraper, false).ifPresent(metrics -> pasts.put(target, metrics));
+    return continuing(target, target.exporter(), clock);
+  }
+
+  /**
+   * Continues the past of a target that was added, if it has one. Each scraper needs its own
+   * result, which detects restarts by comparing scrapes.
+   */
+  public ScrapeTarget continuing(ScrapeTarget target, Exporter live, LongSupplier clock) {
+    List<MetricHistory> metrics = pasts.get(target);
+    if (metrics == null) {
+      return target.withExporter(live);
     }
     ScrapeAnswer answer = Objects.requireNonNull(own.targets().get(target.identity())).answer();
     Exporter continued =
-        demand.isPresent() && metrics.get().isEmpty()
-            ? target.exporter()
-            : new ContinuedExporter(target.exporter(), metrics.get(), own, clock, () -> joinMillis);
+        demand.isPresent() && metrics.isEmpty()
+            ? live
+            : new ContinuedExporter(live, metrics, own, clock, () -> joinMillis);
     return new ScrapeTarget(
         target.labels(),
         continued,

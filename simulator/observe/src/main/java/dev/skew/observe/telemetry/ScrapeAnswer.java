@@ -41,6 +41,11 @@ public record ScrapeAnswer(Kind kind, long afterNanos) {
     return new ScrapeAnswer(Kind.REFUSAL, afterNanos);
   }
 
+  /** Whether a scraper with this timeout receives the metrics. */
+  public boolean isPageWithin(long timeoutNanos) {
+    return kind == Kind.PAGE && afterNanos <= timeoutNanos;
+  }
+
   /** Returns the outcome of a request that announces its timeout, as Prometheus does. */
   public ScrapeAnswer withTimeout(long timeoutNanos) {
     return equals(BEFORE_TIMEOUT) ? page(Math.max(0, timeoutNanos - TIMEOUT_OFFSET_NANOS)) : this;

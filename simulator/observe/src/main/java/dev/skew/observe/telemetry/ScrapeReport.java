@@ -9,7 +9,7 @@ final class ScrapeReport {
 
   private static final List<Metric> METRICS =
       List.of(
-          Metric.gauge("up", "Whether the last scrape of the target succeeded."),
+          Scraper.UP,
           Metric.gauge("scrape_duration_seconds", "Duration of the scrape."),
           Metric.gauge("scrape_samples_scraped", "Number of samples the target exposed."),
           Metric.gauge(

@@ -29,6 +29,15 @@ public record ScrapeTarget(
     return config.map(TargetConfig::identity).orElse(labels);
   }
 
+  /** Whether a scrape at the current time receives the metrics before its timeout. */
+  public boolean responds() {
+    return request.get().isPageWithin(configOr(ScrapeSettings.DEFAULT).timeoutNanos());
+  }
+
+  public ScrapeTarget withExporter(Exporter other) {
+    return new ScrapeTarget(labels, other, request, config);
+  }
+
   TargetConfig configOr(ScrapeSettings settings) {
     return config.orElseGet(
         () ->

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Scraper {
 
+  public static final Metric UP =
+      Metric.gauge("up", "Whether the last scrape of the target succeeded.");
+
   private final TimeSeriesStore store;
   private final ScrapeSettings settings;
   private final long startMillis;
@@ -177,6 +180,16 @@ public final class Scraper {
     return labeler(target).of(metric, labels, bounds).stream()
         .map(target.configOr(settings)::relabel)
         .toList();
+  }
+
+  /** Scrapes a target now, but stores nothing. Empty if the scrape fails. */
+  public Optional<List<ScrapedSample>> preview(ScrapeTarget target) {
+    if (!target.responds()) {
+      return Optional.empty();
+    }
+    ScrapePreview preview = new ScrapePreview(labeler(target), target.configOr(settings));
+    target.exporter().collect(preview);
+    return preview.relabeled();
   }
 
   private SeriesLabeler labeler(ScrapeTarget target) {

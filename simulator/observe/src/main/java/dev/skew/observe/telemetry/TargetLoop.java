@@ -125,7 +125,7 @@ final class TargetLoop implements MetricSink {
     seriesAdded = 0;
     ScrapeAnswer response = target.request().get();
     boolean isInTime = response.afterNanos() <= config.timeoutNanos();
-    boolean isUp = response.kind() == Kind.PAGE && isInTime && collect();
+    boolean isUp = response.isPageWithin(config.timeoutNanos()) && collect();
     if (!isUp) {
       markAllStale();
     }

@@ -41,6 +41,11 @@ final class CadvisorMetrics implements ScrapeEndpoint {
   }
 
   @Override
+  public ScrapeEndpoint forAnotherScraper() {
+    return new CadvisorMetrics(target, kubelet, clock, store);
+  }
+
+  @Override
   public ScrapeAnswer respond() {
     return ScrapeResponses.ofProcess(kubelet.host().server());
   }
