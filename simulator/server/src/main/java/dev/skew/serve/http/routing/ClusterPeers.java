@@ -36,12 +36,23 @@ public record ClusterPeers(ActorSystem<?> system, String url) {
   /** Prevents forwarding loops. */
   private static final String FORWARDED_HEADER = "X-Skew-Passed-On";
 
+  private static final String ORIGINAL_HOST_HEADER = "X-Skew-Original-Host";
+
   /**
    * Hop-by-hop headers, and headers that this server has checked: the next one would compare the
    * origin with its own address.
    */
   private static final Set<String> DROPPED_HEADERS =
       Set.of("host", "origin", "connection", "expect", "timeout-access", "upgrade");
+
+  /** The Host header that the client sent, also if another member has forwarded its request. */
+  public static String originalHost(HttpRequest request) {
+    return request
+        .getHeader(ORIGINAL_HOST_HEADER)
+        .or(() -> request.getHeader("Host"))
+        .map(HttpHeader::value)
+        .orElse("");
+  }
 
   boolean isStandalone() {
     return url.isEmpty();
@@ -70,7 +81,9 @@ public record ClusterPeers(ActorSystem<?> system, String url) {
                 StreamSupport.stream(request.getHeaders().spliterator(), false)
                     .filter(header -> !DROPPED_HEADERS.contains(header.lowercaseName()))
                     .filter(header -> !header.lowercaseName().startsWith("sec-websocket-")),
-                Stream.of(RawHeader.create(FORWARDED_HEADER, url)))
+                Stream.of(
+                    RawHeader.create(FORWARDED_HEADER, url),
+                    RawHeader.create(ORIGINAL_HOST_HEADER, originalHost(request))))
             .toList();
     return request
         .getAttribute(AttributeKeys.webSocketUpgrade)

@@ -71,7 +71,7 @@ public record HttpSettings(
   }
 
   /** Whether requests need no authentication. */
-  boolean isOpen() {
+  public boolean isOpen() {
     return token.isEmpty();
   }
 
