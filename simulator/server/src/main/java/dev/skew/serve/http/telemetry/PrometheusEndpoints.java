@@ -1,10 +1,8 @@
 package dev.skew.serve.http.telemetry;
 
-import dev.skew.observe.exposition.TextFormat;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
-import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.prometheus.ApiHttpResponse;
 import dev.skew.serve.sandbox.Sandboxes;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +19,7 @@ import org.apache.pekko.http.javadsl.model.Query;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
- * Exposes a sandbox as a data source for Grafana and promtool, and as a Prometheus scrape target.
+ * Exposes a sandbox as a data source for Grafana and promtool.
  *
  * @param queryTimeout the default query timeout
  */
@@ -33,18 +31,10 @@ public record PrometheusEndpoints(Sandboxes sandboxes, Duration queryTimeout) {
 
   public List<Endpoint> all() {
     return List.of(
-        Access.ON_CALL.get("/api/sandboxes/{id}/metrics", this::metrics),
         Access.ON_CALL.get(WALL_CLOCK, call -> query(call, false)),
         Access.ON_CALL.post(WALL_CLOCK, call -> query(call, false)),
         Access.ON_CALL.get(VIRTUAL_CLOCK, call -> query(call, true)),
         Access.ON_CALL.post(VIRTUAL_CLOCK, call -> query(call, true)));
-  }
-
-  private CompletionStage<HttpResponse> metrics(Call call) {
-    TextFormat format = call.expositionFormat();
-    return sandboxes
-        .query(call.id(), run -> run.monitoring().page(format))
-        .thenCompose(page -> Responses.text(format.contentType(), page));
   }
 
   private CompletionStage<HttpResponse> query(Call call, boolean usesVirtualClock) {
