@@ -1280,14 +1280,96 @@ paths:
       operationId: scrapeSandbox
       summary: Scrape all targets of a sandbox
       description: |
-        Returns text format 0.0.4 or OpenMetrics, depending on `Accept`. Set `honor_labels` in the scrape
-        configuration.
+        Returns text format 0.0.4 or OpenMetrics, depending on `Accept`, with `up` for each target. Set
+        `honor_labels` in the scrape configuration. The profile's metric relabeling is not applied.
       security: [{ trainer: [] }, { onCall: [] }]
+      parameters: [{ $ref: "#/components/parameters/virtualTimes" }]
       responses:
         "200": { $ref: "#/components/responses/Exposition" }
+        "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
+
+  /api/sandboxes/{id}/scrape/config:
+    parameters: [{ $ref: "#/components/parameters/id" }]
+    get:
+      tags: [Prometheus]
+      operationId: getScrapeConfig
+      summary: Get a Prometheus configuration that scrapes a sandbox
+      description: Its job discovers the targets, whose series get the label `sandbox`. It contains no token.
+      security: [{ trainer: [] }, { onCall: [] }]
+      parameters:
+        - $ref: "#/components/parameters/sandboxUrl"
+        - name: tokenFile
+          in: query
+          description: File from which Prometheus reads the on-call token; empty for none. The default is `skew-ID.token` if the server requires a token.
+          schema: { type: string }
+          example: /etc/prometheus/skew.token
+      responses:
+        "200":
+          description: The contents of a `prometheus.yml`.
+          content:
+            application/yaml:
+              schema: { type: string }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+
+  /api/sandboxes/{id}/scrape/targets:
+    parameters: [{ $ref: "#/components/parameters/id" }]
+    get:
+      tags: [Prometheus]
+      operationId: discoverScrapeTargets
+      summary: Discover the scrape targets of a sandbox
+      description: Serves `http_sd_configs` of Prometheus. The list is empty once the run has ended.
+      security: [{ trainer: [] }, { onCall: [] }]
+      parameters: [{ $ref: "#/components/parameters/sandboxUrl" }]
+      responses:
+        "200":
+          description: One target group for each target.
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  type: object
+                  required: [targets, labels]
+                  properties:
+                    targets: { type: array, items: { type: string }, description: The address of this server. }
+                    labels:
+                      type: object
+                      additionalProperties: { type: string }
+                      description: The target labels of the profile, `sandbox`, and the URL, interval and timeout of its scrapes.
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+
+  /api/sandboxes/{id}/scrape/metrics:
+    parameters:
+      - $ref: "#/components/parameters/id"
+      - name: target
+        in: query
+        required: true
+        description: The value of `__param_target` in the list of targets.
+        schema: { type: string }
+        example: node/etcd-0:9100
+    get:
+      tags: [Prometheus]
+      operationId: scrapeTarget
+      summary: Scrape one target of a sandbox
+      description: Returns its samples after the profile's metric relabeling. Set `honor_labels` in the scrape configuration.
+      security: [{ trainer: [] }, { onCall: [] }]
+      parameters: [{ $ref: "#/components/parameters/virtualTimes" }]
+      responses:
+        "200": { $ref: "#/components/responses/Exposition" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "424": { $ref: "#/components/responses/FailedScrape" }
 
   /api/sandboxes/{id}/prometheus/api/v1/{path}:
     parameters:
@@ -4479,6 +4561,18 @@ components:
       description: PromQL expression.
       schema: { type: string }
       example: up
+    sandboxUrl:
+      name: sandboxUrl
+      in: query
+      description: URL at which Prometheus reaches this sandbox. By default, it is built from the server's external URL, or else from `Host`.
+      schema: { type: string }
+      example: http://skew.internal:8321/api/sandboxes/4atxchii4r
+    virtualTimes:
+      name: virtual
+      in: query
+      description: Whether samples that are Unix times keep the simulated date, instead of following the wall clock.
+      schema: { type: boolean, default: false }
+      example: true
     sweep:
       name: sweep
       in: path
@@ -4511,6 +4605,7 @@ components:
           schema: { type: string }
     NotFound: { description: The resource does not exist., content: *problem }
     Conflict: { description: "The request conflicts with the current state, such as a reached limit or a finished run.", content: *problem }
+    FailedScrape: { description: The scrape of the simulated target failed., content: *problem }
     TooLarge: { description: The request body exceeds the size limit., content: *problem }
     TooMany: { description: A rate or concurrency limit was exceeded; retry later., content: *problem }
     Interrupted: { description: The server stopped before the job finished and the job cannot resume; submit the job again., content: *problem }

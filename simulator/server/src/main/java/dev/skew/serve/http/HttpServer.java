@@ -54,6 +54,7 @@ import dev.skew.serve.http.telemetry.EventEndpoints;
 import dev.skew.serve.http.telemetry.ObservationEndpoints;
 import dev.skew.serve.http.telemetry.PrometheusEndpoints;
 import dev.skew.serve.http.telemetry.SceneEndpoints;
+import dev.skew.serve.http.telemetry.ScrapeEndpoints;
 import dev.skew.serve.http.telemetry.SqlQueue;
 import dev.skew.serve.http.telemetry.TimelineEndpoints;
 import dev.skew.serve.http.telemetry.TraceEndpoints;
@@ -199,6 +200,7 @@ public final class HttpServer {
             new TraceEndpoints(sandboxes).all(),
             new JaegerEndpoints(sandboxes).all(),
             new AlertmanagerEndpoints(sandboxes).all(),
+            new ScrapeEndpoints(sandboxes).all(),
             new PrometheusEndpoints(sandboxes, queryTime).all())
         .flatMap(List::stream)
         .toList();

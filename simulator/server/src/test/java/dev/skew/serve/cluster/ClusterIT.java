@@ -81,6 +81,13 @@ class ClusterIT {
     String running = createOn(victim);
     assertThat(survivor.runInShell(running, "echo over there").get("out").asText())
         .isEqualTo("over there\n");
+    assertThat(
+            survivor
+                .sendWithRetry("GET", running + "/scrape/targets", "")
+                .at("/0/targets/0")
+                .asText())
+        .as("targets keep the address that Prometheus called")
+        .isEqualTo(survivor.uri().getAuthority());
     Map<String, JsonNode> paused = new LinkedHashMap<>();
     for (int i = 0; i < 6; i++) {
       String each = create(survivor, 0);

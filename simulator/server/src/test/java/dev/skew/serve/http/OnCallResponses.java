@@ -75,6 +75,8 @@ final class OnCallResponses {
         all.readEvents();
       } else if (route.equals("GET " + SANDBOX + "/shell")) {
         all.useWebSocket();
+      } else if (route.endsWith("/metrics")) {
+        all.send("GET", route.split("}", 2)[1] + "?virtual=true&target=etcd/etcd-1:2379", "");
       } else if (!route.endsWith("/drill/hint")) {
         calls.forEach(
             each ->

@@ -3,6 +3,7 @@ package dev.skew.serve.http.alertmanager;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.http.alertmanager.AlertOutbox.Entry;
+import dev.skew.serve.prometheus.SandboxLabel;
 import dev.skew.serve.sandbox.AlertSink;
 import dev.skew.serve.sandbox.FiringAlerts;
 import java.time.Duration;
@@ -145,11 +146,7 @@ public final class AlertmanagerPush implements AlertSink {
   }
 
   private JsonObject.Fields fields(String sandbox, Entry entry) {
-    Map<String, String> labels = new LinkedHashMap<>(entry.alert().labels().toMap());
-    String own = labels.put(SANDBOX, sandbox);
-    if (own != null) {
-      labels.put("exported_" + SANDBOX, own);
-    }
+    Map<String, String> labels = SandboxLabel.addTo(entry.alert().labels(), sandbox).toMap();
     return json ->
         json.put("labels", labels)
             .put("annotations", entry.alert().annotations())
