@@ -3,6 +3,7 @@ package dev.skew.serve.cli.connect;
 import com.typesafe.config.ConfigFactory;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.prometheus.ScrapeDocuments;
 import dev.skew.serve.sandbox.AccessTokens;
 import java.net.URLDecoder;
 import java.net.http.HttpHeaders;
@@ -43,8 +44,8 @@ import org.apache.pekko.util.ByteString;
  * Serves one sandbox on two loopback ports, and adds the user's token to what it passes on.
  *
  * <p>The TLS port has the Kubernetes API at its root, and the drill under {@code /skew}. The plain
- * port has the monitoring APIs. Each has a secret of its own: that of the plain port is part of a
- * URL, which appears on command lines, so it opens nothing else.
+ * port has the monitoring APIs and the scrape targets. Each has a secret of its own: that of the
+ * plain port is part of a URL, which appears on command lines, so it opens nothing else.
  */
 public final class Forwarder implements AutoCloseable {
 
@@ -53,7 +54,8 @@ public final class Forwarder implements AutoCloseable {
 
   private static final Pattern MONITORING_PATH =
       Pattern.compile(
-          "/(?<secret>[^/]+)(?<path>/(?:%s)(?:/.*)?)".formatted(String.join("|", MONITORING)));
+          "/(?<secret>[^/]+)(?<path>/(?:%s|scrape)(?:/.*)?)"
+              .formatted(String.join("|", MONITORING)));
   private static final Pattern DRILL_PATH =
       Pattern.compile("/skew(?<path>/(?:shell|notices|drill.*))");
   private static final Pattern PARENT = Pattern.compile("[/\\\\]\\.\\.([/\\\\;]|$)");
@@ -110,7 +112,17 @@ public final class Forwarder implements AutoCloseable {
   }
 
   public String monitoringUrl(String api) {
-    return "http://127.0.0.1:%d/%s/%s".formatted(plain.localAddress().getPort(), pathSecret, api);
+    return plainUrl() + "/" + api;
+  }
+
+  /** The configuration of a Prometheus that scrapes the sandbox through the plain port. */
+  public String scrapeConfiguration(String sandboxId) {
+    return new ScrapeDocuments(sandboxId)
+        .configuration(ScrapeDocuments.discoveryUrlVia(plainUrl()), /* tokenFile= */ "");
+  }
+
+  private String plainUrl() {
+    return "http://127.0.0.1:%d/%s".formatted(plain.localAddress().getPort(), pathSecret);
   }
 
   private CompletionStage<HttpResponse> cluster(HttpRequest request) {

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The directory with the kubeconfig and the manifests of a connection. The files stay afterward:
- * without its kubeconfig, a client would look for another cluster.
+ * The directory with the kubeconfig, manifests and scrape configuration of a connection. The files
+ * stay afterward: without its kubeconfig, a client would look for another cluster.
  */
 public final class ToolFiles implements AutoCloseable {
 
@@ -156,6 +156,10 @@ public final class ToolFiles implements AutoCloseable {
     return directory.resolve("manifests.yaml");
   }
 
+  public Path scrapeConfig() {
+    return directory.resolve("scrape-config.yml");
+  }
+
   /**
    * The variables for a client. If the kubeconfig is deleted, client-go tries a pod's own cluster
    * and then localhost:8080; the two {@code KUBERNETES_} variables send it to a port on which
@@ -169,7 +173,7 @@ public final class ToolFiles implements AutoCloseable {
     return variables;
   }
 
-  /** Replaces both files, and returns the name of the context. */
+  /** Replaces the kubeconfig and the manifests, and returns the name of the context. */
   public String write(
       String drill, String manifests, Forwarder forwarder, LoopbackCertificate certificate)
       throws IOException {
@@ -183,6 +187,10 @@ public final class ToolFiles implements AutoCloseable {
         KUBECONFIG.formatted(
             context, forwarder.clusterUrl(), authority, forwarder.token(), namespace));
     return context;
+  }
+
+  public void writeScrapeConfig(String text) {
+    replace(scrapeConfig(), text);
   }
 
   private static void replace(Path file, String text) {
