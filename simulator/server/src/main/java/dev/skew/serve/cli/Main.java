@@ -55,6 +55,7 @@ import dev.skew.serve.cli.server.BackupCommand;
 import dev.skew.serve.cli.server.ChaosCommand;
 import dev.skew.serve.cli.server.PeopleCommand;
 import dev.skew.serve.cli.server.RestoreCommand;
+import dev.skew.serve.cli.server.ScrapeConfigCommand;
 import dev.skew.serve.cli.server.ServeCommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -129,6 +130,7 @@ public final class Main {
     commands.put("backup", BackupCommand::new);
     commands.put("restore", RestoreCommand::new);
     commands.put("chaos", ChaosCommand::new);
+    commands.put("scrape-config", ScrapeConfigCommand::new);
     commands.put("promql-test", PromqlTestCommand::new);
     commands.put("tune", TuneCommand::new);
     commands.put("audit", AuditCommand::new);

@@ -62,6 +62,7 @@ class CommandReferenceTest {
           "fork",
           "replay",
           "chaos",
+          "scrape-config",
           "people",
           "backup",
           "restore",

@@ -85,6 +85,17 @@ class RemoteCommandsTest {
   }
 
   @Test
+  void theScrapeConfigurationTakesATokenFileAndAnAddress() {
+    assertThat(type("scrape-config").out())
+        .contains("/scrape/targets'")
+        .doesNotContain("authorization");
+    assertThat(
+            type("scrape-config", "--token-file=a&b c", "--sandbox-url=https://skew.example/x")
+                .out())
+        .contains("credentials_file: 'a&b c'", "url: 'https://skew.example/x/scrape/targets?");
+  }
+
+  @Test
   void queriesBehaveAsInALocalRun() {
     assertThat(type("query", "count(up{job=\"etcd\"})").out()).isEqualTo("{}  3\n");
     assertThat(type("query", "vector(1)", "--step", "10s").out()).contains("09:00:20Z  1");

@@ -93,6 +93,7 @@ record Connection(
     RemoteShell shell = new RemoteShell(sandbox);
     try (Forwarder forwarder = new Forwarder(sandbox, certificate)) {
       String context = files.write(name, manifests, forwarder, certificate);
+      files.writeScrapeConfig(forwarder.scrapeConfiguration(state.path("id").asText()));
       console.clearLive();
       output.connected(
           new ConnectionOutput.Welcome(

@@ -70,6 +70,7 @@ sealed interface ConnectionOutput {
           welcome.hasCluster()
               ? "The team's manifests are in " + welcome.files().manifests()
               : "This system has no Kubernetes API. Reach its machines from the drill's shell.");
+      console.println("Your own Prometheus can scrape it with " + welcome.files().scrapeConfig());
       if (isInteractive()) {
         console.println(
             "This terminal is the drill's shell, and shows pages. Type 'help' for more.");
@@ -118,7 +119,8 @@ sealed interface ConnectionOutput {
 
     private static void describe(JsonObject json, Welcome welcome) {
       json.put("context", welcome.context())
-          .put("manifests", welcome.files().manifests().toString());
+          .put("manifests", welcome.files().manifests().toString())
+          .put("scrapeConfig", welcome.files().scrapeConfig().toString());
       Forwarder.MONITORING.forEach(api -> json.put(api, welcome.forwarder().monitoringUrl(api)));
       welcome.briefing().writeTo(json.put("clock", welcome.clock()).put("claim", CLAIM));
       welcome.files().environment().forEach(json.putObject("environment")::put);

@@ -53,7 +53,8 @@ public final class CommandOverview {
           new Section(
               "Inspect a scenario or a run",
               List.of("show", "shell", "query", "sql", "dashboard", "fork", "replay")),
-          new Section("Operate a server", List.of("chaos", "people", "backup", "restore")),
+          new Section(
+              "Operate a server", List.of("chaos", "scrape-config", "people", "backup", "restore")),
           new Section("Assess a design or a team", List.of("debt", "maturity")),
           new Section("Verify Skew", List.of("fidelity", "promql-test")),
           new Section("Get help", List.of("help", "generate-completion")));

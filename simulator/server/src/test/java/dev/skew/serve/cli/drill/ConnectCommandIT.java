@@ -73,6 +73,9 @@ class ConnectCommandIT {
     assertThat(first.at("/environment/KUBECONFIG").asText()).isEqualTo(kubeconfig.toString());
     assertThat(first.at("/environment/KUBERNETES_MASTER").asText()).isEqualTo("http://127.0.0.1:0");
     assertThat(first.at("/environment/KUBERNETES_SERVICE_HOST").textValue()).isEmpty();
+    assertThat(Path.of(first.path("scrapeConfig").asText()))
+        .content()
+        .contains(first.path("jaeger").asText().replace("/jaeger", "/scrape/targets?"));
     assertThat(first.path("clock").asText()).contains("paused", "costs 15s");
     assertThat(first.path("jaeger").asText()).matches("http://127.0.0.1:\\d+/[\\w-]{43}/jaeger");
     assertThat(events.get(events.size() - 1).at("/score/timeToResolve").asDouble()).isPositive();
