@@ -20,7 +20,7 @@ export const STAGE = join(ROOT, "visualizer/.build/pages");
 const SECTIONS = {
   Start: "index install concepts running faults",
   Guides:
-    "guides/validate-alerts guides/train-on-call guides/replay-incident guides/http-control guides/describe-your-system guides/tune-on-faults guides/run-a-game-day own-tools guides/score-automation guides/host-for-a-team",
+    "guides/validate-alerts guides/train-on-call guides/replay-incident guides/http-control guides/describe-your-system guides/tune-on-faults guides/run-a-game-day own-tools guides/own-monitoring guides/score-automation guides/host-for-a-team",
   "Your system": "services machines init adoption signals profiles criteria",
   Alerts:
     "audit thresholds recorded-traffic rule-tests tuning coverage assumptions distributed-failures alerts routing backtest search promql ci checks/ verdicts/",

@@ -44,6 +44,7 @@ class ManualIT {
           "extending.md",
           "guides/host-for-a-team.md",
           "guides/http-control.md",
+          "guides/own-monitoring.md",
           "guides/tune-on-faults.md",
           "hosting.md",
           "http.md",
@@ -101,6 +102,13 @@ class ManualIT {
   @ResourceLock(DEFAULT_PORT)
   void theHttpGuideWorksAsPasted() throws Exception {
     paste("guides/http-control.md");
+  }
+
+  @Test
+  @ResourceLock(DEFAULT_PORT)
+  void theMonitoringGuideFiresAnAlertInARealPrometheus() throws Exception {
+    RealTools.require("prometheus", "promtool");
+    paste("guides/own-monitoring.md");
   }
 
   @Test
