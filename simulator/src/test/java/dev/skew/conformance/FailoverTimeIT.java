@@ -51,7 +51,11 @@ class FailoverTimeIT {
 
   @Test
   void theMedianIsNearTheRecordedOne() throws Exception {
-    List<Double> recorded = Files.readAllLines(RECORDED).stream().map(Double::valueOf).toList();
+    List<Double> recorded =
+        Files.readAllLines(RECORDED).stream()
+            .filter(line -> !line.startsWith("#"))
+            .map(Double::valueOf)
+            .toList();
 
     assertThat(recorded).hasSize(TRIALS);
     assertSimulatedMedianIsNear(recorded);
@@ -77,7 +81,10 @@ class FailoverTimeIT {
     }
 
     if (Boolean.getBoolean("update")) {
-      Files.write(RECORDED, seconds.stream().sorted().map(String::valueOf).toList());
+      List<String> lines = new ArrayList<>();
+      lines.add("# programs: " + setting().rig().programs(scratch));
+      seconds.stream().sorted().map(String::valueOf).forEach(lines::add);
+      Files.write(RECORDED, lines);
     }
     assertSimulatedMedianIsNear(seconds);
   }

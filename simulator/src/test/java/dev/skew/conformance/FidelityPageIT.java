@@ -32,6 +32,17 @@ class FidelityPageIT {
     }
   }
 
+  @Test
+  void theManualNamesTheProgramsOfEveryTranscript() throws IOException {
+    String page = Files.readString(Rig.PROJECT.resolve("docs/conformance.md"));
+
+    for (Transcript transcript : Transcript.matching("")) {
+      assertThat(page)
+          .as(transcript.name())
+          .contains("| `%s` | %s |".formatted(transcript.system(), transcript.programs()));
+    }
+  }
+
   private static String results(List<Transcript> transcripts) {
     StringBuilder table = new StringBuilder();
     table.append("| Transcript | Subject | Commands | Series | Alerts |\n");

@@ -71,6 +71,8 @@ class RealTranscriptIT {
             each -> tests.add(dynamicTest(each.name(), () -> abort(missing.get()))));
         continue;
       }
+      String programs = entry.getKey().programs(cache);
+      System.out.println("The lab runs " + programs);
       int labs = Math.min(LABS, entry.getKey().maxLabs());
       Map<Transcript, Future<List<List<String>>>> runs = playAll(transcripts, labs, scratch, cache);
       if (!UPDATE) {
@@ -82,7 +84,8 @@ class RealTranscriptIT {
         runs.putAll(playAll(different, labs, scratch, cache));
       }
       runs.forEach(
-          (each, run) -> tests.add(dynamicTest(each.name(), () -> check(each, run.get()))));
+          (each, run) ->
+              tests.add(dynamicTest(each.name(), () -> check(each, programs, run.get()))));
     }
     return tests;
   }
@@ -90,7 +93,7 @@ class RealTranscriptIT {
   /** Whether a run has failed, in which case it prints why. */
   private static boolean reportsFailure(Transcript transcript, Future<List<List<String>>> run) {
     try {
-      check(transcript, run.get());
+      transcript.verify(Step::recorded, run.get());
       return false;
     } catch (TestAbortedException withoutPublicRules) {
       return false;
@@ -138,13 +141,14 @@ class RealTranscriptIT {
     }
   }
 
-  private static void check(Transcript transcript, List<List<String>> facts) throws Exception {
+  private static void check(Transcript transcript, String programs, List<List<String>> facts)
+      throws Exception {
     if (UPDATE) {
       assertThat(transcript.rig().missingRules()).as("rules that a recording needs").isEmpty();
       assertThat(Files.readAllLines(transcript.file()))
           .as("the file, which was edited during the run")
           .isEqualTo(transcript.lines());
-      Files.write(transcript.file(), transcript.withRecorded(facts));
+      Files.write(transcript.file(), transcript.withRecorded(programs, facts));
     } else {
       transcript.verify(Step::recorded, facts);
     }

@@ -2,6 +2,7 @@ package dev.skew.conformance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.skew.oracle.ProgramVersion;
 import dev.skew.oracle.PublicRules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,6 +57,17 @@ record Rig(Path directory) {
       case 77 -> Optional.of(output.strip());
       default -> throw new IOException(directory.resolve("requires") + " failed:\n" + output);
     };
+  }
+
+  /** The names and installed versions of its programs. Call {@link #prepare} first. */
+  String programs(Path cache) throws IOException, InterruptedException {
+    List<String> programs = new ArrayList<>();
+    for (String line : Files.readAllLines(directory.resolve("programs"))) {
+      String[] nameAndCommand = line.split(": ", 2);
+      String version = ProgramVersion.printedBy(nameAndCommand[1], environment(cache));
+      programs.add(nameAndCommand[0] + " " + version);
+    }
+    return String.join(", ", programs);
   }
 
   /** How many labs of this rig two cores can run at a time. */

@@ -17,8 +17,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** An experiment: a fault, the commands that follow it, and the responses of real servers. */
-record Transcript(Path file, List<String> lines, Path scenarioFile, List<Step> steps) {
+/**
+ * An experiment: a fault, the commands that follow it, and the responses of real servers.
+ *
+ * @param programs the names and versions of those that responded; empty until it is recorded
+ */
+record Transcript(
+    Path file, List<String> lines, Path scenarioFile, String programs, List<Step> steps) {
 
   static final Path LOGS = Path.of("target/conformance");
 
@@ -152,12 +157,16 @@ record Transcript(Path file, List<String> lines, Path scenarioFile, List<Step> s
   /**
    * Returns the file's lines with newly recorded facts; facts that still agree keep their values.
    */
-  List<String> withRecorded(List<List<String>> facts) {
+  List<String> withRecorded(String installedPrograms, List<List<String>> facts) {
     List<String> rewritten = new ArrayList<>();
     int next = 0;
     for (int number = 1; number <= lines.size(); number++) {
-      if (!lines.get(number - 1).startsWith("= ")) {
-        rewritten.add(lines.get(number - 1));
+      String line = lines.get(number - 1);
+      if (!line.startsWith("= ") && !line.startsWith("programs ")) {
+        rewritten.add(line);
+      }
+      if (line.startsWith("scenario ")) {
+        rewritten.add("programs " + installedPrograms);
       }
       if (next < steps.size() && steps.get(next).end() == number) {
         Step step = steps.get(next);

@@ -84,12 +84,30 @@ class TranscriptFormatIT {
   }
 
   @Test
+  void recordingNamesTheInstalledVersions(@TempDir Path rig) throws Exception {
+    Files.writeString(
+        rig.resolve("programs"),
+        """
+        MySQL: echo /opt/mysql-8.0/bin/mysqld Ver 8.0.40 for Linux
+        Kubernetes: echo Kubernetes v1.34.3
+        """);
+    Transcript transcript = read("programs MySQL 8.0.33\n$ a");
+
+    List<String> lines =
+        transcript.withRecorded(new Rig(rig).programs(rig), List.of(List.of("exit 0")));
+
+    assertThat(transcript.programs()).isEqualTo("MySQL 8.0.33");
+    assertThat(lines).endsWith("programs MySQL 8.0.40, Kubernetes 1.34.3", "$ a", "= exit 0");
+  }
+
+  @Test
   void recordingReplacesOnlyFactsThatChanged() throws IOException {
     Transcript transcript =
         read("$ a\n> b\n= exit 0\n\n# Note.\nseries c\n? within 2\n= {} 1\ndiffers d\n! none\n$ e");
 
     List<String> lines =
-        transcript.withRecorded(List.of(List.of("exit 1"), List.of("{} 2"), List.of("exit 3")));
+        transcript.withRecorded(
+            "etcd 3.4.23", List.of(List.of("exit 1"), List.of("{} 2"), List.of("exit 3")));
 
     assertThat(String.join("\n", lines))
         .endsWith(

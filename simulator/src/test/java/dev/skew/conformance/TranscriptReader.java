@@ -39,11 +39,12 @@ final class TranscriptReader {
 
   private Transcript transcript() throws IOException {
     String scenario = next("scenario").orElseThrow(() -> expected("scenario FILE"));
+    String programs = next("programs").orElse("");
     List<Step> steps = new ArrayList<>();
     while (nextContent() < lines.size()) {
       steps.add(step());
     }
-    return new Transcript(file, lines, file.resolveSibling(scenario), steps);
+    return new Transcript(file, lines, file.resolveSibling(scenario), programs, steps);
   }
 
   private Step step() throws IOException {

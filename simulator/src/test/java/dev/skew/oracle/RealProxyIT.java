@@ -27,8 +27,7 @@ class RealProxyIT {
     Path valid = certificate(directory.resolve("valid"), 30);
     Path expired = certificate(directory.resolve("expired"), 1);
 
-    StringBuilder text =
-        new StringBuilder("# Recorded from HAProxy and blackbox_exporter by RealProxyIT.\n");
+    StringBuilder text = new StringBuilder();
     Map<String, String> healthy = Map.of();
     for (ProxySituation situation : ProxySituation.values()) {
       Map<String, String> facts =
@@ -41,10 +40,19 @@ class RealProxyIT {
       healthy = healthy.isEmpty() ? facts : healthy;
     }
     if (Boolean.getBoolean("update")) {
-      Files.writeString(ProxySituation.RECORDED, text);
+      Files.writeString(ProxySituation.RECORDED, heading() + text);
     }
 
-    assertThat(ProxySituation.RECORDED).hasContent(text.toString());
+    assertThat(Files.readAllLines(ProxySituation.RECORDED))
+        .filteredOn(line -> !line.startsWith("#"))
+        .containsExactlyElementsOf(text.toString().lines().toList());
+  }
+
+  private static String heading() throws IOException, InterruptedException {
+    return "# Recorded from HAProxy %s and blackbox_exporter %s by RealProxyIT.\n"
+        .formatted(
+            ProgramVersion.printedBy("haproxy -v", Map.of()),
+            ProgramVersion.printedBy("prometheus-blackbox-exporter --version", Map.of()));
   }
 
   private static Map<String, String> facts(

@@ -68,7 +68,7 @@ record ExperimentScenario(
             new YamlFlow()
                 .put("role", "etcd")
                 .put("count", cluster.nodes())
-                .put("version", "3.4.23"))
+                .put("version", RecordingSet.ETCD_VERSION))
         .item(new YamlFlow().put("role", "client").put("count", 2))
         .end()
         .end();

@@ -40,6 +40,7 @@ final class FidelityJson {
     json.putFinite("ks", comparison.test().distance())
         .putFinite("p", comparison.pValue())
         .putFinite("pOfIndependentValues", comparison.test().pValue())
+        .put("simulatedVersion", RecordingSet.ETCD_VERSION)
         .put("simulatedN", comparison.simulatedN())
         .put("pass", comparison.passes())
         .put("columns", comparison.experiment().recorded().columns());

@@ -14,6 +14,10 @@ final class FidelityText {
 
   static String of(FidelityReport report) {
     StringBuilder text = new StringBuilder();
+    text.append(
+        line(
+            "Simulated: etcd %s, the version of the built-in recordings%n",
+            RecordingSet.ETCD_VERSION));
     String experiment = "";
     for (Comparison comparison : report.comparisons()) {
       if (!comparison.experiment().name().equals(experiment)) {

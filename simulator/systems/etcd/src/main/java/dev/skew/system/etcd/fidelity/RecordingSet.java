@@ -23,6 +23,9 @@ public record RecordingSet(List<Experiment> experiments) {
   /** Ten times the size of the largest known recording. */
   private static final long MAX_BYTES = 64L << 20;
 
+  /** The version of etcd that gave the built-in recordings, and that all experiments simulate. */
+  public static final String ETCD_VERSION = "3.4.23";
+
   /**
    * Reads every known file in a directory.
    *
@@ -51,7 +54,7 @@ public record RecordingSet(List<Experiment> experiments) {
     return parse(texts, problems);
   }
 
-  /** The built-in recordings of etcd 3.4.23. */
+  /** The built-in recordings. */
   public static RecordingSet builtIn() {
     Map<String, String> texts = new LinkedHashMap<>();
     RecordingFile.names().forEach(name -> texts.put(name, unzip("recordings/" + name + ".gz")));
