@@ -6762,7 +6762,7 @@ components:
         model:
           type: integer
           minimum: 1
-          description: "Version of the simulation model (default: the scenario's `model`, or 5)."
+          description: "Version of the simulation model (default: the scenario's `model`, or 6)."
         speed:
           type: number
           minimum: 0

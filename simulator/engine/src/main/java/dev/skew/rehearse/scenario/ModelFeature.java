@@ -152,6 +152,12 @@ public enum ModelFeature {
   /** Support asks for a status update, which counts only with its impact, status and next time. */
   STRUCTURED_UPDATES(Model.V5),
 
+  /** By default, etcd has pre-vote, and Patroni checks the owner of the leader key. */
+  NEWER_SERVER_VERSIONS(Model.V6),
+
+  /** Reports do not count a round of pre-votes as an election campaign. */
+  UNCOUNTED_PRE_VOTES(Model.V6),
+
   /**
    * A run does not pass while an expectation is undecided, or after an invalid command. In a run
    * that stops early, an expectation is decided if the rest of the run could not change its result.
