@@ -85,8 +85,9 @@ drill:
       debrief: >
         Patroni on the primary was stopped, as the state T in `ps` showed. Its key expired and a
         standby was promoted, but nothing demoted the old primary. Only the proxy kept writes away
-        from it. Restarting the unit rewound it. With SIGCONT, Patroni 3.0 takes the leader key back
-        and the new primary's writes are lost. A watchdog would have reset the host in time.
+        from it. Restarting the unit rewound it. After SIGCONT, Patroni demotes its server too, but a
+        version before 3.0.3 takes the leader key back, and the new primary's writes are lost.
+        A watchdog would have reset the host in time.
     - name: paused
       debrief: >
         The cluster had been left in maintenance mode, as the last line of `patronictl list` showed.

@@ -8,7 +8,7 @@ duration: 8s
 
 topology:
   nodes:
-    - { role: etcd, count: 3 }
+    - { role: etcd, count: 3, version: 3.4.23 }
     - { role: client }
 
 # The recorded links. The client link includes HTTP and the JSON gateway.

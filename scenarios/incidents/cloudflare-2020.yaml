@@ -23,6 +23,7 @@ topology:
     - { role: client, count: 3 } # grade: chosen
 
 consensus:
+  release: etcd-3.4
   checkQuorum: true
   preVote: false
 

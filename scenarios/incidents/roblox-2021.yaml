@@ -21,6 +21,7 @@ topology:
     - { role: client, count: 5 } # grade: chosen
 
 consensus:
+  release: etcd-3.4 # grade: chosen; Raft without pre-vote
   # grade: chosen; Consul's own default, raft_multiplier 5
   heartbeat: 500ms
   election: 5s

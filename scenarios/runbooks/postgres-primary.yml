@@ -24,7 +24,7 @@ steps:
   if: a Patroni is down
   why: >-
     This stops a second primary and rewinds it, which discards the writes that only it has. If ps shows
-    the state T, do not send SIGCONT, because Patroni would take the leader key from the new primary.
+    the state T, do not send SIGCONT, because Patroni before 3.0.3 would take the leader key from the new primary.
     In a drill, claim frozen-patroni.
   run: ssh $NODE sudo systemctl restart patroni
   done: { did: chaos unit restart }

@@ -136,7 +136,7 @@ test("a trainer steps through the election after a partition", async ({ open }) 
   const page = await open(`/sandboxes/${id}/cluster`, { token: tokens.trainer });
 
   const minority = page.locator("tbody", { hasText: "2 of 5 voters" });
-  expect(await minority.innerText()).toMatch(/etcd-0 leader.*3\.4\.23.*etcd-4/s);
+  expect(await minority.innerText()).toMatch(/etcd-0 leader.*3\.5\.17.*etcd-4/s);
   const told = await stepUntil(page, /becomes the leader/);
   expect(told.at(-1)).toContain("3 of 5, a majority");
   await page

@@ -3,7 +3,7 @@ package dev.skew.rehearse.scenario;
 import java.time.Duration;
 
 /**
- * The settings of the consensus group; the defaults are etcd 3.4's, with periodic compaction.
+ * The settings of the consensus group; the defaults are etcd's, with periodic compaction.
  *
  * @param release the release of the nodes that have no version 3.x
  * @param tick the timer resolution, by the node's own clock
@@ -52,13 +52,17 @@ public record ConsensusSettings(
     boolean clientFailover,
     boolean serverDetails) {
 
-  public static final ConsensusSettings DEFAULT = defaults(false, true);
+  /** The defaults from model 6 on. */
+  public static final ConsensusSettings ETCD_3_5 = defaults(Release.V3_5, false, true);
+
+  /** The defaults of models 3 to 5. Programs that use them rely on their trace hashes. */
+  public static final ConsensusSettings DEFAULT = defaults(Release.V3_4, false, true);
 
   /** The defaults of model 1, which is frozen. */
-  static final ConsensusSettings MODEL_1 = defaults(true, false);
+  static final ConsensusSettings MODEL_1 = defaults(Release.V3_4, true, false);
 
   /** The defaults of model 2, which is frozen. */
-  static final ConsensusSettings MODEL_2 = defaults(false, false);
+  static final ConsensusSettings MODEL_2 = defaults(Release.V3_4, false, false);
 
   /** Without a configuration file, client failover and server details. */
   public ConsensusSettings(
@@ -134,9 +138,9 @@ public record ConsensusSettings(
         Duration.ZERO);
   }
 
-  private static ConsensusSettings defaults(boolean raftOnly, boolean isDetailed) {
+  private static ConsensusSettings defaults(Release release, boolean raftOnly, boolean isDetailed) {
     return new ConsensusSettings(
-        Release.V3_4,
+        release,
         Duration.ofMillis(100),
         Duration.ofMillis(100),
         Duration.ofSeconds(1),

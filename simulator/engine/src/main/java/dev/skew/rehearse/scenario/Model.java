@@ -25,8 +25,9 @@ import java.util.stream.Stream;
  *
  * <p>A released model is frozen: the same scenario, seed and commands give the same trace hash in
  * every later version of Skew. To change behavior, add a {@link ModelFeature}, or add a setting and
- * give it its former value in the rows of the frozen models. Other code never compares versions.
- * The predicates of this class are described with their features.
+ * give it its former value in the rows of the frozen models or in {@link
+ * SystemSchema#formerDefaults}. Other code never compares versions. The predicates of this class
+ * are described with their features.
  */
 public enum Model {
   V1(1, TraceHashing.RELEASED_TEXT, "/models/1/", "/models/2/", machineryOfModel1()),
@@ -66,7 +67,7 @@ public enum Model {
     this.machinery = machinery;
   }
 
-  /** A frozen model lists the sections whose defaults have changed since. */
+  /** The sections in a model's row take precedence over those that the systems supply. */
   private static Machinery machineryOfModel1() {
     return new Machinery(
         ClockSettings.MODEL_1,

@@ -7,6 +7,7 @@ import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.nemesis.PlannedEntry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,7 @@ public record Scenario(
   public static final int MAX_ASSUMPTION_LENGTH = 500;
 
   public Scenario {
+    machinery = machinery.withFormerDefaults(model);
     assumptions = List.copyOf(assumptions);
     workloads = List.copyOf(workloads);
     timeline = List.copyOf(timeline);
@@ -383,6 +385,18 @@ public record Scenario(
               usual ->
                   given.stream().filter(usual.getClass()::isInstance).findFirst().orElse(usual))
           .toList();
+    }
+
+    /** Adds the missing sections that have other defaults in a model than in the default model. */
+    private Machinery withFormerDefaults(Model model) {
+      List<Object> completed = new ArrayList<>(sections);
+      for (SystemSchema system : SystemSchema.all()) {
+        system
+            .formerDefaults(model)
+            .filter(former -> sections.stream().noneMatch(former.getClass()::isInstance))
+            .ifPresent(completed::add);
+      }
+      return new Machinery(clocks, links, nodes, retention, completed);
     }
 
     /** The settings of a system: those listed here, or else the defaults of its {@link Section}. */

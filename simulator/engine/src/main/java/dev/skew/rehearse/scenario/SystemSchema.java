@@ -18,6 +18,11 @@ public interface SystemSchema extends UnitNamed {
     return Optional.empty();
   }
 
+  /** The defaults of its {@link #section} in a frozen model, if they have changed since. */
+  default Optional<?> formerDefaults(Model model) {
+    return Optional.empty();
+  }
+
   /** How workloads address it. */
   default Optional<WorkloadTarget> target() {
     return Optional.empty();

@@ -3,7 +3,8 @@ name: reference-cluster
 duration: 50s
 topology:
   nodes:
-    - { role: etcd, count: 2 }
+    - { role: etcd, version: 3.4.23 }
+    - { role: etcd, version: 3.5.17 }
     - { role: etcd, version: 3.6.0 }
     - { role: store, count: 3 }
     - { role: mysql, count: 3 }

@@ -23,6 +23,7 @@ class TelemetryMetersIT {
       topology:
         nodes:
           - { role: etcd, count: 5 }
+      consensus: { preVote: false } # so that their return deposes the leader
       timeline:
         - { at: 20s, for: 70s, fault: "chaos network partition --nodes etcd-0,etcd-1" }
         - { at: 200s, for: 70s, fault: "chaos network partition --nodes etcd-0,etcd-1" }

@@ -42,7 +42,7 @@ class ScenarioReaderIT {
     Scenario scenario = ScenarioReader.read("small.yaml", SMALL);
 
     assertThat(scenario.duration()).isEqualTo(Duration.ofMinutes(1));
-    assertThat(scenario.machinery().consensus()).isEqualTo(ConsensusSettings.DEFAULT);
+    assertThat(scenario.machinery().consensus()).isEqualTo(ConsensusSettings.ETCD_3_5);
     assertThat(scenario.machinery().links().standard()).isEqualTo(LinkSettings.Link.DEFAULT);
     assertThat(scenario.timeline()).isEmpty();
     assertThat(scenario.topology().nodes())

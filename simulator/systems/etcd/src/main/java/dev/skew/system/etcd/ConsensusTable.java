@@ -87,13 +87,13 @@ final class ConsensusTable {
           "release",
           Shapes.choice(Release.values()),
           ConsensusSettings::release,
-          "etcd release of the nodes that have no version 3.x.");
+          "etcd release of the nodes that have no version 3.x. Before model 6, the default is etcd-3.4.");
   private static final Field<ConsensusSettings, Boolean> PRE_VOTE =
       Field.of(
           "preVote",
           Scalars.BOOLEAN,
           ConsensusSettings::preVote,
-          "Run a pre-vote before incrementing the term. If omitted, it is on from etcd 3.5.");
+          "Run a pre-vote before incrementing the term. If omitted, it is on from etcd 3.5, and so by default, except with raftOnly.");
   private static final Field<ConsensusSettings, Duration> REQUEST_TIMEOUT =
       Field.of(
           "requestTimeout",
@@ -172,8 +172,8 @@ final class ConsensusTable {
   static final ObjectShape<ConsensusSettings> CONSENSUS =
       ObjectShape.of(
               "consensus",
-              ConsensusSettings.DEFAULT,
-              "etcd settings. The Raft defaults match etcd 3.4.")
+              ConsensusSettings.ETCD_3_5,
+              "etcd settings. The Raft defaults match etcd 3.5.")
           .with(RELEASE, TICK, HEARTBEAT, ELECTION, PRE_VOTE, CHECK_QUORUM, REQUEST_TIMEOUT)
           .with(SNAPSHOT_COUNT, CATCH_UP, VOTE_EVIDENCE, UNSAFE_OF)
           .with(RAFT_ONLY, BACKEND, WATCHERS, CERTIFICATE_EXPIRY)

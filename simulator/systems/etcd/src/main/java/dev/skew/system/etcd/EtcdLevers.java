@@ -43,9 +43,8 @@ interface EtcdLevers extends LeverSource {
     int members = MachineHits.membersOf(EtcdSystem.ROLE, scenario).size();
     int toNextOdd = members % 2 + 1;
     boolean hasPreVote =
-        settings.preVote()
-            || (settings.preVoteByVersion()
-                && settings.release() != ConsensusSettings.Release.V3_4);
+        MachineHits.membersOf(EtcdSystem.ROLE, scenario).stream()
+            .allMatch(member -> MemberSettings.hasPreVote(settings, member.version()));
     return List.of(
         GroupLevers.furtherMembers(
                 hit,

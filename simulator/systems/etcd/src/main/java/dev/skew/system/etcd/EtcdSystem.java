@@ -11,6 +11,8 @@ import dev.skew.observe.table.TableAgent;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.scenario.ConsensusSettings;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
 import dev.skew.rehearse.scenario.Workload;
@@ -102,8 +104,15 @@ public final class EtcdSystem
         new Section<>(
             "consensus",
             ConsensusTable.CONSENSUS,
-            ConsensusSettings.DEFAULT,
+            ConsensusSettings.ETCD_3_5,
             "Settings of the etcd nodes."));
+  }
+
+  @Override
+  public Optional<?> formerDefaults(Model model) {
+    return ModelFeature.NEWER_SERVER_VERSIONS.isIn(model)
+        ? Optional.empty()
+        : Optional.of(ConsensusSettings.DEFAULT);
   }
 
   @Override

@@ -31,6 +31,10 @@ final class MemberSettings {
         options);
   }
 
+  static boolean hasPreVote(ConsensusSettings consensus, Version nodeVersion) {
+    return of(consensus, nodeVersion, /* handoffNanos= */ 0).raft().preVote();
+  }
+
   /** A node without a version has 2.1.0, the default of all roles. */
   private static Version version(ConsensusSettings consensus, Version nodeVersion) {
     if (!consensus.raftOnly() && nodeVersion.major() == 3) {

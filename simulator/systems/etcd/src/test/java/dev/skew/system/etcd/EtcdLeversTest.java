@@ -37,6 +37,15 @@ class EtcdLeversTest {
   }
 
   @Test
+  void preVoteIsOfferedOnlyToMembersWhoseVersionLacksIt() {
+    String partition = "chaos network partition --nodes follower";
+    String older = SYSTEM.replace("count: 3", "count: 3, version: 3.4.23");
+
+    assertThat(TestLevers.of(older, partition).choices()).contains("consensus.preVote=true");
+    assertThat(TestLevers.of(SYSTEM, partition).choices()).doesNotContain("consensus.preVote=true");
+  }
+
+  @Test
   void aResponseHasNoLevers() {
     assertThat(TestLevers.of(SYSTEM, "chaos node restart --nodes etcd-0").keys()).isEmpty();
   }

@@ -27,7 +27,8 @@ class EtcdVersionsTest {
         "3.5.17 | release: etcd-3.5 | 3.5.17 | true",
         "3.5.17 | checkQuorum: true | 3.5.17 | true",
         "3.6.4 | checkQuorum: true | 3.6.4 | true",
-        "2.1.0 | release: etcd-3.5 | 3.5.17 | true",
+        "2.1.0 | checkQuorum: true | 3.5.17 | true",
+        "2.1.0 | release: etcd-3.4 | 3.4.23 | false",
         "3.5.17 | preVote: false | 3.5.17 | false",
         "3.4.23 | checkQuorum: true | 3.4.23 | false",
         "3.4.30 | preVote: true | 3.4.30 | true",
@@ -121,5 +122,14 @@ class EtcdVersionsTest {
               }
             });
     return servingNanos[0] / SimTime.MILLISECOND - 10_000;
+  }
+
+  @Test
+  void theToolsKeepTheirVersionWhileTheMemberIsStopped() {
+    try (EtcdShell shell = new EtcdShell("2.1.0", "")) {
+      shell.type("ssh etcd-0 sudo systemctl stop etcd", "sleep 5");
+
+      assertThat(shell.type("ssh etcd-0 etcd --version")).contains("3.5.17");
+    }
   }
 }

@@ -25,7 +25,7 @@ class StartupTest {
             name: startup
             duration: 1h
             topology:
-              nodes: [{ role: etcd, count: 3 }, { role: etcd, spare: true }]
+              nodes: [{ role: etcd, count: 3, version: 3.4.23 }, { role: etcd, version: 3.4.23, spare: true }]
             consensus: { %s }
             """
                 .formatted(consensus)),

@@ -6,6 +6,8 @@ import dev.skew.observe.log.LogLine;
 import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
 import dev.skew.rehearse.scenario.WorkloadTarget;
@@ -85,6 +87,13 @@ public final class PostgresSystem
             PostgresTable.POSTGRES,
             PostgresSettings.DEFAULT,
             "PostgreSQL, Patroni and PgBouncer settings."));
+  }
+
+  @Override
+  public Optional<?> formerDefaults(Model model) {
+    return ModelFeature.NEWER_SERVER_VERSIONS.isIn(model)
+        ? Optional.empty()
+        : Optional.of(PostgresSettings.MODEL_5);
   }
 
   @Override

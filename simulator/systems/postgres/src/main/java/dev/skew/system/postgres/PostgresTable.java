@@ -87,7 +87,7 @@ final class PostgresTable {
               "checksOwner",
               Scalars.BOOLEAN,
               PatroniSettings::checksOwner,
-              "Never overwrite another member's leader key, as Patroni 3.0.3 and later.")
+              "Never overwrite another member's leader key, as Patroni 3.0.3 and later. Off before model 6.")
           .check(values -> requireSeconds(values, TTL), TTL)
           .check(values -> requireSeconds(values, LOOP_WAIT), LOOP_WAIT)
           .check(values -> requireSeconds(values, RETRY_TIMEOUT), RETRY_TIMEOUT)

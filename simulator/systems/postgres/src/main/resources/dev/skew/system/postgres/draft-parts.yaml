@@ -25,6 +25,7 @@
       nodes:
         - { role: postgres, count: 4, regions: [zone-a, zone-a, zone-b, zone-c] }
         - { role: etcd, regions: [zone-b, zone-c] }
+    # Stored incidents of model 5 are drafted from this file too, and lack this default.
     postgres: { patroni: { checksOwner: true } }
 - name: postgres-zones-stranded
   causes: postgres-zone-failover

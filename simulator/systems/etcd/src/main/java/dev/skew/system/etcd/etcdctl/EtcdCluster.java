@@ -128,7 +128,12 @@ public record EtcdCluster(Hosts hosts) {
             .map(each -> each.options().version());
     Stream<Version> installed =
         machines.stream().map(Machine::version).filter(version -> version.major() == 3);
-    return Stream.concat(running, installed).findFirst().orElse(ServerOptions.V3_4);
+    Version ofRelease =
+        switch (site().settings().release()) {
+          case V3_4 -> ServerOptions.V3_4;
+          case V3_5 -> ServerOptions.V3_5;
+        };
+    return Stream.concat(running, installed).findFirst().orElse(ofRelease);
   }
 
   /**

@@ -84,6 +84,10 @@ public final class PostgresDeployment extends Deployment {
     return settings;
   }
 
+  public String patroniVersion() {
+    return settings.patroni().version(cluster.scenario().model());
+  }
+
   public Servers servers() {
     return servers;
   }
@@ -142,6 +146,7 @@ public final class PostgresDeployment extends Deployment {
                         members(),
                         config,
                         settings.patroni(),
+                        patroniVersion(),
                         cluster.seed().fork("patroni", id.name()).random()))
             .orElse(null);
     return new PostgresSoftware(settings, installation, patroni);

@@ -13,6 +13,7 @@ import dev.skew.system.postgres.server.DatabaseHost;
 import dev.skew.world.node.NodeHandle;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -46,7 +47,7 @@ record PatroniExporter(String version, boolean isNamed, Query<Status, Status> qu
           new PatroniExporter(
               "patroni-3.0",
               false,
-              common(Patroni.VERSION)
+              common(Patroni::version)
                   .flag(
                       "master",
                       "The former name of patroni_primary.",
@@ -54,7 +55,7 @@ record PatroniExporter(String version, boolean isNamed, Query<Status, Status> qu
           new PatroniExporter(
               "patroni-4.0",
               true,
-              common("4.0.0")
+              common(patroni -> "4.0.0")
                   .flag(
                       "postgres_streaming",
                       "Whether the server streams from another.",
@@ -64,11 +65,13 @@ record PatroniExporter(String version, boolean isNamed, Query<Status, Status> qu
                               .flatMap(each -> each.receiver().streamingFrom())
                               .isPresent())));
 
-  private static Query<Status, Status> common(String version) {
-    double patroniVersion =
-        Stream.of(version.split("\\.", -1))
-            .mapToInt(Integer::parseInt)
-            .reduce(0, (high, low) -> 100 * high + low);
+  private static int versionNumber(String version) {
+    return Stream.of(version.split("\\.", -1))
+        .mapToInt(Integer::parseInt)
+        .reduce(0, (high, low) -> 100 * high + low);
+  }
+
+  private static Query<Status, Status> common(Function<Patroni, String> version) {
     double serverVersion =
         Stream.of(Postgres.VERSION.split("\\.", -1))
             .mapToInt(Integer::parseInt)
@@ -77,7 +80,7 @@ record PatroniExporter(String version, boolean isNamed, Query<Status, Status> qu
         .gauge(
             "version",
             "Version of Patroni, with two digits for each part.",
-            status -> patroniVersion)
+            status -> versionNumber(version.apply(status.patroni())))
         .gauge(
             "postgres_server_version",
             "Version of the server; 0 unless it runs.",

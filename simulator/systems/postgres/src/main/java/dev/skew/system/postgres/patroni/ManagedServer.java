@@ -320,7 +320,7 @@ final class ManagedServer {
         .put("api_url", Patroni.apiUrl(name))
         .put("state", state)
         .put("role", role)
-        .put("version", Patroni.VERSION);
+        .put("version", host.version());
     if (isLeavingSyncSet) {
       json.putObject("tags").put("nosync", true);
     }

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** The Patroni process of one member: its loop, its watchdog and its view of the cluster. */
 public final class Patroni {
 
-  public static final String VERSION = "3.0.2";
   public static final int PORT = 8008;
 
   /** The watchdog's {@code safety_margin}: it fires this long before the leader key can expire. */
@@ -370,6 +369,10 @@ public final class Patroni {
   /** The keys as it last read them. */
   public ClusterState cluster() {
     return dcs.known();
+  }
+
+  public String version() {
+    return host.version();
   }
 
   public DynamicConfig config() {

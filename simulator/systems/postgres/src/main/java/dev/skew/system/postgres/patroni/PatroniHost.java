@@ -12,6 +12,7 @@ public final class PatroniHost {
   private final CoordinationPort port;
   private final List<NodeId> hosts;
   private final PatroniSettings installed;
+  private final String version;
   private final RandomSource random;
   private DynamicConfig config;
   private long lastRequest;
@@ -27,11 +28,13 @@ public final class PatroniHost {
       List<NodeId> hosts,
       DynamicConfig config,
       PatroniSettings installed,
+      String version,
       RandomSource random) {
     this.port = port;
     this.hosts = hosts;
     this.config = config;
     this.installed = installed;
+    this.version = version;
     this.random = random;
   }
 
@@ -50,6 +53,10 @@ public final class PatroniHost {
 
   Optional<NodeId> resolve(String member) {
     return hosts.stream().filter(each -> each.name().equals(member)).findFirst();
+  }
+
+  String version() {
+    return version;
   }
 
   boolean hasWatchdog() {

@@ -26,14 +26,15 @@ public record PostgresSettings(
 
   public static final String ROLE = "postgres";
 
-  public static final PostgresSettings DEFAULT =
-      new PostgresSettings(
-          PatroniSettings.DEFAULT,
-          Map.of(),
-          PoolerSettings.DEFAULT,
-          Routing.DRIVER,
-          Duration.ofMinutes(30),
-          100_000);
+  public static final PostgresSettings DEFAULT = defaults(PatroniSettings.DEFAULT);
+
+  /** The defaults up to model 5, which is frozen. */
+  public static final PostgresSettings MODEL_5 = defaults(PatroniSettings.MODEL_5);
+
+  private static PostgresSettings defaults(PatroniSettings patroni) {
+    return new PostgresSettings(
+        patroni, Map.of(), PoolerSettings.DEFAULT, Routing.DRIVER, Duration.ofMinutes(30), 100_000);
+  }
 
   /** Patroni needs a store for its keys. */
   public static boolean hasPatroni(Scenario scenario) {

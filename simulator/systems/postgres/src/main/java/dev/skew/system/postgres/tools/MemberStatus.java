@@ -40,7 +40,7 @@ record MemberStatus(Site site, NodeId node, Patroni patroni) {
     json.put("pending_restart", isRestartPending());
     json.put(
         "patroni",
-        new TreeMap<>(Map.of("version", Patroni.VERSION, "scope", ClusterState.SCOPE))
+        new TreeMap<>(Map.of("version", patroni.version(), "scope", ClusterState.SCOPE))
             .descendingMap());
     json.put("pause", patroni.config().isPaused());
     json.values().removeIf(Boolean.FALSE::equals);

@@ -9,7 +9,6 @@ import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.postgres.engine.Postgres;
 import dev.skew.system.postgres.patroni.ClusterState;
-import dev.skew.system.postgres.patroni.Patroni;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -177,7 +176,7 @@ record Patronictl(PatroniClient client, Arguments args) {
   }
 
   private Turn version() {
-    String own = "patronictl version " + Patroni.VERSION + "\n";
+    String own = "patronictl version " + client.site().deployment().patroniVersion() + "\n";
     if (args.operands().isEmpty()) {
       return print(own);
     }
@@ -206,6 +205,8 @@ record Patronictl(PatroniClient client, Arguments args) {
 
   private static String version(MemberStatus member) {
     boolean isRunning = member.site().postgres(member.node()).isPresent();
-    return "Patroni " + Patroni.VERSION + (isRunning ? " PostgreSQL " + Postgres.VERSION : "");
+    return "Patroni "
+        + member.patroni().version()
+        + (isRunning ? " PostgreSQL " + Postgres.VERSION : "");
   }
 }

@@ -130,7 +130,7 @@ class HaCycleTest {
   // dcs/etcd3.py, range and _update_leader; ha.py, process_healthy_cluster
   @Test
   void aLeaderThatWasCutOffWithAnEtcdMemberOverwritesTheKey() {
-    try (PostgresRun run = PostgresRun.withPatroni("")) {
+    try (PostgresRun run = PostgresRun.withPatroni("patroni: { checksOwner: false }")) {
       run.chaos("network partition --nodes postgres-0,etcd-0 --duration 60s").advance(55);
       assertThat(run.primaries()).hasSize(1).doesNotContain(0);
 
@@ -142,7 +142,7 @@ class HaCycleTest {
   // dcs/etcd3.py of 3.0.3, _update_leader
   @Test
   void aLeaderThatChecksTheOwnerLeavesTheKeyToItsSuccessor() {
-    try (PostgresRun run = PostgresRun.withPatroni("patroni: { checksOwner: true }")) {
+    try (PostgresRun run = PostgresRun.withPatroni("")) {
       run.chaos("network partition --nodes postgres-0,etcd-0 --duration 60s").advance(75);
 
       assertThat(run.primaries()).hasSize(1).doesNotContain(0);
@@ -152,7 +152,7 @@ class HaCycleTest {
 
   @Test
   void aFrozenLeaderThatChecksTheOwnerDemotesItself() {
-    try (PostgresRun run = PostgresRun.withPatroni("patroni: { checksOwner: true }")) {
+    try (PostgresRun run = PostgresRun.withPatroni("")) {
       run.chaos("postgres freeze-patroni --nodes postgres-0 --duration 60s").advance(100);
 
       assertThat(run.primaries()).hasSize(1).doesNotContain(0);

@@ -212,7 +212,7 @@ class PatroniIT {
 
   @Test
   void aResumedPatroniActsOnItsStaleViewAndTakesTheKeyBack() {
-    try (PostgresRun run = PostgresRun.withPatroni("")) {
+    try (PostgresRun run = PostgresRun.withPatroni("patroni: { checksOwner: false }")) {
       run.chaos("postgres freeze-patroni --duration 50s").advance(55);
 
       assertThat(run.keys().leader()).contains("postgres-0");

@@ -27,7 +27,7 @@ class PatronictlIT {
       assertThat(shell.out("patronictl list other")).doesNotContain("postgres-0");
       assertThat(shell.out("patronictl dsn -r replica")).isEqualTo("host=postgres-1 port=5432\n");
       assertThat(shell.out("patronictl version main postgres-2"))
-          .contains("\n\npostgres-2: Patroni 3.0.2 PostgreSQL 15");
+          .contains("\n\npostgres-2: Patroni 3.0.3 PostgreSQL 15");
       assertThat(shell.err("patronictl -c other.yml list", 1)).contains("other.yml not existing");
       assertThat(shell.err("patronictl restart", 2)).contains("Missing argument 'CLUSTER_NAME'");
       assertThat(shell.err("patronictl dsn -r boss", 2)).contains("'boss' is not one of");
