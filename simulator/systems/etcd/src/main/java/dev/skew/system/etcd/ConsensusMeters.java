@@ -3,6 +3,8 @@ package dev.skew.system.etcd;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.OperationMeters;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.system.etcd.server.EtcdLogged;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.raft.RaftNotice;
@@ -174,9 +176,14 @@ final class ConsensusMeters {
                 && sides.wasInMinoritySince(invocation.node(), invocation.invokedNanos()));
   }
 
-  static Meter elections() {
+  static Meter elections(Model model) {
     return Meter.events(
-        EtcdLogged.class,
-        event -> ((EtcdLogged) event).notice() instanceof RaftNotice.CampaignStarted);
+        EtcdLogged.class, event -> isCampaign(((EtcdLogged) event).notice(), model));
+  }
+
+  /** A round of pre-votes raises no term and disturbs no leader. Only frozen models count it. */
+  static boolean isCampaign(RaftNotice notice, Model model) {
+    return notice instanceof RaftNotice.CampaignStarted round
+        && !(round.preVote() && ModelFeature.UNCOUNTED_PRE_VOTES.isIn(model));
   }
 }

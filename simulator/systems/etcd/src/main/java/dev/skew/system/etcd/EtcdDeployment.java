@@ -366,7 +366,7 @@ final class EtcdDeployment extends Deployment implements EtcdSite, EtcdCoordinat
       case LEADERS -> ConsensusMeters.leaders(leadership);
       case LEADERLESS_TIME -> ConsensusMeters.leaderlessTime(leadership);
       case LEADER_CHANGES -> ConsensusMeters.leaderChanges();
-      case ELECTIONS -> ConsensusMeters.elections();
+      case ELECTIONS -> ConsensusMeters.elections(cluster.scenario().model());
       case FORK_LENGTH -> ConsensusMeters.forkLength(group);
       default -> null;
     };
@@ -386,7 +386,7 @@ final class EtcdDeployment extends Deployment implements EtcdSite, EtcdCoordinat
 
   @Override
   public void narrate(TimelineSink timeline) {
-    new EtcdTimeline(timeline).listenTo(cluster.trace());
+    new EtcdTimeline(timeline, cluster.scenario().model()).listenTo(cluster.trace());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.skew.system.etcd;
 
 import dev.skew.kernel.Trace;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.Report.Level;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.system.etcd.server.EtcdLogged;
@@ -18,11 +19,13 @@ import java.util.Set;
 final class EtcdTimeline {
 
   private final TimelineSink timeline;
+  private final Model model;
   private final Set<String> reported = new HashSet<>();
   private long campaigns;
 
-  EtcdTimeline(TimelineSink timeline) {
+  EtcdTimeline(TimelineSink timeline, Model model) {
     this.timeline = timeline;
+    this.model = model;
   }
 
   void listenTo(Trace trace) {
@@ -47,7 +50,7 @@ final class EtcdTimeline {
   }
 
   private void onRaft(long atNanos, NodeId node, RaftNotice notice) {
-    if (notice instanceof RaftNotice.CampaignStarted) {
+    if (ConsensusMeters.isCampaign(notice, model)) {
       campaigns++;
     } else if (notice instanceof RaftNotice.RoleChanged changed) {
       if (changed.to() == Role.LEADER) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
@@ -131,5 +132,23 @@ class EtcdVersionsTest {
 
       assertThat(shell.type("ssh etcd-0 etcd --version")).contains("3.5.17");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 2", "6, 1"})
+  void onlyFrozenModelsCountAPreVoteAsAnElection(int model, int elections) {
+    Scenario scenario =
+        TestScenarios.read(
+            """
+            name: first-election
+            model: %d
+            duration: 5s
+            topology: { nodes: [{ role: etcd, count: 3, version: 3.5.17 }] }
+            """
+                .formatted(model));
+
+    Report report = new Simulation().run(RunRequest.of(scenario, 1), RunListener.NONE);
+
+    assertThat(TestScenarios.measured(report, "elections")).isEqualTo(elections);
   }
 }
