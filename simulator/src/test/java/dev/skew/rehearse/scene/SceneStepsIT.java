@@ -76,12 +76,15 @@ class SceneStepsIT {
 
   private record Vote(NodeId candidate, long atNanos) {}
 
+  private record PreVote(Ballot ballot, NodeId candidate) {}
+
   private record Arrival(NodeId from, NodeId to, long atNanos) {}
 
   /** What the trace says about a run. */
   private static final class Facts implements RunListener {
     final RunRequest request;
     final Map<Ballot, Vote> votes = new HashMap<>();
+    final Map<PreVote, Long> preVoteNanos = new HashMap<>();
     final List<Arrival> arrivals = new ArrayList<>();
     final List<Checkpoint> checkpoints = new ArrayList<>();
 
@@ -109,15 +112,20 @@ class SceneStepsIT {
       if (event instanceof NetworkEvent.MessageDelivered message) {
         arrivals.add(new Arrival(message.from(), message.to(), atNanos));
       } else if (event instanceof EtcdLogged logged) {
-        if (logged.notice() instanceof RaftNotice.VoteDecided vote
-            && vote.granted()
-            && !vote.preVote()) {
-          votes.putIfAbsent(
-              new Ballot(logged.node(), vote.term()), new Vote(vote.candidate(), atNanos));
+        if (logged.notice() instanceof RaftNotice.VoteDecided vote && vote.granted()) {
+          onVote(new Ballot(logged.node(), vote.term()), vote.candidate(), vote.preVote(), atNanos);
         } else if (logged.notice() instanceof RaftNotice.CampaignStarted campaign) {
-          votes.putIfAbsent(
-              new Ballot(logged.node(), campaign.term() + 1), new Vote(logged.node(), atNanos));
+          Ballot own = new Ballot(logged.node(), campaign.term() + 1);
+          onVote(own, logged.node(), campaign.preVote(), atNanos);
         }
+      }
+    }
+
+    private void onVote(Ballot ballot, NodeId candidate, boolean isPreVote, long atNanos) {
+      if (isPreVote) {
+        preVoteNanos.putIfAbsent(new PreVote(ballot, candidate), atNanos);
+      } else {
+        votes.putIfAbsent(ballot, new Vote(candidate, atNanos));
       }
     }
 
@@ -189,7 +197,16 @@ class SceneStepsIT {
                 .filter(each -> each.atNanos() <= step.atNanos())
                 .map(Vote::candidate);
     voter.vote().ifPresent(candidate -> assertThat(cast.apply(node.id())).contains(candidate));
-    voter.granted().forEach(each -> assertThat(cast.apply(each)).contains(node.id()));
+    boolean countsPreVotes =
+        Objects.requireNonNull(node.consensus()).role().equals("pre-candidate");
+    for (NodeId member : voter.granted()) {
+      if (countsPreVotes) {
+        assertThat(facts.preVoteNanos.get(new PreVote(new Ballot(member, term + 1), node.id())))
+            .isLessThanOrEqualTo(step.atNanos());
+      } else {
+        assertThat(cast.apply(member)).contains(node.id());
+      }
+    }
   }
 
   @Test
@@ -199,9 +216,15 @@ class SceneStepsIT {
 
     List<SceneStep> steps = facts.after("etcd", FAULT_NANOS, Follow.AUTO);
 
-    assertThat(steps.get(0).sentence()).contains("election timer", "needs 3 of 5");
-    assertThat(internals(steps.get(0), steps.get(0).node(), Internals.Voter.class).vote())
-        .contains(steps.get(0).node());
+    assertThat(steps.get(0).sentence()).contains("election timer", "before it raises its term");
+    SceneStep campaign =
+        steps.stream()
+            .filter(each -> each.sentence().contains("votes for itself"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(campaign.sentence()).contains("needs 3 of 5");
+    assertThat(internals(campaign, campaign.node(), Internals.Voter.class).vote())
+        .contains(campaign.node());
     assertThat(steps)
         .extracting(SceneStep::sentence)
         .noneMatch(each -> each.contains("heartbeat"))
@@ -209,7 +232,7 @@ class SceneStepsIT {
     assertThat(steps.get(0).scene().nodes())
         .filteredOn(each -> each.consensus() != null)
         .extracting(SceneNode::version)
-        .containsOnly("3.4.23");
+        .containsOnly("3.5.17");
     assertThat(facts.steps(new StepQuery("etcd", 12 * SimTime.SECOND, false, Follow.AUTO, "")))
         .containsSequence(steps);
   }

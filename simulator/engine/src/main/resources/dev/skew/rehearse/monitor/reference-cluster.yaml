@@ -3,8 +3,7 @@ name: reference-cluster
 duration: 50s
 topology:
   nodes:
-    - { role: etcd, version: 3.4.23 }
-    - { role: etcd, version: 3.5.17 }
+    - { role: etcd, count: 2 }
     - { role: etcd, version: 3.6.0 }
     - { role: store, count: 3 }
     - { role: mysql, count: 3 }
@@ -13,6 +12,8 @@ topology:
     - { role: service, service: svc-order }
     - { role: service, service: database }
     - { role: client }
+# Together, etcd 3.4 and 3.6 export the metrics of every simulated version.
+consensus: { release: etcd-3.4 }
 clocks:
   default:
     ntp: { minPoll: 64s, maxPoll: 64s }
