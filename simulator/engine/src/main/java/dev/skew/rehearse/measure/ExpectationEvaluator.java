@@ -180,18 +180,12 @@ final class ExpectationEvaluator {
       return new ExpectationResult(
           description, false, undecided(), isIncomplete ? Scope.NO_SEED : scope);
     }
-    boolean met = isMet();
-    double reportedValue = reportedValue();
-
-    String detail =
-        Double.isNaN(reportedValue)
-            ? meter.excuse()
-            : (isIncomplete ? "so far " : "was ") + format(reportedValue);
-    ExpectationResult measured = new ExpectationResult(description, met, detail, scope);
+    ExpectationResult measured =
+        new ExpectationResult(description, isMet(), detail(isIncomplete), scope);
     ExpectationResult result =
         meter
             .error()
-            .filter(error -> Double.isNaN(reportedValue))
+            .filter(error -> Double.isNaN(reportedValue()))
             .map(Caveat::notTested)
             .or(
                 () ->
@@ -206,6 +200,13 @@ final class ExpectationEvaluator {
         ? new ExpectationResult(
             description, result.met(), result.detail(), Scope.NO_SEED, result.untested())
         : result;
+  }
+
+  private String detail(boolean isIncomplete) {
+    double reported = reportedValue();
+    return Double.isNaN(reported)
+        ? meter.excuse()
+        : (isIncomplete ? "so far " : "was ") + format(reported);
   }
 
   /** Whether the rest of the span cannot change the comparison. */

@@ -145,8 +145,7 @@ public final class HttpServer {
                 new PeopleEndpoints(personal.people(), personal).all(),
                 new ScenarioEndpoints(scenarios).all(),
                 new SandboxEndpoints(sandboxes, archiver, scenarios, factory, course).all(),
-                new ClockEndpoints(sandboxes).all(),
-                new CommandEndpoints(sandboxes, rate()).all(pacer),
+                control(sandboxes, pacer),
                 new ApplicableFaultEndpoints(sandboxes, blocking).all(),
                 training(archiver, factory, course),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
@@ -168,6 +167,13 @@ public final class HttpServer {
             .flatMap(List::stream)
             .toList();
     this.router = router(sandboxes, peers, metrics, personal.people());
+  }
+
+  private List<Endpoint> control(Sandboxes sandboxes, DrillPacer pacer) {
+    return Stream.concat(
+            new ClockEndpoints(sandboxes).all().stream(),
+            new CommandEndpoints(sandboxes, rate()).all(pacer).stream())
+        .toList();
   }
 
   private static List<Endpoint> training(
