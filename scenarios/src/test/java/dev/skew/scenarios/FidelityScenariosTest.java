@@ -29,7 +29,9 @@ class FidelityScenariosTest {
               assertThat(consensus.checkQuorum()).isEqualTo(recorded.raft().checkQuorum());
               assertThat(consensus.requestTimeout().toNanos())
                   .isEqualTo(recorded.requestTimeoutNanos());
-              assertThat(consensus.release()).isEqualTo(ConsensusSettings.Release.V3_4);
+              assertThat(Catalog.read(file).topology().withRole("etcd"))
+                  .extracting(node -> node.version().toString())
+                  .containsOnly("v3.4.23");
             });
   }
 
