@@ -53,7 +53,7 @@ class ReleaseFixtureIT {
    */
   private static final Pattern STABLE_RESPONSES =
       Pattern.compile(
-          "answers/(?!(course|attempt|day|lesson)-half|lesson-own).*-(state|score|promql)");
+          "answers/(?!(course|attempt|day|lesson)-half|lesson-own).*-(state|score|promql|step|channel|desk)");
 
   /** The responses of the releases with people that are compared outside the soak profile. */
   private static final Pattern QUICK_RESPONSES =
