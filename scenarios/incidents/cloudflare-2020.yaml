@@ -23,7 +23,7 @@ topology:
     - { role: client, count: 3 } # grade: chosen
 
 consensus:
-  release: etcd-3.4
+  release: etcd-3.4 # grade: chosen
   checkQuorum: true
   preVote: false
 
