@@ -167,7 +167,10 @@ public enum ModelFeature {
   /**
    * A run refuses the name of a workload, edge or the like even if its scenario has none at all.
    */
-  STRICT_NAMES(Model.V6);
+  STRICT_NAMES(Model.V6),
+
+  /** A sandbox also lists the faults that started at the same time as an operator action. */
+  SIMULTANEOUS_FAULTS(Model.V6);
 
   private final Model first;
 

@@ -5,6 +5,7 @@ import dev.skew.observe.log.LogLine;
 import dev.skew.observe.log.LogLine.Level;
 import dev.skew.observe.log.LogRecord;
 import dev.skew.rehearse.monitor.Premises;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scene.Chronicle;
 import dev.skew.rehearse.scene.Chronicle.Landmark;
 import dev.skew.rehearse.scene.Chronicle.Phase;
@@ -30,8 +31,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Endpoints that summarize a run for navigation: its timeline, faults and log. */
@@ -111,13 +114,22 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
           // An operator action is not a fault.
           List<FaultPeriod> faults =
               run.faultHistory().periods().stream()
-                  .filter(each -> !run.commands().isByResponder(each.entry()))
+                  .filter(operatorActions(call, run).negate())
                   .toList();
           return Bodies.json(
               json ->
                   json.putSeconds("virtualSeconds", run.nowNanos())
                       .putObjects("faults", faults, (out, each) -> fault(out, each, run, isDrill)));
         });
+  }
+
+  private static Predicate<FaultPeriod> operatorActions(Call call, SandboxRun run) {
+    if (ModelFeature.SIMULTANEOUS_FAULTS.isIn(run.monitoring().scenario().model())) {
+      return period -> run.commands().isByResponder(period.entry());
+    }
+    Set<Long> actionNanos =
+        call.sandbox().actions().stream().map(TimedCommand::atNanos).collect(Collectors.toSet());
+    return period -> actionNanos.contains(period.fromNanos());
   }
 
   private static void fault(JsonObject json, FaultPeriod fault, SandboxRun run, boolean isDrill) {

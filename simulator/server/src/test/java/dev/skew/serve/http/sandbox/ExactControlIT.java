@@ -233,6 +233,7 @@ class ExactControlIT {
     box.command("errors", FAIL);
     box.command("crash", CRASH);
     box.command("once", "chaos network heal");
+    box.post("/shell", "{'line': 'chaos unit restart --nodes orders-0'}");
     box.runUntil("10s");
 
     assertThat(Stream.of("errors", "errors", "erors", "once").map(box::end))
@@ -240,7 +241,7 @@ class ExactControlIT {
     assertThat(box.get("/faults").get("faults"))
         .extracting(each -> each.get("id").asText() + " " + each.get("to"))
         .containsExactly("errors 10", "crash null");
-    assertThat(box.get("/commands").get("commands")).hasSize(4);
+    assertThat(box.get("/commands").get("commands")).hasSize(5);
   }
 
   @Test
