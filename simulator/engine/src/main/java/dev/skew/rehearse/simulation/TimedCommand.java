@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.world.fault.EndFault;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
@@ -29,6 +30,13 @@ public record TimedCommand(long atNanos, String line, String id, boolean byRespo
 
   public static TimedCommand ofResponder(long atNanos, String line) {
     return new TimedCommand(atNanos, line, "", true);
+  }
+
+  /** Whether all it does is end the fault with this ID. */
+  public boolean onlyEnds(String faultId) {
+    return script().steps().stream()
+        .allMatch(
+            step -> step.command().fault() instanceof EndFault end && end.id().equals(faultId));
   }
 
   /**

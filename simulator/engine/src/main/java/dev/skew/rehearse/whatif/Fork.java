@@ -3,8 +3,6 @@ package dev.skew.rehearse.whatif;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
-import dev.skew.world.fault.EndFault;
-import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.TimelineEntry;
@@ -101,13 +99,9 @@ public record Fork(
   /** Whether a command only ends a fault that never starts in the branch. */
   private boolean endsOmittedFault(TimedCommand command) {
     return without.stream()
-        .filter(action -> faultsOf(command).equals(List.of(new EndFault(action.idIn(base)))))
+        .filter(action -> command.onlyEnds(action.idIn(base)))
         // A repeating entry keeps the occurrences before the fork.
         .anyMatch(action -> ScheduledAction.from(0, base).contains(action));
-  }
-
-  private static List<Fault> faultsOf(TimedCommand command) {
-    return command.script().steps().stream().map(step -> step.command().fault()).toList();
   }
 
   /** The earliest time at which the two histories can differ. */

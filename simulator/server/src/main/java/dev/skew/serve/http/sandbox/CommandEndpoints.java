@@ -3,6 +3,7 @@ package dev.skew.serve.http.sandbox;
 import dev.skew.kernel.TraceJson;
 import dev.skew.kernel.text.JsonNumbers;
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
@@ -88,6 +89,7 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
           StatusCodes.FORBIDDEN, "only the trainer can schedule a command; remove at");
     }
     long atNanos = SandboxEndpoints.nanos("at", at);
+    script.steps().forEach(step -> requireEndAfterStart(call, step, atNanos));
     return sandboxes.query(
         call.id(),
         run -> {
@@ -102,6 +104,19 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
           }
           return OptionalLong.of(atNanos);
         });
+  }
+
+  private static void requireEndAfterStart(Call call, FaultScript.Step step, long atNanos) {
+    for (StoredCommand each : call.sandbox().commands()) {
+      TimedCommand start = each.command();
+      if (step.command().fault() instanceof EndFault end
+          && end.id().equals(start.id())
+          && atNanos + step.after().toNanos() < start.atNanos()) {
+        throw HttpProblem.badRequest(
+            "at must not be before the start of %s (%s s)"
+                .formatted(start.id(), JsonNumbers.seconds(start.atNanos())));
+      }
+    }
   }
 
   private CompletionStage<CommandResult> execute(
@@ -145,13 +160,22 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
             .map(StoredCommand::id)
             .reduce((earlier, later) -> later)
             .orElse(fault);
-    return sandboxes
-        .<Boolean>ask(call.id(), replyTo -> new SandboxProtocol.Cancel(storedId, replyTo))
-        .thenCompose(
-            isCanceled ->
-                isCanceled
-                    ? CompletableFuture.completedStage(noContent())
-                    : endStarted(call, fault));
+    return cancel(call, storedId)
+        .thenCompose(isCanceled -> isCanceled ? cancelEnds(call, fault) : endStarted(call, fault));
+  }
+
+  private CompletionStage<Boolean> cancel(Call call, String storedId) {
+    return sandboxes.ask(call.id(), replyTo -> new SandboxProtocol.Cancel(storedId, replyTo));
+  }
+
+  /** The scheduled ends of a canceled fault would name something that never existed. */
+  private CompletionStage<HttpResponse> cancelEnds(Call call, String fault) {
+    return CompletableFuture.allOf(
+            call.sandbox().commands().stream()
+                .filter(each -> each.command().onlyEnds(fault))
+                .map(each -> cancel(call, each.id()).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new))
+        .thenApply(canceled -> noContent());
   }
 
   /** The command's own ID follows from the fault, so that a repeated request changes nothing. */
