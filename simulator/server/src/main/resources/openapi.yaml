@@ -994,7 +994,7 @@ paths:
       summary: End one fault, or cancel a scheduled command
       description: |
         Runs `chaos end --id FAULT`, which leaves other faults active. Ending a fault again has no effect.
-        A command whose time is yet to come is removed instead. A one-time action, such as a step of a clock, cannot be ended, and gets 409.
+        A command whose time is yet to come is removed instead, with its scheduled ends. A one-time action, such as a step of a clock, cannot be ended, and gets 409.
       security: [{ trainer: [] }]
       responses:
         "204": { description: The fault is not active. }
@@ -7512,7 +7512,7 @@ components:
         speed: { type: number, description: Virtual seconds per wall-clock second. }
         virtualSeconds: { $ref: "#/components/schemas/Seconds" }
         met: { type: boolean, description: "Only for a request that waits: whether its condition held or, without a condition, whether its time was reached. False at the deadline, or if the run ended first." }
-        detail: { type: string, description: "Why a condition did not hold, such as an unknown metric or an alert that is only pending." }
+        detail: { type: string, description: "Why a condition did not hold, such as an unknown metric or an alert that is only pending. If it held, a selector of its query that has never matched." }
     ClockOrder:
       type: object
       properties:
@@ -7525,7 +7525,7 @@ components:
         wait: { type: boolean, description: Respond only when a `step` or `run-until` has arrived. A condition implies it. }
         query: { type: string, maxLength: 4000, description: "Condition of `run-until`: this PromQL expression returns a series. Conditions are checked at the start, at each whole virtual second and at the deadline." }
         alert: { type: string, description: "Condition of `run-until`: the alert with this name fires." }
-        alertResolved: { type: string, description: "Condition of `run-until`: the alert with this name does not fire." }
+        alertResolved: { type: string, description: "Condition of `run-until`: the alert with this name has fired, and no longer does." }
         within: { type: string, description: "Deadline of a condition, measured from the current virtual time. Alternative to `until`." }
         id: { type: string, description: "Idempotency key of a request that waits, of up to 1000 characters. A sandbox remembers its latest 1000 such requests." }
     CommandOrder:
@@ -8004,7 +8004,8 @@ components:
               met: { type: boolean }
               tested: { type: boolean, description: False if missing series left the expectation untested; otherwise omitted. }
               detail: { type: string }
-              seeds: { enum: [every-seed, some-seed, no-seed], description: "`no-seed` if it is undecided, in which case `met` is its state so far." }
+              decided: { type: boolean, description: "False if the rest of the run can change `met`; otherwise omitted." }
+              seeds: { enum: [every-seed, some-seed, no-seed] }
         violations:
           type: array
           items:

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds while an alert fires, or while it does not. Silences and routing make no difference.
+ * Holds while an alert fires, or after it has stopped firing. Silences and routing make no
+ * difference.
  *
- * @param whileFiring whether it holds while at least one instance fires, or while none does
+ * @param whileFiring whether it holds while at least one instance fires, or while none does any
+ *     longer
  */
 public record AlertCondition(Monitoring monitoring, String name, boolean whileFiring)
     implements MonitoredCondition {
@@ -30,18 +32,25 @@ public record AlertCondition(Monitoring monitoring, String name, boolean whileFi
 
   @Override
   public boolean holds(long nowNanos) {
-    return hasInstance(AlertState.FIRING) == whileFiring;
+    boolean isFiring = hasInstance(AlertState.FIRING);
+    return whileFiring ? isFiring : !isFiring && hasFired();
+  }
+
+  private boolean hasFired() {
+    return monitoring.episodes().stream()
+        .anyMatch(each -> each.alertName().equals(name) && each.firedAtMillis().isPresent());
   }
 
   @Override
   public String explain(long nowNanos) {
     if (hasInstance(AlertState.FIRING)) {
-      return name + " is still firing";
+      return name + " is firing";
     }
     if (hasInstance(AlertState.PENDING)) {
       return name + " is pending";
     }
-    List<String> parts = new ArrayList<>(List.of(name + " is inactive"));
+    List<String> parts =
+        new ArrayList<>(List.of(name + (hasFired() ? " is inactive" : " has never fired")));
     QueryAnnotations annotations = QueryAnnotations.of(monitoring);
     for (RuleStatus rule : rules()) {
       parts.addAll(

@@ -14,4 +14,9 @@ public interface MonitoredCondition {
 
   /** Why it does not hold, for people; can be empty. */
   String explain(long nowNanos);
+
+  /** Why it may hold only by mistake; empty if there is no such reason. */
+  default String doubt() {
+    return "";
+  }
 }

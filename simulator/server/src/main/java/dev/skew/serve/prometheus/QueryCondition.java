@@ -1,12 +1,18 @@
 package dev.skew.serve.prometheus;
 
+import static dev.skew.rehearse.tune.rule.ExpressionTraits.selectors;
+
+import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlParseException;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.promql.ValueType;
+import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.monitor.Monitoring;
+import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Holds while a PromQL expression returns a series, like the expression of an alerting rule. */
 public final class QueryCondition implements MonitoredCondition {
@@ -14,9 +20,14 @@ public final class QueryCondition implements MonitoredCondition {
   /** The sandbox answers no other request during an evaluation. */
   private static final long TIMEOUT_MILLIS = 10_000;
 
+  private static final String ALERTS = "ALERTS";
+
   private final Monitoring monitoring;
   private final String text;
   private final Expr expression;
+
+  /** The alerts that it selects by name from {@code ALERTS}. Creating one validates its name. */
+  private final List<AlertCondition> alerts;
 
   /**
    * @throws IllegalArgumentException if the expression is invalid, or is not a condition
@@ -36,6 +47,15 @@ public final class QueryCondition implements MonitoredCondition {
       throw new IllegalArgumentException(
           "a comparison with bool returns a series even if it is false; remove bool");
     }
+    this.alerts =
+        selectors(expression)
+            .filter(selector -> selector.metric().equals(ALERTS))
+            .flatMap(selector -> selector.matchers().stream())
+            .filter(
+                matcher ->
+                    matcher.equals(LabelMatcher.equal(AlertTransition.ALERT_NAME, matcher.value())))
+            .map(matcher -> new AlertCondition(monitoring, matcher.value(), true))
+            .toList();
   }
 
   private static boolean hasBoolModifier(Expr expression) {
@@ -51,11 +71,28 @@ public final class QueryCondition implements MonitoredCondition {
 
   @Override
   public String explain(long nowNanos) {
+    if (!alerts.isEmpty() && alerts.stream().noneMatch(alert -> alert.holds(nowNanos))) {
+      return alerts.stream()
+          .map(alert -> alert.explain(nowNanos))
+          .collect(Collectors.joining("; "));
+    }
     Function<Expr, PromqlResult> evaluator = evaluatorAt(nowNanos);
     return String.join(
         "; ",
         QueryAnnotations.of(monitoring)
             .infos(expression, text, evaluator.apply(expression), evaluator));
+  }
+
+  /** With {@code absent}, {@code unless} or {@code or}, a misspelled selector can make it hold. */
+  @Override
+  public String doubt() {
+    MissingSeries missing = new MissingSeries(monitoring.series());
+    return selectors(expression)
+        .filter(selector -> !selector.metric().equals(ALERTS))
+        .flatMap(selector -> missing.explain(selector).stream())
+        .map(cause -> "it holds, but a selector has never matched: " + cause.message())
+        .findFirst()
+        .orElse("");
   }
 
   private Function<Expr, PromqlResult> evaluatorAt(long nanos) {

@@ -21,7 +21,8 @@ public record ClockMove(String id, Goal goal, long fromNanos, @Nullable Result r
   /**
    * How a move has ended.
    *
-   * @param detail why the condition did not hold or could not be evaluated; can be empty
+   * @param detail why the condition did not hold, could not be evaluated or is in doubt; can be
+   *     empty
    */
   public record Result(Outcome outcome, long atNanos, boolean runEnded, String detail) {}
 

@@ -48,7 +48,7 @@ final class MoveWatch {
     boolean isLast = hasArrived || run.isOver();
     boolean isDue = isLast || nowNanos == move.fromNanos() || nowNanos % SimTime.SECOND == 0;
     if (condition != null && isDue && condition.holds(nowNanos)) {
-      return end(Outcome.CONDITION, "");
+      return end(Outcome.CONDITION, condition.doubt());
     }
     if (!isLast) {
       return Optional.empty();

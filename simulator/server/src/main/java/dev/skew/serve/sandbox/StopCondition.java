@@ -17,7 +17,7 @@ public record StopCondition(Kind kind, String subject) {
     QUERY,
     /** At least one instance of the alert fires. */
     ALERT_FIRING,
-    /** No instance of the alert fires. */
+    /** The alert has fired, and none of its instances fires now. */
     ALERT_RESOLVED
   }
 

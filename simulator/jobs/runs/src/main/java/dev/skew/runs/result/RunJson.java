@@ -93,6 +93,9 @@ public final class RunJson {
     if (expectation.untested()) {
       json.put("tested", false);
     }
+    if (expectation.undecided()) {
+      json.put("decided", false);
+    }
     json.put("detail", expectation.detail()).put("seeds", expectation.scope().label());
   }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param waits whether to respond only when the clock has paused; a condition implies it
  * @param query pauses earlier, once this PromQL expression returns a series
  * @param alert pauses earlier, once this alert fires
- * @param alertResolved pauses earlier, once this alert does not fire
+ * @param alertResolved pauses earlier, once this alert has fired and no longer does
  * @param within the deadline of a condition, counted from now
  * @param id the idempotency key of a request that waits
  */

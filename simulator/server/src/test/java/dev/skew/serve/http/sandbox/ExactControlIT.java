@@ -60,6 +60,7 @@ class ExactControlIT {
     box.runUntil("170s");
 
     assertThat(box.verdict()).isEqualTo("undecided");
+    assertThat(box.get("/report").at("/expectations/0/decided").asText()).isEqualTo("false");
     assertThat(box.junit())
         .contains("failures=\"1\"", "request-success", "undecided: the run stopped at 2:50");
 
@@ -171,6 +172,41 @@ class ExactControlIT {
 
     assertThat(result.toString())
         .contains("\"state\":\"over\"", "\"met\":false", "did you mean node_load1?");
+  }
+
+  @Test
+  void aWaitForRecoveryIsNotSatisfiedSilentlyByWhatNeverExisted() {
+    Box box = create(server, SYSTEM);
+
+    JsonNode alert =
+        box.post("/clock", "{'action': 'run-until', 'alertResolved': 'Down', 'within': '20s'}");
+    JsonNode metric =
+        box.post("/clock", "{'action': 'run-until', 'query': 'absent(node_lod1)', 'within': '1s'}");
+    HttpResponse<String> name =
+        box.send(
+            "POST",
+            "/clock",
+            "{'action': 'run-until', 'query': 'absent(ALERTS{alertname=`Dwn`})', 'within': '1s'}");
+
+    assertThat(alert.toString()).contains("\"met\":false", "Down has never fired");
+    assertThat(metric.get("detail").asText()).contains("never matched", "node_load1");
+    assertThat(name.body()).contains("\"status\":400", "did you mean Down?");
+  }
+
+  @Test
+  void aScheduledEndFollowsItsFaultAndIsCanceledWithIt() {
+    Box box = create(server, SYSTEM);
+    box.schedule("errors", "20s", FAIL);
+    box.schedule("repair", "30s", "chaos end --id errors");
+
+    assertThat(
+            box.send("POST", "/commands", "{'at': '10s', 'command': 'chaos end --id errors'}")
+                .body())
+        .contains("before the start of errors (20 s)");
+
+    box.end("errors");
+
+    assertThat(box.get("/commands").get("commands")).isEmpty();
   }
 
   @ParameterizedTest
