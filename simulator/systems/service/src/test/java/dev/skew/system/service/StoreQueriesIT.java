@@ -67,15 +67,19 @@ class StoreQueriesIT {
     assertThat(measured(report, "operations")).isBetween(520.0, 680.0);
   }
 
-  @Test
-  void requestsRecoverAfterALeaderFailoverOfEtcd() {
+  /** Before its first commit, a new leader of 3.4 drops reads, which 3.5 only postpones. */
+  @ParameterizedTest
+  @CsvSource({"etcd-3.4, at-most", "etcd-3.5, more-than"})
+  void requestsRecoverAfterALeaderFailoverOfEtcd(String release, String comparator) {
     String expect =
         """
+        consensus: { release: %s }
         expect:
-          - { measure: request-success, comparator: at-most, value: 99%, start: 15s, end: 25s }
-          - { measure: request-success, comparator: at-least, value: 100%, start: 28s }
+          - { measure: request-success, comparator: %s, value: 99%%, start: 15s, end: 25s }
+          - { measure: request-success, comparator: at-least, value: 100%%, start: 28s }
           - { invariant: linearizability }
-        """;
+        """
+            .formatted(release, comparator);
 
     assertMet(simulate(shop("etcd") + expect, at(15, "chaos node crash --nodes leader")));
   }
