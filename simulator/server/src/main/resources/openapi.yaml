@@ -7416,7 +7416,7 @@ components:
       type: object
       required: [name, attempts, sandboxes]
       properties:
-        otherSpellings: { type: array, items: { type: object }, description: An export like this one for each other spelling of the name with which a guest has joined a game day. }
+        otherSpellings: { type: array, items: { type: object, additionalProperties: true }, description: An export like this one for each other spelling of the name with which a guest has joined a game day. }
         name: { type: string }
         account: { $ref: "#/components/schemas/Person" }
         attempts: { type: array, items: { $ref: "#/components/schemas/Attempt" } }

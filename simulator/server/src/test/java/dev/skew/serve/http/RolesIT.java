@@ -93,9 +93,17 @@ class RolesIT {
                       if (isForTrainers(call)) {
                         assertForbidden(call);
                       } else {
-                        assertSame(call.method(), call.path(), call.body());
+                        assertSame(call.method(), withFixedTimes(call), call.body());
                       }
                     }));
+  }
+
+  /** On the wall clock, two scrapes of the same state differ. */
+  private static String withFixedTimes(DocumentedCall call) {
+    String separator = call.path().contains("?") ? "&" : "?";
+    return call.route().endsWith("/metrics")
+        ? call.path() + separator + "virtual=true"
+        : call.path();
   }
 
   /**
