@@ -13,11 +13,11 @@ import styles from "./cluster.module.css";
 import { EventList } from "./event-list";
 import { Group } from "./group";
 import { NodeDetails } from "./node-details";
-import { byRole } from "./partitions";
-import { useScene } from "./scene";
+import { byRole } from "../../widgets/cluster-picture/partitions";
+import { useScene } from "../../widgets/cluster-picture/scene";
 import { StepBar } from "./step-bar";
 import { type StepFilter, useStepping } from "./stepping";
-import { summary } from "./summary";
+import { summary } from "../../widgets/cluster-picture/summary";
 
 const TABS = [
   { value: "graph", label: "Graph" },

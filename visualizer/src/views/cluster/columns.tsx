@@ -3,7 +3,12 @@ import { duration } from "../../base/time";
 import type { Machine } from "../../state/cluster-map";
 import styles from "./group.module.css";
 import { logColumns } from "./log-columns";
-import { hasProcess, hasWrongClock, offsetText, timeOfDay } from "./node-text";
+import {
+  hasProcess,
+  hasWrongClock,
+  offsetText,
+  timeOfDay,
+} from "../../widgets/cluster-picture/node-text";
 
 /** One fact about each node of a group. */
 export interface Column {

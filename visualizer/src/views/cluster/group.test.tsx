@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, it, vi } from "vitest";
 import { Group } from "./group";
-import { node } from "./test-node";
+import { node } from "../../widgets/cluster-picture/test-node";
 
 afterEach(cleanup);
 

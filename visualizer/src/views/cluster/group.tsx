@@ -9,10 +9,10 @@ import {
   isLeading,
   offsetText,
   stateText,
-} from "./node-text";
-import { linkNotes, type Side, sidesOf } from "./partitions";
-import type { FaultyLink, Step } from "./scene";
-import { SHAPES } from "./shapes";
+} from "../../widgets/cluster-picture/node-text";
+import { linkNotes, type Side, sidesOf } from "../../widgets/cluster-picture/partitions";
+import type { FaultyLink, Step } from "../../widgets/cluster-picture/scene";
+import { SHAPES } from "../../widgets/cluster-picture/shapes";
 
 /** Larger groups are drawn as tiles. */
 const MAX_ROWS = 12;

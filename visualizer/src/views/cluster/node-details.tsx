@@ -4,7 +4,7 @@ import { duration } from "../../base/time";
 import { Fact, Facts } from "../../widgets/facts";
 import { Panel } from "../../widgets/panel";
 import styles from "./cluster.module.css";
-import { hasProcess, offsetText, stateText } from "./node-text";
+import { hasProcess, offsetText, stateText } from "../../widgets/cluster-picture/node-text";
 
 /** The state that the selected node reports. */
 export function NodeDetails(props: {

@@ -5,7 +5,7 @@ import type { Problem } from "../../api/problem";
 import type { Seconds } from "../../base/time";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { useSelectedTime } from "../../state/selected-time";
-import type { Step } from "./scene";
+import type { Step } from "../../widgets/cluster-picture/scene";
 
 /** Which steps to stop at. */
 export type StepFilter = Readonly<Record<"role" | "follow" | "key", string>>;
