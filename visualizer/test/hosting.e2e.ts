@@ -51,14 +51,14 @@ test("an admin invites a trainee, who abandons a drill and is then removed", asy
   const page = await open("/", { server, token });
   await click(page, /^An etcd member is down/);
   await click(page, "Start this drill");
-  await click(page, "Drill", "link");
+  await click(page, "Workspace", "link");
   await click(page, "Skew home", "link");
   await click(page, /^An etcd member is down/);
   await click(page, "Start this drill");
   await page.getByText("Abandon your unfinished drill?").waitFor();
   await screenshot(page, "course-abandon");
   await click(page, "Abandon and start");
-  await click(page, "Drill", "link");
+  await click(page, "Workspace", "link");
   await click(page, "Skew home", "link");
   await page.getByText("(abandoned)").waitFor();
   expect(await page.locator("nav a").allInnerTexts()).toEqual(["Course"]);

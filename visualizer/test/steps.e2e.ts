@@ -153,7 +153,7 @@ soakTest("steps without a postmortem are checked, and marked on a dashboard", as
     .waitFor();
   await waitForView(page);
   await inspect(page, "services");
-  await page.getByRole("link", { name: "Dashboards" }).click();
+  await page.getByRole("combobox", { name: "Dashboard" }).selectOption("hosts");
   await page
     .getByRole("img", { name: /^Chart of \d+ series/ })
     .first()
@@ -161,8 +161,7 @@ soakTest("steps without a postmortem are checked, and marked on a dashboard", as
   await page.getByRole("button", { name: "Changes at 1:30" }).first().hover();
   await page.getByRole("tooltip").getByText("3. We cancel the migration").waitFor();
   await inspect(page, "dashboards");
-  await page.getByRole("button", { name: "More" }).click();
-  await page.getByRole("menuitem", { name: "Cluster" }).click();
+  await page.getByRole("link", { name: "Cluster" }).click();
   await button(page, "Show 0:45, step 2").click();
   expect(page.url()).toMatch(/cluster\?at=45$/);
   await page.getByText("postgres-0").first().waitFor();

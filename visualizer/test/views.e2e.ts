@@ -263,7 +263,7 @@ test("the service graph and the SLO dashboard show a retry storm", async ({ open
   await page.getByRole("button", { name: /^database/ }).click();
   expect(await page.getByLabel("Selected node").inputValue()).toBe("database-0");
 
-  await page.getByRole("navigation", { name: "Views" }).getByText("Services").click();
-  await page.getByText("SLO", { exact: true }).click();
+  await page.getByRole("navigation", { name: "Views" }).getByText("Dashboards").click();
+  await page.getByRole("combobox", { name: "Dashboard" }).selectOption("SLO");
   await page.getByText("longer than the data: 5m, 1h, 6h").first().waitFor();
 });

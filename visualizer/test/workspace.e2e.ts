@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { beforeAll, expect } from "vitest";
-import { viewsOf } from "../src/app/views";
+import { VIEWS } from "../src/app/views";
 import {
   a11yViolations,
   type Open,
@@ -52,8 +52,7 @@ async function inspect(page: Page, name: string, withAxe = true): Promise<void> 
 
 /** Visits the views after the workspace by their keys. */
 async function tour(page: Page, role: string, isRestricted: boolean): Promise<void> {
-  const { main, more } = viewsOf({ hasApplication: true, isRestricted, isLesson: false });
-  for (const [i, { name }] of [...main, ...more].slice(1).entries()) {
+  for (const [i, { name }] of VIEWS.slice(1).entries()) {
     await page.locator("main").press(String(i + 2));
     await page.waitForURL(`**/${name}*`);
     // Trainers see the same markup and more.
@@ -129,8 +128,10 @@ test("a trainee works a shop drill in views that fit and give nothing away", asy
   expect(new URL(page.url()).search).toMatch(/^\?trace=\w+$/);
 
   await tour(page, "trainee", true);
-  const links = page.getByRole("navigation", { name: "Views" });
-  expect(await links.innerText()).not.toMatch(/Truth|Time\b|More/);
+  await page.getByRole("link", { name: "Dashboards" }).click();
+  const list = await page.getByRole("combobox", { name: "Dashboard" }).innerText();
+  expect(list).toContain("Services");
+  expect(list).not.toMatch(/Truth|Time/);
 });
 
 soakTest(
@@ -139,8 +140,8 @@ soakTest(
     const page = await pagedTrainee(open);
     const workspace = page.url();
     await page.goto(workspace.replace(/drill$/, "time"));
-    await page.getByText("The Time view opens after the drill").waitFor();
-    await page.getByRole("link", { name: "Open the Workspace view" }).click();
+    await page.getByText("The Time dashboard opens after the drill").waitFor();
+    await page.getByRole("link", { name: "Workspace" }).click();
 
     await focusTerminal(page);
     await enter(page, "echo asleep; sleep 10", /^asleep/);
@@ -150,8 +151,8 @@ soakTest(
 
     await page.getByText("Time to resolve").waitFor();
     await inspect(page, "shop-trainee-score");
-    await button(page, "More").click();
-    await page.getByRole("menuitem", { name: "Time" }).click();
+    await page.getByRole("link", { name: "Dashboards" }).click();
+    await page.getByRole("combobox", { name: "Dashboard" }).selectOption("Time");
     await page.getByRole("heading", { name: "Clock Skew Heatmap" }).waitFor();
   },
 );

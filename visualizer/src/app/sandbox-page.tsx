@@ -1,4 +1,3 @@
-import { Menu } from "@mantine/core";
 import { lazy, Suspense, useState } from "react";
 import { Link, Redirect, useLocation, useSearchParams } from "wouter";
 import { timeQuery } from "../state/selected-time";
@@ -11,12 +10,13 @@ import { Boundary } from "./boundary";
 import { ClockControl } from "./clock-control";
 import { ContextStrip } from "./context-strip";
 import { FiringAlerts } from "./firing-alerts";
+import { successorOf } from "./former-views";
 import { Frame } from "./frame";
 import { PagerSignal } from "./pager-signal";
 import { RoleBadge } from "./role-badge";
 import { SandboxNotices } from "./sandbox-notices";
 import styles from "./sandbox-page.module.css";
-import { VIEWS, viewsOf } from "./views";
+import { VIEWS } from "./views";
 
 const LessonLayout = lazy(() => import("./lesson-layout"));
 const StoryLayout = lazy(() => import("./story-layout"));
@@ -90,15 +90,18 @@ export function SandboxPage(props: { id: string; view: string | undefined }) {
 }
 
 function CurrentView({ name }: { name: string | undefined }) {
-  const sandbox = useSandbox();
-  const { main, more } = viewsOf(sandbox);
-  const [first = VIEWS[0]] = main;
-  const home = `/sandboxes/${sandbox.id}/${first.name}`;
+  const { id } = useSandbox();
+  const [search] = useSearchParams();
+  const [first] = VIEWS;
+  const home = `/sandboxes/${id}/${first.name}`;
   if (name === undefined) {
     return <Redirect to={home} replace />;
   }
-  const View = [...main, ...more].find((each) => each.name === name)?.component;
-  const withheld = VIEWS.find((each) => each.name === name)?.title;
+  const successor = successorOf(name, search);
+  if (successor !== undefined) {
+    return <Redirect to={`/sandboxes/${id}/${successor}${location.hash}`} replace />;
+  }
+  const View = VIEWS.find((each) => each.name === name)?.component;
   return View ? (
     <Boundary key={name}>
       <Suspense>
@@ -106,22 +109,18 @@ function CurrentView({ name }: { name: string | undefined }) {
       </Suspense>
     </Boundary>
   ) : (
-    <Empty
-      title={withheld ? `The ${withheld} view opens after the drill` : `Unknown view "${name}"`}
-    >
+    <Empty title={`Unknown view "${name}"`}>
       <Link href={home}>Open the {first.title} view</Link>
     </Empty>
   );
 }
 
 function Navigation(props: { id: string; current: string | undefined }) {
-  const { main, more } = viewsOf(useSandbox());
-  const inMenu = more.find(({ name }) => name === props.current);
   const [, navigate] = useLocation();
   const [search] = useSearchParams();
   const path = (name: string) => `/sandboxes/${props.id}/${name}${timeQuery(search)}`;
   useKeys("Views", [
-    ...[...main, ...more].map((view, i) => ({
+    ...VIEWS.map((view, i) => ({
       key: String(i + 1),
       label: view.title,
       run: () => {
@@ -138,7 +137,7 @@ function Navigation(props: { id: string; current: string | undefined }) {
   ]);
   return (
     <nav aria-label="Views" className={styles.navigation}>
-      {main.map((view) => (
+      {VIEWS.map((view) => (
         <Link
           key={view.name}
           href={path(view.name)}
@@ -147,22 +146,6 @@ function Navigation(props: { id: string; current: string | undefined }) {
           {view.title}
         </Link>
       ))}
-      {more.length > 0 && (
-        <Menu position="bottom-start">
-          <Menu.Target>
-            <button type="button" aria-current={inMenu && "page"}>
-              {inMenu?.title ?? "More"} <span aria-hidden>▾</span>
-            </button>
-          </Menu.Target>
-          <Menu.Dropdown>
-            {more.map(({ name, title }) => (
-              <Menu.Item key={name} component={Link} href={path(name)}>
-                {title}
-              </Menu.Item>
-            ))}
-          </Menu.Dropdown>
-        </Menu>
-      )}
     </nav>
   );
 }

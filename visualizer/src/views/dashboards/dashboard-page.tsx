@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { memo, type ReactNode, useMemo, useState } from "react";
+import { memo, useMemo, useState } from "react";
 import { plural } from "../../base/plural";
 import { stopwatch } from "../../base/time";
 import { useSandbox } from "../../state/sandbox";
@@ -21,8 +21,6 @@ export function DashboardPage(props: {
   dashboard: Dashboard;
   choices: Choices;
   onChoose: (name: string, values: readonly string[]) => void;
-  /** The start of the bar. */
-  children: ReactNode;
 }) {
   const { dashboard, choices } = props;
   const { variables } = dashboard;
@@ -47,7 +45,6 @@ export function DashboardPage(props: {
   return (
     <>
       <div className={styles.bar}>
-        {props.children}
         {data && <VariableControls variables={data.resolved} onChange={props.onChoose} />}
         {data && (
           <span className={styles.time}>

@@ -1,185 +1,135 @@
-import { Button, NativeSelect } from "@mantine/core";
 import { useWindowEvent } from "@mantine/hooks";
-import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
-import { callApi, send } from "../../api/client";
+import { lazy, Suspense, useState } from "react";
+import { callApi } from "../../api/client";
 import { useOnce } from "../../state/queries";
 import { useSandbox } from "../../state/sandbox";
 import { Empty } from "../../widgets/empty";
-import { readDashboard } from "./dashboard";
-import { DashboardPage } from "./dashboard-page";
+import { ErrorMessage } from "../../widgets/error-message";
+import { type Catalog, groupsOf, idOf } from "./catalog";
 import styles from "./dashboards.module.css";
 import { readText } from "./json-file";
 import { OpenDialog } from "./open-dialog";
-import { queryPolicy } from "./refresh";
-import {
-  removeDashboard,
-  SAVED_PREFIX,
-  saveDashboard,
-  savedDashboards,
-  savedJson,
-} from "./saved-dashboards";
+import { Picker } from "./picker";
+import { RATED, type RatedDashboard } from "./rated";
+import { removeDashboard, saveDashboard, savedDashboards } from "./saved-dashboards";
 import { useSelection } from "./selection";
 
-/** Grafana dashboards, built in or the user's own, with the sandbox as their data source. */
+const GrafanaDashboard = lazy(() => import("./grafana-dashboard"));
+
+/** One dashboard of the sandbox at a time: Skew's own, a team's, or one that the user has opened. */
 export default function DashboardsView() {
+  const { isRestricted } = useSandbox();
+  const { data, error, refetch } = useOnce(
+    ["dashboard lists", isRestricted],
+    async (details) => {
+      const [rated, grafana] = await Promise.all([
+        callApi("/api/sandboxes/{id}/dashboards", details),
+        callApi("/api/sandboxes/{id}/grafana-dashboards", details),
+      ]);
+      return { rated: rated.dashboards, grafana: grafana.dashboards };
+    },
+    true,
+  );
+  return data ? (
+    <Dashboards {...data} />
+  ) : (
+    error && <ErrorMessage problem={error} retry={refetch} />
+  );
+}
+
+function Dashboards(served: Omit<Catalog, "saved">) {
   const selection = useSelection();
+  const files = useOwnFiles(selection.open);
+  const catalog = { ...served, saved: files.saved };
+  const groups = groupsOf(catalog);
+  const id = idOf(selection.dashboardId ?? groups[0]?.items[0]?.value ?? "", catalog);
+  const rated = RATED.find((each) => each.id === id);
+  return (
+    <div className={styles.view}>
+      <Picker
+        groups={groups}
+        id={id}
+        own={files.saved.find((each) => each.id === id)}
+        onSelect={selection.open}
+        onAdd={files.ask}
+        onRemove={files.remove}
+      />
+      <Suspense key={`${id} ${files.revision}`}>
+        {rated ? (
+          <Rated dashboard={rated} catalog={catalog} />
+        ) : (
+          <GrafanaDashboard
+            id={id}
+            revision={files.revision}
+            choices={selection.choices}
+            onChoose={(name, values) => {
+              selection.choose(id, name, values);
+            }}
+          />
+        )}
+      </Suspense>
+      {files.dialog}
+    </div>
+  );
+}
+
+function Rated(props: { dashboard: RatedDashboard; catalog: Catalog }) {
+  const { title, source, content } = props.dashboard;
+  const isWithheld = !props.catalog.rated.some(({ name }) => name === source);
+  return (
+    <div className={styles.wide}>
+      <h1 className="sr-only">{title}</h1>
+      {isWithheld ? (
+        <Empty title={`The ${title} dashboard opens after the drill`}>
+          <p>Select another dashboard from the list.</p>
+        </Empty>
+      ) : (
+        content
+      )}
+    </div>
+  );
+}
+
+/** The Grafana dashboards that are saved in this browser, and the ways to add one. */
+function useOwnFiles(select: (id: string | undefined) => void) {
   const [saved, setSaved] = useState(savedDashboards);
   const [revision, setRevision] = useState(0);
   const [dialog, setDialog] = useState<{ error?: string }>();
-  const list = useOnce(
-    ["grafana dashboards"],
-    (details) => callApi("/api/sandboxes/{id}/grafana-dashboards", details),
-    true,
-  );
-  const served = list.data?.dashboards ?? [];
-  // The first built-in dashboard is that of a data store, which an application may lack.
-  const { hasApplication } = useSandbox();
-  const first = served.find(({ name, builtIn }) => !hasApplication || !builtIn || name === "hosts");
-  const id = selection.dashboardId ?? (list.isPending ? undefined : (first?.name ?? saved[0]?.id));
-  const { data: dashboard, error, isLoading } = useDashboard(id, revision);
-  const own = saved.find((each) => each.id === id);
-
-  const showSaved = (next: string | undefined) => {
+  const show = (id: string | undefined) => {
     setSaved(savedDashboards());
     setRevision(performance.now());
     setDialog(undefined);
-    selection.open(next);
+    select(id);
   };
   const open = async (source: File | string) => {
     try {
-      showSaved(saveDashboard(typeof source === "string" ? source : await readText(source)));
+      show(saveDashboard(typeof source === "string" ? source : await readText(source)));
     } catch (failure) {
       const { message } = failure as Error;
       setDialog({ error: typeof source === "string" ? message : `${source.name}: ${message}` });
     }
   };
   useDropAndPaste((source) => void open(source));
-
-  const options = (isBuiltIn: boolean) =>
-    served
-      .filter(({ builtIn }) => builtIn === isBuiltIn)
-      .map(({ name, title }) => ({ value: name, label: title }));
-  const groups = [
-    { group: "Your team", items: options(false) },
-    { group: "Built in", items: options(true) },
-    {
-      group: "Saved in this browser",
-      items: saved.map((each) => ({ value: each.id, label: each.title })),
+  return {
+    saved,
+    revision,
+    ask: () => {
+      setDialog({});
     },
-  ].filter(({ items }) => items.length > 0);
-  const isListed = own !== undefined || served.some(({ name }) => name === id);
-  const picker = (
-    <div className={styles.picker}>
-      <NativeSelect
-        size="xs"
-        aria-label="Dashboard"
-        data={
-          isListed
-            ? groups
-            : [{ value: "", label: "Select a dashboard", disabled: true }, ...groups]
-        }
-        value={isListed ? id : ""}
-        onChange={(event) => {
-          selection.open(event.target.value);
+    remove: (id: string) => {
+      removeDashboard(id);
+      show(undefined);
+    },
+    dialog: dialog && (
+      <OpenDialog
+        error={dialog.error}
+        onOpen={(source) => void open(source)}
+        onClose={() => {
+          setDialog(undefined);
         }}
       />
-      <Button
-        size="xs"
-        variant="default"
-        onClick={() => {
-          setDialog({});
-        }}
-      >
-        Open JSON
-      </Button>
-      {own && (
-        <Button
-          size="xs"
-          variant="default"
-          title="Remove this dashboard from the browser"
-          onClick={() => {
-            removeDashboard(own.id);
-            showSaved(undefined);
-          }}
-        >
-          Remove
-        </Button>
-      )}
-      {own?.isStored === false && (
-        <p role="alert" className={styles.problem}>
-          Browser storage is full, so a reload loses this dashboard. Remove another one and open it
-          again.
-        </p>
-      )}
-    </div>
-  );
-  return (
-    <div className={styles.view}>
-      {dashboard && id !== undefined ? (
-        <DashboardPage
-          key={`${id} ${revision}`}
-          dashboard={dashboard}
-          choices={selection.choices}
-          onChoose={(name, values) => {
-            selection.choose(id, name, values);
-          }}
-        >
-          {picker}
-        </DashboardPage>
-      ) : (
-        <>
-          <div className={styles.bar}>{picker}</div>
-          {!isLoading && !list.isPending && (
-            <Empty title={error ? "Cannot open the dashboard" : "No dashboard is open"}>
-              <h2 className="sr-only">Dashboards</h2>
-              <p>
-                {(error ?? list.error)?.message ??
-                  "Drop a Grafana dashboard file here, or paste its JSON."}
-              </p>
-            </Empty>
-          )}
-        </>
-      )}
-      {dialog && (
-        <OpenDialog
-          error={dialog.error}
-          onOpen={(source) => void open(source)}
-          onClose={() => {
-            setDialog(undefined);
-          }}
-        />
-      )}
-    </div>
-  );
-}
-
-/** @param revision changes when a saved dashboard is replaced */
-function useDashboard(name: string | undefined, revision: number) {
-  const { details } = useSandbox();
-  return useQuery({
-    ...queryPolicy,
-    gcTime: 0,
-    queryKey: ["dashboard file", name, revision],
-    queryFn: async ({ signal }) => {
-      const path = { ...details.path, name: name ?? "" };
-      const json = path.name.startsWith(SAVED_PREFIX)
-        ? savedJson(path.name)
-        : await (
-            await send("/api/sandboxes/{id}/grafana-dashboards/{name}", {
-              ...details,
-              path,
-              signal,
-            })
-          ).text();
-      if (json === undefined) {
-        throw new Error("This dashboard is not saved in this browser. Open its JSON file.");
-      }
-      return readDashboard(json);
-    },
-    enabled: name !== undefined,
-    structuralSharing: false,
-  });
+    ),
+  };
 }
 
 /** Accepts a file dropped anywhere on the page, and JSON pasted outside of an input. */

@@ -1,7 +1,7 @@
 import { useSearchParams } from "wouter";
+import { useSandbox } from "../../state/sandbox";
 import type { Choices } from "./variables";
 
-const LAST_KEY = "skew dashboard selection";
 const VARIABLE_PREFIX = "var-";
 
 const isSelection = ([name]: [string, string]) =>
@@ -9,15 +9,16 @@ const isSelection = ([name]: [string, string]) =>
 
 /**
  * The open dashboard and its variable values, from `?dashboard=` and `?var-NAME=`. Without these,
- * the last selection applies, so that it survives a visit to another view.
+ * the last selection in this sandbox applies, so that it survives a visit to another view.
  */
 export function useSelection() {
   const [search, setSearch] = useSearchParams();
-  const last = new URLSearchParams(localStorage.getItem(LAST_KEY) ?? "");
+  const lastKey = `skew dashboard selection ${useSandbox().id}`;
+  const last = new URLSearchParams(sessionStorage.getItem(lastKey) ?? "");
   const current = [...(search.has("dashboard") ? search : last)].filter(isSelection);
   const select = (entries: [string, string][]) => {
     try {
-      localStorage.setItem(LAST_KEY, new URLSearchParams(entries).toString());
+      sessionStorage.setItem(lastKey, new URLSearchParams(entries).toString());
     } catch {
       // The storage is full, and the URL still has the selection.
     }

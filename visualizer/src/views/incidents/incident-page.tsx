@@ -115,7 +115,7 @@ function Header({ incident }: { incident: Incident }) {
         play.mutate({
           scenario: played.scenario,
           seed: 1,
-          view: played.application ? "services" : "cluster",
+          view: played.application ? "dashboards" : "cluster",
         });
       },
     });
