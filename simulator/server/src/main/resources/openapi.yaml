@@ -628,6 +628,7 @@ paths:
           in: query
           description: Gives a trainer `links` and `commands` and, at the current time, each node's `voter`, `copy` or `transactions`.
           schema: { type: boolean }
+        - { name: picture, in: query, description: Adds `picture`., schema: { type: boolean } }
         - { name: key, in: query, description: "The key in each node's `copy` (default: the first key).", schema: { type: string } }
       responses:
         "200":
@@ -652,7 +653,50 @@ paths:
                         writeRule: { type: string, description: What a write needs in order to succeed. }
                   links: { type: array, items: { $ref: "#/components/schemas/FaultyLink" } }
                   commands: { type: integer, description: The number of commands so far. A new one outdates the steps that lie ahead. }
+                  picture: { $ref: "#/components/schemas/Picture" }
         "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+
+  /api/sandboxes/{id}/charts:
+    parameters: [{ $ref: "#/components/parameters/id" }]
+    get:
+      tags: [Watching]
+      operationId: listCharts
+      summary: Get the queries of the workspace's charts
+      description: The main charts of each system in the sandbox, and what each alerting rule measures.
+      security: [{ trainer: [] }, { onCall: [] }]
+      responses:
+        "200":
+          description: PromQL queries.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [systems, clocks, alerts]
+                properties:
+                  systems:
+                    type: array
+                    items:
+                      type: object
+                      required: [name, charts]
+                      properties:
+                        name: { type: string }
+                        charts: { type: array, items: { $ref: "#/components/schemas/KeyChart" } }
+                  clocks: { $ref: "#/components/schemas/KeyChart" }
+                  alerts:
+                    type: array
+                    items:
+                      type: object
+                      required: [name, labels, charts]
+                      properties:
+                        name: { type: string }
+                        labels: { $ref: "#/components/schemas/Labels" }
+                        charts:
+                          type: array
+                          description: One for each alternative of an `or`.
+                          items: { $ref: "#/components/schemas/AlertChart" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -8056,6 +8100,52 @@ components:
             source: { type: string }
             received: { type: integer }
             applied: { type: integer }
+    Picture:
+      type: object
+      description: What the picture of a cluster needs besides its servers.
+      required: [clients, silentLeaders, connections]
+      properties:
+        clients:
+          type: array
+          items:
+            type: object
+            required: [name, region]
+            properties:
+              name: { type: string }
+              region: { type: string }
+        silentLeaders:
+          type: array
+          description: The servers that do not answer, and that were a leader or a primary when they last did.
+          items: { type: string }
+        connections:
+          type: array
+          description: Each direction between two machines that have talked so far. Empty for more than 64 machines.
+          items: { $ref: "#/components/schemas/Connection" }
+        windowSeconds: { type: number, description: The time that the connections' counts cover. }
+    Connection:
+      type: object
+      description: Only a trainer gets the counts, with `internals` and at the current time.
+      required: [from, to]
+      properties:
+        from: { type: string }
+        to: { type: string }
+        delivered: { type: integer, description: The messages that arrived. }
+        dropped: { type: integer, description: The messages that will never arrive. }
+        lostPackets: { type: integer, description: "The packets that the link lost, including those that TCP sent again." }
+    KeyChart:
+      type: object
+      required: [title, unit, query]
+      properties:
+        title: { type: string }
+        unit: { type: string, examples: [seconds] }
+        query: { type: string }
+    AlertChart:
+      type: object
+      required: [query]
+      properties:
+        query: { type: string, description: "What the condition compares with `threshold`, or else the whole condition." }
+        comparison: { type: string, examples: [">"] }
+        threshold: { type: number }
     FaultyLink:
       type: object
       required: [from, to, cut, delaySeconds, lossRatio]

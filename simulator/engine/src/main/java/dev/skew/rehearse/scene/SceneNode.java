@@ -60,9 +60,19 @@ public record SceneNode(
     return Plugins.named(SceneSource.class, role).orElse(() -> role);
   }
 
+  boolean isRunning() {
+    return status.equals("running");
+  }
+
+  /** Whether it considers itself the leader or the primary. */
+  boolean isLeading() {
+    return replicationRole.equals("primary")
+        || (consensus != null && consensus.role().equals("leader"));
+  }
+
   /** Without what a server that does not answer cannot report, such as why it does not. */
   SceneNode asMonitored() {
-    if (status.equals("running")) {
+    if (isRunning()) {
       return this;
     }
     return new SceneNode(

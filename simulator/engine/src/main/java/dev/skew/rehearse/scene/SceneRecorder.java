@@ -4,8 +4,12 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.world.plugin.Plugins;
+import dev.skew.world.topology.NodeId;
+import java.util.Iterator;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Records snapshots of a cluster, downsampling long runs to cover the whole run in bounded memory.
@@ -68,6 +72,23 @@ public final class SceneRecorder implements Onlooker {
     }
     Map.Entry<Long, Scene> before = scenes.floorEntry(nanos);
     return (before == null ? scenes.firstEntry() : before).getValue();
+  }
+
+  /** The servers that do not answer in a scene, and that led when a scene last showed them. */
+  public Set<NodeId> silentLeaders(Scene scene) {
+    Set<NodeId> silent = new TreeSet<>();
+    scene.nodes().stream().filter(each -> !each.isRunning()).forEach(each -> silent.add(each.id()));
+    Set<NodeId> leaders = new TreeSet<>();
+    Iterator<Scene> earlier =
+        scenes.headMap(scene.atNanos(), true).descendingMap().values().iterator();
+    while (!silent.isEmpty() && earlier.hasNext()) {
+      for (SceneNode node : earlier.next().nodes()) {
+        if (node.isRunning() && silent.remove(node.id()) && node.isLeading()) {
+          leaders.add(node.id());
+        }
+      }
+    }
+    return leaders;
   }
 
   @Override

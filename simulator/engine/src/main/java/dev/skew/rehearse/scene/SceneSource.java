@@ -38,6 +38,11 @@ public interface SceneSource extends Plugin {
     return Optional.empty();
   }
 
+  /** The charts that the workspace shows beside its nodes, the most important first. */
+  default List<KeyChart> keyCharts() {
+    return List.of();
+  }
+
   /** The commands that the incident editor suggests for a node, besides the shared faults. */
   default List<String> exampleCommands(String node) {
     return List.of();

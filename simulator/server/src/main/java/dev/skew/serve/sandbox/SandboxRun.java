@@ -18,6 +18,7 @@ import dev.skew.rehearse.run.StepState;
 import dev.skew.rehearse.runbook.Checklists;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.scene.Chronicle;
+import dev.skew.rehearse.scene.ConnectionWindow;
 import dev.skew.rehearse.scene.FaultHistory;
 import dev.skew.rehearse.scene.LinkRecorder;
 import dev.skew.rehearse.scene.MessageTap;
@@ -84,6 +85,7 @@ public final class SandboxRun implements AutoCloseable {
   private final PrometheusApi virtualClockApi;
   private @Nullable SceneRecorder scenes;
   private @Nullable LinkRecorder links;
+  private @Nullable ConnectionWindow connections;
   private Checkpoint checkpoint = new Checkpoint(0, 0, "");
   private @Nullable Report report;
   private boolean endsWhenResolved;
@@ -175,6 +177,9 @@ public final class SandboxRun implements AutoCloseable {
       LinkRecorder linkRecorder = new LinkRecorder(cluster.network(), site.premises());
       links = linkRecorder;
       all.add(linkRecorder);
+      ConnectionWindow window = new ConnectionWindow(cluster.network(), site.premises());
+      connections = window;
+      all.add(window);
       return all;
     }
 
@@ -433,6 +438,11 @@ public final class SandboxRun implements AutoCloseable {
   /** The links that faults affect. For the trainer only. */
   public LinkRecorder links() {
     return Objects.requireNonNull(links);
+  }
+
+  /** Which machines talk to each other. Their numbers of messages are for the trainer only. */
+  public ConnectionWindow connections() {
+    return Objects.requireNonNull(connections);
   }
 
   public Premises premises() {

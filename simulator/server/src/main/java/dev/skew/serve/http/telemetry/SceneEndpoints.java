@@ -52,6 +52,7 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
   public List<Endpoint> all() {
     return List.of(
         Access.ON_CALL.get("/api/sandboxes/{id}/map", this::map),
+        Access.ON_CALL.get("/api/sandboxes/{id}/charts", new ChartEndpoint(sandboxes)::charts),
         Access.ON_CALL.get("/api/sandboxes/{id}/workloads", this::workloads),
         Access.TRAINER.get("/api/sandboxes/{id}/network", this::network),
         Quotas.Kind.REPLAYS.limit(
@@ -89,6 +90,10 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
             : Optional.empty();
     Optional<Integer> commands =
         showsInternals ? Optional.of(run.commandCount()) : Optional.empty();
+    Optional<PictureJson> picture =
+        call.flag("picture")
+            ? Optional.of(PictureJson.of(run, shown, showsInternals && isLive))
+            : Optional.empty();
     return json -> {
       SceneJson.writeScene(json, shown, internals, showsClocks);
       json.putObjects(
@@ -98,6 +103,7 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
               out.put("role", group.role()).put("writeRule", group.mechanism().writeRule()));
       links.ifPresent(each -> json.putObjects("links", each, SceneJson::writeLink));
       json.putIfPresent("commands", commands);
+      picture.ifPresent(each -> each.writeTo(json.putObject("picture")));
     };
   }
 

@@ -2,6 +2,7 @@ package dev.skew.system.etcd;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.scene.Chronicle;
+import dev.skew.rehearse.scene.KeyChart;
 import dev.skew.rehearse.scene.Mechanism;
 import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.scene.SceneSource;
@@ -22,6 +23,11 @@ import java.util.Optional;
 
 /** Elections and log replication in the cluster view. */
 interface EtcdScene extends SceneSource {
+
+  @Override
+  default List<KeyChart> keyCharts() {
+    return EtcdCharts.ALL;
+  }
 
   @Override
   default NodeShape nodeShape() {

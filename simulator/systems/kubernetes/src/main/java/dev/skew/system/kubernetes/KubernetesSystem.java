@@ -15,6 +15,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Section;
 import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scene.KeyChart;
 import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.shell.kubectl.KubectlCommand;
 import dev.skew.rehearse.simulation.Cluster;
@@ -107,6 +108,11 @@ public final class KubernetesSystem
   @Override
   public Footprint footprint() {
     return new ClusterFootprint();
+  }
+
+  @Override
+  public List<KeyChart> keyCharts() {
+    return KubernetesCharts.ALL;
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
+import dev.skew.rehearse.scene.KeyChart;
 import dev.skew.rehearse.scene.Mechanism;
 import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.shell.FileSource;
@@ -269,6 +270,11 @@ public final class MysqlSystem implements SimulatedSystem, CauseSource, MysqlTun
   public String replicationRole(NodeProcess process) {
     MysqlNode server = ((MysqlServer) process).node();
     return server.source().isPresent() ? "replica" : server.isReadOnly() ? "read-only" : "primary";
+  }
+
+  @Override
+  public List<KeyChart> keyCharts() {
+    return MysqlCharts.ALL;
   }
 
   @Override

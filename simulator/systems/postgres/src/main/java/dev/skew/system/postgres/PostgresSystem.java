@@ -12,6 +12,7 @@ import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
 import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.scene.KeyChart;
 import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.simulation.Cluster;
@@ -200,6 +201,11 @@ public final class PostgresSystem
   @Override
   public Optional<AnalysisSpec> analysisSpec() {
     return Optional.of(PostgresAnalysis.spec());
+  }
+
+  @Override
+  public List<KeyChart> keyCharts() {
+    return PostgresCharts.ALL;
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
+import dev.skew.rehearse.scene.KeyChart;
 import dev.skew.rehearse.scene.Mechanism;
 import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.scene.WriteReader;
@@ -256,6 +257,11 @@ public final class StoreSystem
   @Override
   public TableAgent tableAgent(SiteTables site) {
     return new ConflictTable(site.clocks(), site.writes());
+  }
+
+  @Override
+  public List<KeyChart> keyCharts() {
+    return StoreCharts.ALL;
   }
 
   @Override

@@ -1,0 +1,35 @@
+package dev.skew.rehearse.scene;
+
+import dev.skew.observe.lint.ExprTrees;
+import dev.skew.observe.promql.BinaryOperator;
+import dev.skew.observe.promql.Expr;
+import dev.skew.rehearse.tune.rule.Threshold;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What one condition of an alert measures. The alert's own expression makes a poor chart, because
+ * it has no values until the condition holds.
+ *
+ * @param measured the whole condition if it compares nothing with a constant
+ */
+public record AlertChart(Expr measured, Optional<Threshold> threshold) {
+
+  /** One chart for each alternative of an {@code or}, since any of them can fire the alert. */
+  public static List<AlertChart> of(Expr expression) {
+    return alternatives(expression).map(AlertChart::ofCondition).toList();
+  }
+
+  private static Stream<Expr> alternatives(Expr expression) {
+    return ExprTrees.stripParens(expression) instanceof Expr.Binary binary
+            && binary.operator() == BinaryOperator.OR
+        ? Stream.concat(alternatives(binary.left()), alternatives(binary.right()))
+        : Stream.of(expression);
+  }
+
+  private static AlertChart ofCondition(Expr condition) {
+    Optional<Threshold> threshold = Threshold.in(condition);
+    return new AlertChart(threshold.map(Threshold::measured).orElse(condition), threshold);
+  }
+}

@@ -1,0 +1,77 @@
+package dev.skew.serve.http.telemetry;
+
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleStatus;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.rehearse.scene.AlertChart;
+import dev.skew.rehearse.scene.KeyChart;
+import dev.skew.rehearse.scene.SceneSource;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.world.plugin.Plugins;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** The queries of the workspace's charts: those of the systems, and one for each alerting rule. */
+record ChartEndpoint(Sandboxes sandboxes) {
+
+  CompletionStage<HttpResponse> charts(Call call) {
+    return sandboxes.query(call.id(), ChartEndpoint::chartsOf).thenApply(Bodies::json);
+  }
+
+  private static JsonObject.Fields chartsOf(SandboxRun run) {
+    List<SceneSource> systems =
+        Plugins.of(SceneSource.class).stream()
+            .filter(each -> !each.keyCharts().isEmpty() && hasServers(run, each))
+            .toList();
+    List<Rule.Alerting> alerts = new ArrayList<>();
+    for (RuleStatus status : run.monitoring().rules()) {
+      if (status.rule() instanceof Rule.Alerting rule) {
+        alerts.add(rule);
+      }
+    }
+    return json -> {
+      json.putObjects(
+          "systems",
+          systems,
+          (out, system) ->
+              out.put("name", system.roleLabel())
+                  .putObjects("charts", system.keyCharts(), ChartEndpoint::write));
+      write(json.putObject("clocks"), KeyChart.CLOCKS);
+      json.putObjects("alerts", alerts, ChartEndpoint::write);
+    };
+  }
+
+  private static boolean hasServers(SandboxRun run, SceneSource system) {
+    return run.premises().machines().stream().anyMatch(each -> each.role().equals(system.name()));
+  }
+
+  private static void write(JsonObject json, KeyChart chart) {
+    json.put("title", chart.title())
+        .put("unit", chart.unit().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+        .put("query", chart.query());
+  }
+
+  private static void write(JsonObject json, Rule.Alerting rule) {
+    json.put("name", rule.name());
+    JsonObject labels = json.putObject("labels");
+    rule.labels().entrySet().stream()
+        .filter(label -> label.getValue().isConstant())
+        .forEach(label -> labels.put(label.getKey(), label.getValue().text()));
+    json.putObjects("charts", AlertChart.of(rule.expression()), ChartEndpoint::write);
+  }
+
+  private static void write(JsonObject json, AlertChart chart) {
+    json.put("query", PromqlEngine.format(chart.measured()));
+    chart
+        .threshold()
+        .ifPresent(
+            each -> json.put("comparison", each.symbol()).putFinite("threshold", each.value()));
+  }
+}
