@@ -14,9 +14,19 @@ export interface Timeline {
   readonly marks: readonly Mark[];
 }
 
+/** The injected faults so far; empty for the on-call role. */
+export function useFaults() {
+  const { isTrainer } = useSandbox();
+  return useLive(
+    ["faults", isTrainer],
+    async (details) =>
+      isTrainer ? (await callApi("/api/sandboxes/{id}/faults", details)).faults : [],
+    5,
+  );
+}
+
 /** Polls the run's history; undefined while loading. */
 export function useTimeline(): { timeline: Timeline | undefined; problem: Problem | null } {
-  const { isTrainer } = useSandbox();
   const run = useLive(
     ["timeline"],
     (details) => callApi("/api/sandboxes/{id}/timeline", details),
@@ -27,12 +37,7 @@ export function useTimeline(): { timeline: Timeline | undefined; problem: Proble
     (details) => callApi("/api/sandboxes/{id}/alerts", details),
     15,
   );
-  const faults = useLive(
-    ["faults", isTrainer],
-    async (details) =>
-      isTrainer ? (await callApi("/api/sandboxes/{id}/faults", details)).faults : [],
-    5,
-  );
+  const faults = useFaults();
   const timeline = useMemo(
     () =>
       run.data && alerts.data && faults.data

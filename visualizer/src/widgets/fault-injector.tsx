@@ -1,9 +1,9 @@
 import { Button, Checkbox, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { callApi, type Schema } from "../api/client";
-import { listNames } from "../state/marks";
+import { callApi } from "../api/client";
 import { usePost } from "../state/mutations";
 import { useOnce } from "../state/queries";
+import { CommandResult } from "./command-result";
 import styles from "./fault-injector.module.css";
 import { groupPresets, nodePresets, type Preset } from "./fault-presets";
 
@@ -108,17 +108,6 @@ export function FaultInjector(props: {
       </form>
       {mutation.data && <CommandResult done={mutation.data} />}
     </div>
-  );
-}
-
-function CommandResult({ done }: { done: Schema<"Done"> }) {
-  const nodes = done.outcome.flatMap((each) => each.nodes?.split(",") ?? []);
-  const reasons = done.outcome.flatMap((each) => each.reason ?? []).join("; ");
-  return (
-    <p role="status" className={styles.done}>
-      <code>{done.command}</code>{" "}
-      {done.refused ? `was rejected: ${reasons}` : nodes.length > 0 && `on ${listNames(nodes)}`}
-    </p>
   );
 }
 

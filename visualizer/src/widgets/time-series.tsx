@@ -14,6 +14,8 @@ export interface Line {
   readonly name: string;
   /** One per timestamp; null for a gap. */
   readonly values: readonly (number | null)[];
+  /** Thresholds are dashed, and come after all other lines. */
+  readonly isThreshold?: boolean;
 }
 
 const LABEL_WIDTH = 64;
@@ -42,6 +44,7 @@ export function TimeSeries(props: {
   const [flags, setFlags] = useState<readonly Flag[]>([]);
   const scheme = useComputedColorScheme();
   const names = lines.map((line) => line.name).join("\n");
+  const measuredCount = lines.filter((line) => !line.isThreshold).length;
 
   const choose = useEffectEvent((plot: uPlot) => {
     const { left } = plot.cursor;
@@ -67,7 +70,8 @@ export function TimeSeries(props: {
     if (!target) {
       return undefined;
     }
-    const settings = options(target, names.split("\n"), unit, legend.current, isCompact);
+    const series = seriesOptions(target, names.split("\n"), measuredCount, unit);
+    const settings = options(target, series, unit, legend.current, isCompact);
     const plot = new uPlot(settings, [[]], target);
     plot.hooks.draw = [
       (drawn) => {
@@ -84,7 +88,7 @@ export function TimeSeries(props: {
       plot.destroy();
       chart.current = null;
     };
-  }, [names, unit, scheme, isCompact]);
+  }, [names, measuredCount, unit, scheme, isCompact]);
 
   // Also runs after the previous effect recreates the chart.
   useEffect(() => {
@@ -110,7 +114,7 @@ export function TimeSeries(props: {
 
 function options(
   element: Element,
-  names: readonly string[],
+  series: readonly uPlot.Series[],
   unit: string,
   legend: HTMLElement | null,
   isCompact: boolean,
@@ -156,17 +160,33 @@ function options(
     },
     series: [
       { label: "time", value: (_, x: number | null) => (x === null ? "" : stopwatch(x, 0)) },
-      ...names.map((label, i) => ({
-        label,
-        stroke: seriesColor(i),
-        width: 1.5,
-        // Dashes distinguish series once colors repeat.
-        ...(i >= SERIES.length ? { dash: [6, 3] } : {}),
-        points: { size: 4 },
-        value: (_: uPlot, y: number | null) => quantity(y, unit),
-      })),
+      ...series,
     ],
   };
+}
+
+/** @param measuredCount the number of lines before the thresholds */
+function seriesOptions(
+  element: Element,
+  names: readonly string[],
+  measuredCount: number,
+  unit: string,
+): uPlot.Series[] {
+  const threshold = {
+    stroke: readColors(element, ["page"]).page,
+    dash: [4, 4],
+    points: { show: false },
+  };
+  return names.map((label, i) => ({
+    label,
+    stroke: seriesColor(i),
+    width: 1.5,
+    // Dashes distinguish series once colors repeat.
+    ...(i >= SERIES.length ? { dash: [6, 3] } : {}),
+    points: { size: 4 },
+    value: (_: uPlot, y: number | null) => quantity(y, unit),
+    ...(i >= measuredCount ? threshold : {}),
+  }));
 }
 
 /** Includes zero and adds 10 % padding. */

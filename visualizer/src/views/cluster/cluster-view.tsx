@@ -1,9 +1,10 @@
 import { SegmentedControl } from "@mantine/core";
-import { useState } from "react";
+import { useMemo, useState } from "react";
 import { stopwatch } from "../../base/time";
 import { startMillis } from "../../state/clock";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { useUrlParameter } from "../../state/url-parameter";
+import { ClusterPicture } from "../../widgets/cluster-picture/cluster-picture";
 import { CallTable } from "../../widgets/call-table";
 import { ErrorMessage } from "../../widgets/error-message";
 import { FaultInjector } from "../../widgets/fault-injector";
@@ -14,7 +15,7 @@ import { EventList } from "./event-list";
 import { Group } from "./group";
 import { NodeDetails } from "./node-details";
 import { byRole } from "../../widgets/cluster-picture/partitions";
-import { useScene } from "../../widgets/cluster-picture/scene";
+import { sceneAt, useScene } from "../../widgets/cluster-picture/scene";
 import { StepBar } from "./step-bar";
 import { type StepFilter, useStepping } from "./stepping";
 import { summary } from "../../widgets/cluster-picture/summary";
@@ -39,7 +40,11 @@ export default function ClusterView() {
   const roles = scene?.groups?.map(({ role }) => role) ?? [];
   const filter = { ...chosen, role: chosen.role || (roles[0] ?? "") };
   const stepping = useStepping(filter, scene?.commands ?? 0);
-  if (!scene) {
+  const pictured = useMemo(
+    () => (scene && stepping.step ? sceneAt(stepping.step, scene) : scene),
+    [scene, stepping.step],
+  );
+  if (!scene || !pictured) {
     return error && <ErrorMessage problem={error} retry={refetch} />;
   }
   const { traffic } = scene;
@@ -84,6 +89,14 @@ export default function ClusterView() {
                 />
               )}
               <div className={styles.groups}>
+                <div className={styles.picture}>
+                  <ClusterPicture
+                    scene={pictured}
+                    step={step}
+                    selected={selected}
+                    select={select}
+                  />
+                </div>
                 {[...byRole(nodes)].map(([role, members]) => (
                   <Group
                     key={role}

@@ -144,7 +144,7 @@ export function linkNotes(
   });
 }
 
-function faultText(link: FaultyLink): string {
+export function faultText(link: FaultyLink): string {
   const effects = [
     ...(link.delaySeconds > 0 ? [`${duration(link.delaySeconds)} delay`] : []),
     ...(link.lossRatio > 0 ? [`${Math.round(link.lossRatio * 1000) / 10} % loss`] : []),

@@ -1,0 +1,121 @@
+import type { Machine } from "../../state/cluster-map";
+import { hasWrongClock, isHealthy, isLeading } from "./node-text";
+import { byRole, type Side, sidesOf } from "./partitions";
+import type { FaultyLink, Scene } from "./scene";
+
+/** One card of the picture: a client, a server, or several that are alike. */
+export interface Figure {
+  /** The name of its first machine. */
+  readonly id: string;
+  readonly names: readonly string[];
+  /** Empty for clients. */
+  readonly servers: readonly Machine[];
+  /** Empty if its machines are in several zones. */
+  readonly zone: string;
+  /** Its side of a partition. Side 0 has the most servers, and all machines without a side. */
+  readonly side: number;
+}
+
+/** How many machines share a card, from the fewest to the most. */
+export const GROUPINGS = ["none", "healthy", "alike", "across zones"] as const;
+
+export type Grouping = (typeof GROUPINGS)[number];
+
+export function figuresOf(scene: Scene, grouping: Grouping): Figure[] {
+  const sideOf = sideIndexes(scene);
+  const suspects = suspectsOf(scene, sideOf);
+  const zoneOf = (region: string) => (grouping === "across zones" ? "" : region);
+  const figures = new Map<string, Figure>();
+  const add = (kind: readonly unknown[], name: string, region: string, servers: Machine[]) => {
+    const place = { zone: zoneOf(region), side: sideOf.get(name) ?? 0 };
+    const key = JSON.stringify([place, grouping === "none" ? name : kind]);
+    const figure = figures.get(key) ?? { id: name, names: [], servers: [], ...place };
+    figures.set(key, {
+      ...figure,
+      names: [...figure.names, name],
+      servers: [...figure.servers, ...servers],
+    });
+  };
+  for (const node of scene.nodes) {
+    const isSuspect = suspects.has(node.name);
+    const isPlain = isHealthy(node) && !hasWrongClock(node) && !isSuspect;
+    const standsAlone =
+      isLeading(node) ||
+      scene.picture?.silentLeaders.includes(node.name) === true ||
+      (grouping === "healthy" && !isPlain);
+    const kind = standsAlone ? [node.name] : [...conditionOf(node), isSuspect];
+    add(kind, node.name, node.region, [node]);
+  }
+  for (const { name, region } of scene.picture?.clients ?? []) {
+    add([], name, region, []);
+  }
+  return [...figures.values()];
+}
+
+/** What the servers on one card must have in common, so that its text is true of each. */
+function conditionOf(node: Machine): unknown[] {
+  const clock = hasWrongClock(node) ? Math.sign(node.clockOffsetSeconds ?? 0) : 0;
+  const role = node.consensus?.role ?? node.replicationRole;
+  return [node.role, node.status, node.quarantined, node.cordoned, role, clock];
+}
+
+/** The sides of each role that a partition divides. */
+function dividedRoles({ nodes, links }: Scene): Side[][] {
+  return [...byRole(nodes).values()]
+    .map((members) => sidesOf(members, links).filter((side) => side.isCutOff !== undefined))
+    .filter((sides) => sides.length > 1);
+}
+
+function sideIndexes(scene: Scene): Map<string, number> {
+  return new Map(
+    dividedRoles(scene).flatMap((sides) =>
+      sides.flatMap((side, index) => side.nodes.map(({ name }) => [name, index] as const)),
+    ),
+  );
+}
+
+/** What a side of a partition can still do, with one line for each role that is divided. */
+export function sideCaptions(scene: Scene): Map<number, string[]> {
+  const captions = new Map<number, string[]>();
+  for (const sides of dividedRoles(scene)) {
+    sides.forEach(({ nodes, hasQuorum }, index) => {
+      const total = scene.nodes.filter(({ role }) => role === nodes[0]?.role).length;
+      const count = `${nodes.length} of ${total} ${nodes[0]?.roleLabel ?? ""}`;
+      const verdict = hasQuorum ? "can commit" : "cannot commit";
+      const caption = hasQuorum === undefined ? count : `${count}: ${verdict}`;
+      captions.set(index, [...(captions.get(index) ?? []), caption]);
+    });
+  }
+  return captions;
+}
+
+/** The faults on links between running machines: the true ones, or else those that nodes report. */
+export function troubledLinks(scene: Scene): FaultyLink[] {
+  const named = (test: (node: Machine) => boolean) =>
+    new Set(scene.nodes.filter(test).map(({ name }) => name));
+  // A machine without power has no links, and peers ignore one that is quarantined.
+  const silent = named((node) => node.status !== "running" && node.status !== "paused");
+  const ignored = named((node) => node.quarantined);
+  const links =
+    scene.links ??
+    scene.nodes.flatMap(({ name, misses }) =>
+      misses
+        .filter((peer) => !ignored.has(peer))
+        .map((peer) => ({ from: peer, to: name, cut: true, delaySeconds: 0, lossRatio: 0 })),
+    );
+  return links.filter(({ from, to }) => from !== to && !silent.has(from) && !silent.has(to));
+}
+
+/** Of the two ends of each faulty link, the one with more such links. A gap needs no suspect. */
+function suspectsOf(scene: Scene, sideOf: ReadonlyMap<string, number>): Set<string> {
+  const links = troubledLinks(scene).filter(
+    ({ from, to, cut }) => !cut || (sideOf.get(from) ?? 0) === (sideOf.get(to) ?? 0),
+  );
+  const counts = new Map<string, number>();
+  for (const name of links.flatMap(({ from, to }) => [from, to])) {
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+  }
+  return new Set(
+    links.map(({ from, to }) => ((counts.get(from) ?? 0) >= (counts.get(to) ?? 0) ? from : to)),
+  );
+}

@@ -1,0 +1,77 @@
+import { useComputedColorScheme } from "@mantine/core";
+import { useReducedMotion } from "@mantine/hooks";
+import { useEffect, useRef } from "react";
+import { readColors } from "../../base/palette";
+import { prepareCanvas } from "../canvas";
+import styles from "./cluster-picture.module.css";
+import { type Dot, dotsAt } from "./messages";
+import type { Route } from "./routes";
+
+const COLORS = ["accent", "ok", "alert"] as const;
+
+/** Draws the messages. They stand still while time does, and if the user prefers reduced motion. */
+export function MessageLayer(props: {
+  routes: readonly Route[];
+  width: number;
+  height: number;
+  isMoving: boolean;
+}) {
+  const { routes, width, height } = props;
+  const prefersStill = useReducedMotion(false, { getInitialValueInEffect: false });
+  const hasMessages = routes.some(({ wire }) => wire.flows.some((flow) => flow.perSecond > 0));
+  const isMoving = props.isMoving && hasMessages && !prefersStill;
+  const scheme = useComputedColorScheme();
+  const element = useRef<HTMLCanvasElement>(null);
+  const seconds = useRef(0);
+
+  useEffect(() => {
+    const canvas = prepareCanvas(element.current, width, height);
+    if (!canvas) {
+      return undefined;
+    }
+    const colors = readColors(canvas.canvas, COLORS);
+    const origin = performance.now() - 1000 * seconds.current;
+    let frame = 0;
+    const draw = () => {
+      canvas.clearRect(0, 0, width, height);
+      for (const dot of dotsAt(routes, seconds.current)) {
+        drawDot(canvas, dot, colors);
+      }
+      if (isMoving) {
+        seconds.current = (performance.now() - origin) / 1000;
+        frame = requestAnimationFrame(draw);
+      }
+    };
+    draw();
+    return () => {
+      cancelAnimationFrame(frame);
+    };
+  }, [routes, width, height, isMoving, scheme]);
+
+  return <canvas ref={element} className={styles.messages} aria-hidden />;
+}
+
+function drawDot(
+  canvas: CanvasRenderingContext2D,
+  { x, y, isLost, isOfClient, opacity }: Dot,
+  colors: Record<(typeof COLORS)[number], string>,
+): void {
+  canvas.globalAlpha = opacity;
+  canvas.beginPath();
+  if (isLost) {
+    canvas.strokeStyle = colors.alert;
+    canvas.lineWidth = 2.5;
+    canvas.moveTo(x - 5, y - 5);
+    canvas.lineTo(x + 5, y + 5);
+    canvas.moveTo(x + 5, y - 5);
+    canvas.lineTo(x - 5, y + 5);
+    canvas.stroke();
+  } else if (isOfClient) {
+    canvas.fillStyle = colors.ok;
+    canvas.fillRect(x - 2.5, y - 2.5, 5, 5);
+  } else {
+    canvas.fillStyle = colors.accent;
+    canvas.arc(x, y, 3, 0, 2 * Math.PI);
+    canvas.fill();
+  }
+}

@@ -1,0 +1,78 @@
+import styles from "./cluster-picture.module.css";
+import type { Layout } from "./layout";
+import { looseEnds, pathOf, pointAt, type Route } from "./routes";
+import type { Step } from "./scene";
+
+/** The links and the gaps of a partition. The picture repeats both as text. */
+export function WireLayer(props: {
+  layout: Layout;
+  routes: readonly Route[];
+  /** The message to point out. */
+  step: Step | undefined;
+  /** Makes links clickable. The menus of the nodes offer the same by keyboard. */
+  choose: ((wire: string) => void) | undefined;
+}) {
+  const { layout, routes, step, choose } = props;
+  const byState = routes.toSorted(
+    (a, b) => Number(a.wire.fault !== "") - Number(b.wire.fault !== ""),
+  );
+  return (
+    <svg className={styles.wires} width={layout.width} height={layout.height} aria-hidden>
+      {layout.gaps.map(({ side, x }) => (
+        <path key={side} className={styles.tear} d={zigzag(x, 26, layout.height - 24)} />
+      ))}
+      {byState.map((route) => (
+        <g key={route.wire.id} data-wire={route.wire.id} data-state={route.wire.state}>
+          <path className={styles.wire} d={visiblePath(route)} />
+          {choose && route.wire.a.names.length + route.wire.b.names.length === 2 && (
+            <path
+              className={styles.grip}
+              d={pathOf(route)}
+              onClick={() => {
+                choose(route.wire.id);
+              }}
+            />
+          )}
+        </g>
+      ))}
+      {step && <Arrow routes={routes} step={step} />}
+    </svg>
+  );
+}
+
+function visiblePath(route: Route): string {
+  if (route.wire.state !== "cut") {
+    return pathOf(route);
+  }
+  const [before, after] = looseEnds(route);
+  return pathOf(route, 0, before) + pathOf(route, after, 1);
+}
+
+function zigzag(x: number, top: number, bottom: number): string {
+  const corners = Array.from(
+    { length: Math.floor((bottom - top) / 12) + 1 },
+    (_, i) => `${x + (i % 2 === 0 ? -6 : 6)} ${top + 12 * i}`,
+  );
+  return `M${corners.join("L")}`;
+}
+
+function Arrow({ routes, step }: { routes: readonly Route[]; step: Step }) {
+  const sender = step.sender ?? "";
+  const route = routes.find(({ wire: { a, b } }) =>
+    a.names.includes(sender)
+      ? b.names.includes(step.node)
+      : a.names.includes(step.node) && b.names.includes(sender),
+  );
+  if (!route) {
+    return null;
+  }
+  const isReverse = route.wire.b.names.includes(sender);
+  const tip = pointAt(route, isReverse ? 0 : 1);
+  const degrees = (Math.atan2(tip.y - route.control.y, tip.x - route.control.x) * 180) / Math.PI;
+  return (
+    <g className={styles.arrow}>
+      <path d={pathOf(route)} fill="none" />
+      <path d="M0 0-13-5v10z" transform={`translate(${tip.x} ${tip.y}) rotate(${degrees})`} />
+    </g>
+  );
+}
