@@ -3,6 +3,7 @@ import { Link, Redirect, useLocation, useSearchParams } from "wouter";
 import { timeQuery } from "../state/selected-time";
 import { useKeys } from "../state/keys";
 import { SandboxProvider, useClockReading, useSandbox } from "../state/sandbox";
+import { useDrillState } from "../views/drill/drill-state";
 import { Empty } from "../widgets/empty";
 import { TokenForm } from "../widgets/token-form";
 import { ErrorMessage } from "../widgets/error-message";
@@ -18,8 +19,8 @@ import { SandboxNotices } from "./sandbox-notices";
 import styles from "./sandbox-page.module.css";
 import { VIEWS } from "./views";
 
-const LessonLayout = lazy(() => import("./lesson-layout"));
-const StoryLayout = lazy(() => import("./story-layout"));
+const LessonWorkspace = lazy(() => import("./lesson-workspace"));
+const StoryWorkspace = lazy(() => import("./story-workspace"));
 
 /** One view of a sandbox, by default the one that leads its navigation. */
 export function SandboxPage(props: { id: string; view: string | undefined }) {
@@ -46,16 +47,15 @@ export function SandboxPage(props: { id: string; view: string | undefined }) {
       </Frame>
     );
   }
-  const title = reading.scenario ?? `On call in ${id}`;
+  const view = <CurrentView name={props.view} />;
+  // The workspace of a lesson or a replay stays around every other view.
+  const innerView = props.view === VIEWS[0].name ? undefined : view;
   return (
     <SandboxProvider key={rewinds} reading={reading}>
       <Frame
         navigation={
           <>
-            <PagerSignal title={title} />
-            <span className={styles.scenario} title={`${title}, sandbox ${id}`}>
-              {title}
-            </span>
+            {reading.drill ? <DrillTitle /> : <Title title={reading.scenario ?? "Sandbox"} />}
             <Navigation id={id} current={props.view} />
           </>
         }
@@ -69,23 +69,34 @@ export function SandboxPage(props: { id: string; view: string | undefined }) {
         strip={<ContextStrip />}
       >
         <SandboxNotices problem={error} />
-        {reading.story && !reading.drill && reading.lesson === undefined ? (
-          <Suspense>
-            <StoryLayout>
-              <CurrentView name={props.view} />
-            </StoryLayout>
-          </Suspense>
-        ) : reading.lesson === undefined ? (
-          <CurrentView name={props.view} />
-        ) : (
-          <Suspense>
-            <LessonLayout rewinds={rewinds} onRewound={setRewinds}>
-              <CurrentView name={props.view} />
-            </LessonLayout>
-          </Suspense>
-        )}
+        <Suspense>
+          {reading.lesson !== undefined ? (
+            <LessonWorkspace rewinds={rewinds} onRewound={setRewinds} view={innerView} />
+          ) : reading.story && !reading.drill ? (
+            <StoryWorkspace view={innerView} />
+          ) : (
+            view
+          )}
+        </Suspense>
       </Frame>
     </SandboxProvider>
+  );
+}
+
+function DrillTitle() {
+  const { scenario } = useSandbox();
+  return <Title title={useDrillState().data?.course?.title ?? scenario ?? "On call"} />;
+}
+
+function Title({ title }: { title: string }) {
+  const { id } = useSandbox();
+  return (
+    <>
+      <PagerSignal title={title} />
+      <span className={styles.scenario} title={`${title}, sandbox ${id}`}>
+        {title}
+      </span>
+    </>
   );
 }
 

@@ -1,80 +1,66 @@
-import { useMemo } from "react";
+import { NativeSelect } from "@mantine/core";
+import { callApi } from "../../api/client";
 import { useClusterMap } from "../../state/cluster-map";
-import { useDashboard, useSeries, useWindow } from "../../state/queries";
-import { useSelectedTime } from "../../state/selected-time";
-import { findPanel, type Reading } from "../../widgets/dashboard";
+import { useOnce } from "../../state/queries";
+import { useSandbox } from "../../state/sandbox";
 import { ErrorMessage } from "../../widgets/error-message";
 import { Panel } from "../../widgets/panel";
-import { TimeSeries } from "../../widgets/time-series";
-import styles from "./drill.module.css";
-import { lineOf, SIGNALS } from "./signals";
+import { AlertCharts } from "./alert-charts";
+import type { ChartChoice, ChartSubject } from "./chart-choice";
+import styles from "./charts.module.css";
+import { KeyCharts } from "./key-charts";
+import { ServiceCharts } from "./service-charts";
 
-const STEPS = 60;
+const SERVICES = "Services";
 
-/**
- * The rate, errors and latency of a service, by default of those that users call. A component that
- * exports none, such as a provider, is shown as its callers count it.
- */
-export function Charts({ service }: { service: string | undefined }) {
-  const { data: dashboard, error, refetch } = useDashboard("services");
-  const traffic = useClusterMap().data?.traffic;
-  const users = traffic?.components.filter(({ kind }) => kind === "users").map(({ name }) => name);
-  const entries = traffic?.edges.filter(({ from }) => users?.includes(from)).map(({ to }) => to);
-  const names = service ?? [...new Set(entries)].join(", ");
-  const own = dashboard && findPanel(dashboard, "services");
-  const isCallee =
-    service !== undefined &&
-    !own?.rows.some(({ label, figures }) => label === service && figures[0]?.value !== null);
-  const panel = isCallee ? dashboard && findPanel(dashboard, "dependencies") : own;
+/** The chart of the newest page, or those of the services or of one system. */
+export function Charts(props: { service: string | undefined; choice: ChartChoice }) {
+  const { subject, pages, choose } = props.choice;
+  const { isRestricted } = useSandbox();
+  const map = useClusterMap().data;
+  const { data, error, refetch } = useOnce(
+    ["charts"],
+    (details) => callApi("/api/sandboxes/{id}/charts", details),
+    true,
+  );
+  if (!data || !map) {
+    return (
+      <Panel title="Charts">{error && <ErrorMessage problem={error} retry={refetch} />}</Panel>
+    );
+  }
+  const systems = [...(map.traffic ? [SERVICES] : []), ...data.systems.map(({ name }) => name)];
+  const alerts = [...pages.map(({ name }) => name), ...("alert" in subject ? [subject.alert] : [])];
+  const options = new Map<string, ChartSubject>([
+    ...alerts.map((alert) => [`Page: ${alert}`, { alert }] as const),
+    ...systems.map((system) => [system, { system }] as const),
+  ]);
+  const shown = "alert" in subject ? `Page: ${subject.alert}` : (subject.system ?? systems[0]);
+  const side = options.size > 1 && (
+    <NativeSelect
+      size="xs"
+      className={styles.subject}
+      aria-label="Charts of"
+      data={[...options.keys()]}
+      value={shown}
+      onChange={(event) => {
+        choose(options.get(event.currentTarget.value) ?? subject);
+      }}
+    />
+  );
+  if ("alert" in subject) {
+    return (
+      <Panel title="Chart" side={side} flush>
+        <AlertCharts name={subject.alert} rules={data.alerts} />
+      </Panel>
+    );
+  }
+  if (shown === SERVICES) {
+    return <ServiceCharts service={props.service} side={side} />;
+  }
+  const charts = data.systems.find(({ name }) => name === shown)?.charts ?? [];
   return (
-    <Panel
-      title={names || "Requests"}
-      side={<span className="dim">{isCallee ? "as its callers count it" : "responses"}</span>}
-      flush
-    >
-      {error && !dashboard && <ErrorMessage problem={error} retry={refetch} />}
-      {dashboard && !panel?.rows.length && <p className={styles.none}>No metrics yet.</p>}
-      <div className={styles.signals}>
-        {SIGNALS.map((signal) => {
-          const index = panel?.columns.indexOf(signal.column) ?? -1;
-          const reading = panel?.rows.map((row) => row.figures[index]).find((each) => each?.query);
-          const label = isCallee ? "server_address" : "app";
-          return reading && <Chart key={signal.column} {...{ signal, reading, label, names }} />;
-        })}
-      </div>
+    <Panel title="Charts" side={side} flush>
+      <KeyCharts charts={isRestricted ? charts : [...charts, data.clocks]} />
     </Panel>
-  );
-}
-
-function Chart(props: {
-  signal: (typeof SIGNALS)[number];
-  reading: Reading;
-  label: string;
-  names: string;
-}) {
-  const { signal, label, names } = props;
-  const { data } = useSeries(props.reading.query, STEPS);
-  const span = useWindow();
-  const [, choose] = useSelectedTime();
-  const lines = useMemo(
-    () =>
-      data && [
-        { name: signal.title, values: lineOf(data, label, names.split(", "), signal.combine) },
-      ],
-    [data, signal, label, names],
-  );
-  return (
-    data &&
-    lines && (
-      <TimeSeries
-        isCompact
-        label={`${signal.title} of ${names}`}
-        at={data.at}
-        lines={lines}
-        window={span}
-        unit={props.reading.unit}
-        onChoose={choose}
-      />
-    )
   );
 }

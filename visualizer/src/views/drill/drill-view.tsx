@@ -1,12 +1,14 @@
 import { Tabs } from "@mantine/core";
 import { useMediaQuery } from "@mantine/hooks";
 import { type ReactNode, useState } from "react";
+import { useLocation } from "wouter";
 import { useChannel } from "../../state/channel";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { useUrlParameter } from "../../state/url-parameter";
 import { LogLines } from "../../widgets/log-lines";
 import { Traces } from "../../widgets/traces";
 import { ChannelToggle, IncidentChannel } from "./channel";
+import { useChartChoice } from "./chart-choice";
 import { Charts } from "./charts";
 import { Briefing } from "./course";
 import { Desk } from "./desk";
@@ -19,8 +21,8 @@ import styles from "./layout.module.css";
 import { Medals } from "./medals";
 import { Pager } from "./pager";
 import { Runbooks, useChosenRunbook, useRunbooks } from "./runbooks";
-import { ServiceMap } from "./service-map";
 import { shellOf } from "./shell";
+import { SystemMap } from "./system-map";
 import { Team } from "./team";
 import { Terminal } from "./terminal";
 import { Trainer } from "./trainer";
@@ -28,15 +30,42 @@ import { Changes, Pods } from "./workloads";
 
 type Pane = "map" | "terminal" | "tabs";
 
-/** The on-call engineer's tools. An application adds its map, charts and telemetry. */
-export default function DrillView() {
+/** What a lesson or a replay adds to the workspace. */
+export interface Guide {
+  /** The title and content of the first tab, which stays beside every view. */
+  readonly title: string;
+  readonly content: ReactNode;
+  /** Another view, in place of the picture and the charts. */
+  readonly view: ReactNode;
+  /** Whether the terminal starts large. */
+  readonly isInTerminal?: boolean;
+  /** A change restores the size of the panes, and returns to the first tab. */
+  readonly step?: number;
+}
+
+/** The workspace: the task, the terminal, and the picture and charts of the system. */
+export default function DrillView({ guide }: { guide?: Guide }) {
   const isOver = useClock().state === "over";
   const [wasOver] = useState(isOver);
   return (
     <AfterJoining>
-      <Drill key={isOver ? "after" : "during"} isOver={isOver} hasJustEnded={isOver && !wasOver} />
+      <Workspace
+        key={isOver && !guide ? "after" : "during"}
+        guide={guide}
+        isOver={isOver}
+        hasJustEnded={isOver && !wasOver}
+      />
     </AfterJoining>
   );
+}
+
+/** State that returns to its initial value at each step of a guide. */
+function useStepState<Value>(step: number | undefined, initial: Value) {
+  const [state, setState] = useState({ step, value: initial });
+  const set = (value: Value) => {
+    setState({ step, value });
+  };
+  return [state.step === step ? state.value : initial, set] as const;
 }
 
 function Score({ isOver }: { isOver: boolean }) {
@@ -56,13 +85,25 @@ function useChannelPane(fits: boolean) {
   return { isOpen: choice ?? (fits && (isHosted || hasStakeholder === true)), setOpen };
 }
 
-function Drill({ isOver, hasJustEnded }: { isOver: boolean; hasJustEnded: boolean }) {
-  const { id, details, isTrainer, isDrill, isHosted, hasApplication } = useSandbox();
+/** @param hasDesk whether the user leads a drill */
+function firstLarge(guide: Guide | undefined, hasDesk: boolean): Pane | undefined {
+  if (hasDesk) {
+    return "tabs";
+  }
+  return guide?.isInTerminal ? "terminal" : undefined;
+}
+
+function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEnded: boolean }) {
+  const { guide, isOver } = props;
+  const { id, details, isTrainer, isDrill, isHosted, isLesson, hasApplication } = useSandbox();
   const course = useDrillState().data?.course;
   const [service, setService] = useUrlParameter("service");
   const [trace, setTrace] = useUrlParameter("trace");
-  const [chosenTab, setTab] = useState(trace === undefined || hasJustEnded ? null : "Traces");
-  const [large, setLarge] = useState<Pane | undefined>(isTrainer && isDrill ? "tabs" : undefined);
+  const startsOnTrace = trace !== undefined && !props.hasJustEnded && !guide;
+  const [chosenTab, setTab] = useStepState(guide?.step, startsOnTrace ? "Traces" : null);
+  const [large, setLarge] = useStepState(guide?.step, firstLarge(guide, isTrainer && isDrill));
+  const charts = useChartChoice();
+  const [, navigate] = useLocation();
   const [page, setPage] = useState("");
   const { data } = useRunbooks();
   const [, chooseRunbook] = useChosenRunbook();
@@ -74,7 +115,7 @@ function Drill({ isOver, hasJustEnded }: { isOver: boolean; hasJustEnded: boolea
     if (!isWide) {
       channel.setOpen(false);
     }
-    setLarge((old) => (old === "tabs" ? old : undefined));
+    setLarge(large === "tabs" ? large : undefined);
   };
   const read = (name: string) => {
     setPage(name);
@@ -94,6 +135,17 @@ function Drill({ isOver, hasJustEnded }: { isOver: boolean; hasJustEnded: boolea
     setTrace(traceId);
     show("Traces");
   };
+  const openChart = (alert: string) => {
+    charts.choose({ alert });
+    setLarge(undefined);
+    if (guide?.view) {
+      navigate(`/sandboxes/${id}/drill${location.search}`);
+    }
+  };
+  const selectService = (name?: string) => {
+    setService(name);
+    charts.choose({ system: undefined });
+  };
   const type = (line: string) => {
     shellOf(id, details).write(line);
   };
@@ -101,12 +153,13 @@ function Drill({ isOver, hasJustEnded }: { isOver: boolean; hasJustEnded: boolea
     shellOf(id, details).type(line);
   };
 
-  const isScored = isDrill || !hasApplication;
-  const showsDiagnosis = !hasApplication || (isDrill && isWide && !isOver);
+  const isScored = isDrill || (!hasApplication && !guide);
+  const showsDiagnosis = isDrill && isWide && !isOver;
   const all: Record<string, ReactNode> = {
+    ...(guide && { [guide.title]: guide.content }),
     Desk: isTrainer && isDrill && <Desk service={service} run={run} />,
     Trainer: isTrainer && !isDrill && isScored && <Trainer service={service} />,
-    Faults: isTrainer && !isScored && <Trainer service={service} faultsOnly />,
+    Faults: isTrainer && !isScored && !isLesson && <Trainer service={service} faultsOnly />,
     Score: (isTrainer ? isDrill : isScored && isOver) && <Score isOver={isOver} />,
     Briefing: course && <Briefing drill={course} isOver={isOver} run={run} />,
     Team: isHosted && !isOver && <Team />,
@@ -130,17 +183,25 @@ function Drill({ isOver, hasJustEnded }: { isOver: boolean; hasJustEnded: boolea
   });
   return (
     <div
-      className={hasApplication ? styles.workspace : styles.drill}
+      className={styles.workspace}
+      data-guided={guide ? true : undefined}
+      data-services={hasApplication || undefined}
       data-channel={channel.isOpen || undefined}
       data-large={large ?? (isOver && isScored ? "tabs" : undefined)}
     >
-      <Pager help={openHelp} />
+      {(!guide || charts.pages.length > 0) && <Pager help={openHelp} chart={openChart} />}
       <div className={styles.top}>
-        {hasApplication && <ServiceMap service={service} select={setService} {...enlarge("map")} />}
-        {hasApplication && (
-          <div className={styles.charts}>
-            <Charts service={service} />
+        {guide?.view ? (
+          <div className={styles.view} role="region" aria-label="View" tabIndex={0}>
+            {guide.view}
           </div>
+        ) : (
+          <>
+            <SystemMap service={service} select={selectService} {...enlarge("map")} />
+            <div className={styles.charts}>
+              <Charts service={service} choice={charts} />
+            </div>
+          </>
         )}
         {showsDiagnosis && (
           <div className={styles.diagnosis}>
@@ -170,8 +231,8 @@ function Drill({ isOver, hasJustEnded }: { isOver: boolean; hasJustEnded: boolea
             key={name}
             value={name}
             tabIndex={0}
-            // A diagnosis that is half entered survives a look at the logs.
-            keepMounted={name === "Diagnosis"}
+            // A diagnosis or an answer that is half entered survives a look at the logs.
+            keepMounted={name === "Diagnosis" || name === guide?.title}
             className={styles.tab ?? ""}
             data-tab={name}
           >

@@ -15,10 +15,12 @@ import styles from "./drill.module.css";
  * The active pages, with their age and acknowledgment.
  *
  * @param props.help opens the runbook or handbook page of an alert
+ * @param props.chart opens the chart of an alert
  */
-export function Pager(props: { help: (alert: string) => void }) {
+export function Pager(props: { help: (alert: string) => void; chart: (alert: string) => void }) {
   const pager = usePager();
   const clock = useClock();
+  const { isLesson } = useSandbox();
   const [sound, setSound] = useSound();
   const isOver = clock.state === "over";
   const active = isOver ? [] : pager?.active;
@@ -43,6 +45,16 @@ export function Pager(props: { help: (alert: string) => void }) {
             <span className="dim" title={`Paged at ${stopwatch(each.at, 0)}`}>
               {since(each.at)} ago
             </span>
+            <button
+              type="button"
+              className={styles.link}
+              aria-label={`Chart of ${each.name}`}
+              onClick={() => {
+                props.chart(each.name);
+              }}
+            >
+              Chart
+            </button>
             <button
               type="button"
               className={styles.link}
@@ -82,7 +94,7 @@ export function Pager(props: { help: (alert: string) => void }) {
               : `No active pages. The last page was ${since(pager.last)} ago.`}
         </span>
       )}
-      {clock.state === "paused" && <Paused />}
+      {clock.state === "paused" && !isLesson && <Paused />}
       <button
         type="button"
         className={styles.link}

@@ -4,6 +4,7 @@ import { useSearchParams } from "wouter";
 import { queryInstant, type Sample } from "../../api/instant-query";
 import { MAX_STEPS, queryRange, type SeriesTable } from "../../api/range-query";
 import { stopwatch } from "../../base/time";
+import { distinguish, selector, seriesNames } from "../../base/series-names";
 import { earliestSeconds, startMillis } from "../../state/clock";
 import { useSelectedTime, useWindowLength } from "../../state/selected-time";
 import { useAtTime } from "../../state/queries";
@@ -18,7 +19,6 @@ import { Notes } from "./notes";
 import { useUrlQuery } from "./url-query";
 import { QueryEditor } from "./query-editor";
 import { QueryError } from "./query-error";
-import { distinguish, selector, seriesNames } from "./series-names";
 
 const SCRAPE_SECONDS = 15;
 

@@ -1,27 +1,26 @@
 import { useQueryClient } from "@tanstack/react-query";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect } from "react";
 import { useLocation } from "wouter";
 import { useClock, useSandbox } from "../state/sandbox";
+import DrillView from "../views/drill/drill-view";
 import { forgetShell, shellOf } from "../views/drill/shell";
-import { Terminal } from "../views/drill/terminal";
 import { useLessonStatus } from "../views/lesson/lesson";
 import { LessonPanel } from "../views/lesson/lesson-panel";
 import { ErrorMessage } from "../widgets/error-message";
 import { PasteCommand } from "../widgets/safe-text";
-import styles from "./lesson-layout.module.css";
 
-/** Puts the steps of a lesson beside a view, and the terminal below it. */
-export default function LessonLayout(props: {
+/** The workspace with the steps of a lesson as its task. */
+export default function LessonWorkspace(props: {
   /** How often the sandbox had been rewound when its data was loaded. */
   rewinds: number;
   onRewound: (rewinds: number) => void;
-  children: ReactNode;
+  /** Takes the place of the picture and the charts. */
+  view: ReactNode;
 }) {
   const { id, details } = useSandbox();
   const { data: status, error, refetch } = useLessonStatus();
   const [, navigate] = useLocation();
   const queries = useQueryClient();
-  const [size, setSize] = useState<{ step: number; isLarge: boolean }>();
   const { onRewound } = props;
   const { step, stage, rewinds = props.rewinds } = status ?? {};
   const clock = useClock();
@@ -50,31 +49,25 @@ export default function LessonLayout(props: {
   if (!status) {
     return error && <ErrorMessage problem={error} retry={refetch} />;
   }
-  // A step without a view takes place in the terminal.
-  const isLarge = size?.step === status.step ? size.isLarge : view === "";
-  return (
-    <div className={styles.lesson} data-large-terminal={isLarge}>
-      <PasteCommand
-        value={(line) => {
-          shellOf(id, details).write(line);
-        }}
-      >
-        <LessonPanel
-          status={status}
-          run={(line) => {
-            shellOf(id, details).type(line);
-          }}
-        />
-      </PasteCommand>
-      <div className={styles.view} role="region" aria-label="View" tabIndex={0}>
-        {props.children}
-      </div>
-      <Terminal
-        isLarge={isLarge}
-        setLarge={(large) => {
-          setSize({ step: status.step, isLarge: large });
+  const content = (
+    <PasteCommand
+      value={(line) => {
+        shellOf(id, details).write(line);
+      }}
+    >
+      <LessonPanel
+        status={status}
+        run={(line) => {
+          shellOf(id, details).type(line);
         }}
       />
-    </div>
+    </PasteCommand>
+  );
+  // A step without a view takes place in the terminal.
+  const isInTerminal = view === "";
+  return (
+    <DrillView
+      guide={{ title: "Lesson", content, view: props.view, isInTerminal, step: status.step }}
+    />
   );
 }

@@ -1,6 +1,6 @@
 import { Button } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useMemo } from "react";
 import { useLocation } from "wouter";
 import { callApi, type Schema } from "../api/client";
 import type { Problem } from "../api/problem";
@@ -10,21 +10,24 @@ import { useLive } from "../state/queries";
 import { useClock, useSandbox } from "../state/sandbox";
 import { useSelectedTime } from "../state/selected-time";
 import { saveTokens } from "../state/start";
+import DrillView from "../views/drill/drill-view";
 import { type Marker, StepMarkers } from "../widgets/chart-markers";
 import { ErrorMessage } from "../widgets/error-message";
-import { Panel } from "../widgets/panel";
 import { StepStatus } from "../widgets/step-status";
-import styles from "./story-layout.module.css";
+import styles from "./story-steps.module.css";
 
 type Step = Schema<"StoryStep">;
 
 /** Null unless the step has happened. */
 const timeOf = ({ at, status }: Step) => (status === "waiting" ? null : at);
 
-/** Puts the steps of an incident beside a view, and marks them on its charts. */
-export default function StoryLayout({ children }: { children: ReactNode }) {
+/**
+ * The workspace with the steps of an incident as its task. They are also marked on its charts.
+ *
+ * @param props.view takes the place of the picture and the charts
+ */
+export default function StoryWorkspace({ view }: { view: ReactNode }) {
   const { steps, error, refetch } = useSteps();
-  const [isOpen, setOpen] = useState(true);
   const markers = useMemo(
     () =>
       (steps ?? []).flatMap((step, i): Marker[] => {
@@ -33,34 +36,16 @@ export default function StoryLayout({ children }: { children: ReactNode }) {
       }),
     [steps],
   );
-  const toggle = (
-    <Button
-      size="compact-xs"
-      variant="subtle"
-      aria-expanded={isOpen}
-      onClick={() => {
-        setOpen(!isOpen);
-      }}
-    >
-      {isOpen ? "Hide" : "Steps"}
-    </Button>
+  const content = (
+    <aside aria-label="Steps">
+      {error && <ErrorMessage problem={error} retry={refetch} />}
+      <Steps steps={steps ?? []} />
+    </aside>
   );
   return (
-    <div className={styles.story} data-open={isOpen}>
-      <aside aria-label="Steps" className={styles.side}>
-        {isOpen ? (
-          <Panel title="Steps" side={toggle} className={styles.panel} flush>
-            {error && <ErrorMessage problem={error} retry={refetch} />}
-            <Steps steps={steps ?? []} />
-          </Panel>
-        ) : (
-          toggle
-        )}
-      </aside>
-      <div className={styles.view} role="region" aria-label="View" tabIndex={0}>
-        <StepMarkers value={markers}>{children}</StepMarkers>
-      </div>
-    </div>
+    <StepMarkers value={markers}>
+      <DrillView guide={{ title: "Steps", content, view }} />
+    </StepMarkers>
   );
 }
 
@@ -80,7 +65,7 @@ function useSteps() {
   return { steps: data?.steps, error, refetch };
 }
 
-/** Opens a branch in real time, in the view that has the terminal. */
+/** Opens a branch in real time. */
 function useTakeover() {
   const { details } = useSandbox();
   const [, navigate] = useLocation();
