@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
@@ -44,12 +45,17 @@ public final class OperatorConsole implements Endpoint {
   private long lastRequestId;
 
   /** A command that awaits its response. */
-  private record PendingRequest(NodeId member, Reason success, long timer, Answer answer) {}
+  private record PendingRequest(NodeId member, long timer, Consumer<ClientResponse> then) {}
 
   public OperatorConsole(EventQueue queue, VirtualNetwork network, int nodeCount) {
     this.queue = queue;
     this.network = network;
     this.self = new NodeId(nodeCount, "operator");
+  }
+
+  /** The address from which it sends. */
+  public NodeId address() {
+    return self;
   }
 
   /**
@@ -69,11 +75,30 @@ public final class OperatorConsole implements Endpoint {
       long timeoutNanos,
       Reason success,
       Answer answer) {
+    send(
+        member,
+        request,
+        timeoutNanos,
+        response -> {
+          boolean succeeded = response.outcome() == Outcome.OK;
+          answer.onAnswer(succeeded, succeeded ? success : response.reason());
+        });
+  }
+
+  /**
+   * Sends a request, and passes on the whole response. After a timeout or a lost connection, that
+   * has an unknown outcome.
+   */
+  public void send(
+      NodeId member,
+      LongFunction<? extends WireMessage> request,
+      long timeoutNanos,
+      Consumer<ClientResponse> then) {
     attach(member);
     long id = ++lastRequestId;
     long deadlineNanos = queue.nowNanos() + timeoutNanos;
-    long timer = queue.schedule(deadlineNanos, unused -> complete(id, false, DEADLINE), null);
-    pending.put(id, new PendingRequest(member, success, timer, answer));
+    long timer = queue.schedule(deadlineNanos, unused -> giveUp(id, DEADLINE), null);
+    pending.put(id, new PendingRequest(member, timer, then));
     network.send(self, member, Channel.CLIENT_REQUEST, request.apply(id));
   }
 
@@ -89,7 +114,7 @@ public final class OperatorConsole implements Endpoint {
   @Override
   public void onMessage(NodeId from, Channel channel, WireMessage message) {
     if (message instanceof ClientResponse response) {
-      complete(response.id(), response.outcome() == Outcome.OK, response.reason());
+      complete(response);
     }
   }
 
@@ -101,14 +126,18 @@ public final class OperatorConsole implements Endpoint {
             .filter(each -> each.getValue().member().equals(peer))
             .map(Map.Entry::getKey)
             .toList();
-    requestIds.forEach(id -> complete(id, false, CLOSING));
+    requestIds.forEach(id -> giveUp(id, CLOSING));
   }
 
-  private void complete(long id, boolean succeeded, Reason error) {
-    PendingRequest request = pending.remove(id);
+  private void giveUp(long id, Reason error) {
+    complete(new ClientResponse(id, Outcome.UNKNOWN, List.of(), "", 0, error));
+  }
+
+  private void complete(ClientResponse response) {
+    PendingRequest request = pending.remove(response.id());
     if (request != null) {
       queue.cancel(request.timer());
-      request.answer().onAnswer(succeeded, succeeded ? request.success() : error);
+      request.then().accept(response);
     }
   }
 }

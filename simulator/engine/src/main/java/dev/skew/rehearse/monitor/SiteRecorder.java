@@ -16,7 +16,10 @@ import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.FilteredObserver;
 import dev.skew.world.workload.History;
+import dev.skew.world.workload.HistoryObserver;
+import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -62,17 +65,20 @@ public final class SiteRecorder implements RunListener, Onlooker {
     for (ClientProcess each : observed.clientProcesses()) {
       destinations.put(WorkloadScope.clientId(each.workload(), each.address()), each.destination());
     }
+    // The terminal is no application, and keeps no log of its requests.
+    Predicate<Invocation> isMonitored = invocation -> !observed.isFromOperator(invocation);
     for (WorkloadTarget target : WorkloadTarget.all()) {
       boolean hasEntries = target.entryService(scenario).isPresent();
       History history = observed.history(target.name());
-      history.observe(
+      HistoryObserver requests =
           recorded.clients(
               invocation ->
                   hasEntries
                       ? destinations.getOrDefault(invocation.client(), target.name())
                       : target.name(),
-              target.has(WorkloadTarget.Feature.OWN_WRITE_LOG)));
-      history.observe(recorded.events());
+              target.has(WorkloadTarget.Feature.OWN_WRITE_LOG));
+      history.observe(new FilteredObserver(isMonitored, requests));
+      history.observe(new FilteredObserver(isMonitored, recorded.events()));
     }
     return List.of(this, premises().kubernetes());
   }

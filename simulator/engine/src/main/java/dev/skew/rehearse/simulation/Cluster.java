@@ -387,10 +387,15 @@ public final class Cluster {
   }
 
   /**
-   * Whether an operation is a user's request, and not that of a server through a {@link StorePort}.
+   * Whether an operation is a user's request, and not that of a server through a {@link StorePort}
+   * or of an operator.
    */
   public boolean isFromWorkload(Invocation invocation) {
-    return handle(invocation.client()) == null;
+    return handle(invocation.client()) == null && !isFromOperator(invocation);
+  }
+
+  public boolean isFromOperator(Invocation invocation) {
+    return invocation.client().index() == console.address().index();
   }
 
   /** Registers an observer that is called after each step of the given nodes. */

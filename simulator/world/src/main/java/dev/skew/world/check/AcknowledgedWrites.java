@@ -82,8 +82,8 @@ final class AcknowledgedWrites implements Checker {
       if (writes.acknowledged.isEmpty()) {
         continue;
       }
-      if (writes.isCrdt) {
-        findings.undecided("counters and sets are not checked, such as " + writes.key);
+      if (writes.isUnchecked()) {
+        findings.undecided(writes.whyUnchecked());
       } else {
         checkKey(writes, writes.acknowledged, new FinalValues(writes, log, store), atNanos);
       }
@@ -97,7 +97,7 @@ final class AcknowledgedWrites implements Checker {
   void onRebuilt(long atNanos, StoreView data) {
     for (WriteLog.KeyWrites writes : log.keys()) {
       AcknowledgedTimes times = writes.acknowledged;
-      if (times.isEmpty() || writes.isCrdt) {
+      if (times.isEmpty() || writes.isUnchecked()) {
         continue;
       }
       FinalValues values = new FinalValues(writes, log, data);

@@ -126,6 +126,14 @@ public final class CheckSuite implements HistoryObserver {
     }
   }
 
+  /**
+   * A key is about to get a value that does not identify its write, such as one that it has had
+   * before. The checks of its reads and writes are then undecided.
+   */
+  public void onAmbiguousValue(String key) {
+    log.onAmbiguousValue(key);
+  }
+
   /** A node took a step: its role, term, log or commit index may have changed. */
   public void onNodeChanged(long atNanos, NodeId node) {
     if (consensus != null) {

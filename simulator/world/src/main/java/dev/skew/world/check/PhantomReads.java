@@ -34,8 +34,8 @@ final class PhantomReads implements Checker {
     }
     if (completion.outcome() == Outcome.OK && invocation.operation() instanceof Operation.Get get) {
       WriteLog.KeyWrites writes = log.of(get.key());
-      if (writes.isCrdt) {
-        phantoms.undecided("counters and sets are not checked, such as " + get.key());
+      if (writes.isUnchecked()) {
+        phantoms.undecided(writes.whyUnchecked());
         return;
       }
       phantoms.checked();
@@ -82,7 +82,7 @@ final class PhantomReads implements Checker {
 
   private void onRejected(List<KnownWrite> writes, long atNanos) {
     for (KnownWrite write : writes) {
-      if (write.observed) {
+      if (write.observed && !write.keyWrites.isUnchecked()) {
         phantoms.violation(
             atNanos,
             "a write to " + write.keyWrites.key + " was rejected after its value had been read",

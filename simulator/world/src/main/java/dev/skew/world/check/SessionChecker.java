@@ -92,9 +92,8 @@ final class SessionChecker implements Checker {
       PendingRead pending = inFlight.remove(invocation.id());
       if (pending != null && completion.outcome() == Outcome.OK) {
         WriteLog.KeyWrites writes = log.of(get.key());
-        if (writes.isCrdt) {
-          guarantees.readYourWrites.undecided(
-              "counters and sets are not checked, such as " + get.key());
+        if (writes.isUnchecked()) {
+          guarantees.readYourWrites.undecided(writes.whyUnchecked());
           return;
         }
         Read read = new Read(invocation, completion, writes);
@@ -125,7 +124,7 @@ final class SessionChecker implements Checker {
       for (SessionState session : clientSessions) {
         for (SessionState.KeyState each : session.keys()) {
           KnownWrite own = each.own;
-          if (own != null && !own.keyWrites.isCrdt) {
+          if (own != null && !own.keyWrites.isUnchecked()) {
             checkFinalValues(
                 own,
                 finalValues.computeIfAbsent(own.keyWrites, key -> new FinalValues(key, log, store)),

@@ -37,8 +37,8 @@ final class WriteLog implements HistoryObserver {
     /** The key's position in order of first use, from 0. */
     final int number;
 
-    /** Whether the key was written as a counter or a set (a CRDT). */
-    boolean isCrdt;
+    /** The kind of key that it is, if its values do not identify its writes; otherwise empty. */
+    private String uncheckedKind = "";
 
     /** The latest time at which the key may have been written. */
     long lastWriteNanos = BEFORE_ALL;
@@ -53,6 +53,14 @@ final class WriteLog implements HistoryObserver {
     KeyWrites(String key, int number) {
       this.key = key;
       this.number = number;
+    }
+
+    boolean isUnchecked() {
+      return !uncheckedKind.isEmpty();
+    }
+
+    String whyUnchecked() {
+      return uncheckedKind + " are not checked, such as " + key;
     }
 
     /**
@@ -128,6 +136,10 @@ final class WriteLog implements HistoryObserver {
       latestKey = key;
     }
     return latest;
+  }
+
+  void onAmbiguousValue(String key) {
+    of(key).uncheckedKind = "keys with ambiguous values";
   }
 
   /** All keys, in order of first use. */
@@ -236,7 +248,9 @@ final class WriteLog implements HistoryObserver {
     KeyWrites writes = write.keyWrites;
     writes.add(write);
     writes.lastWriteNanos = write.startNanos;
-    writes.isCrdt |= isMergeable(write.value);
+    if (isMergeable(write.value)) {
+      writes.uncheckedKind = "counters and sets";
+    }
     if (write.isDeletion) {
       writes.openDeletions++;
     }

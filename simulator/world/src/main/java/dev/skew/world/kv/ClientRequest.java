@@ -14,14 +14,30 @@ import dev.skew.world.network.WireMessage;
  * @param login a server rejects the request if it is wrong
  */
 public record ClientRequest(
-    long id, Operation operation, String context, int valueBytes, Weight weight, Login login)
+    long id,
+    Operation operation,
+    String context,
+    int valueBytes,
+    Weight weight,
+    Login login,
+    RequestOptions options)
     implements WireMessage {
 
   private static final int HEADER_BYTES = 120;
 
+  /** A request that follows the server's settings. */
+  public ClientRequest(
+      long id, Operation operation, String context, int valueBytes, Weight weight, Login login) {
+    this(id, operation, context, valueBytes, weight, login, RequestOptions.NONE);
+  }
+
   /** A request that stands only for itself. */
   public ClientRequest(long id, Operation operation, String context, int valueBytes) {
     this(id, operation, context, valueBytes, Weight.ONE, Login.VALID);
+  }
+
+  public ClientRequest with(RequestOptions other) {
+    return new ClientRequest(id, operation, context, valueBytes, weight, login, other);
   }
 
   /** Whether it only opens a connection, so that a server must not execute its operation. */
@@ -49,6 +65,12 @@ public record ClientRequest(
     }
     if (weight.count() != 1) { // absent from the traces of frozen models
       fields.put("count", weight.count());
+    }
+    if (options.replicas() != 0) {
+      fields.put("replicas", options.replicas());
+    }
+    if (options.timestampNanos() != 0) {
+      fields.put("timestamp", options.timestampNanos());
     }
   }
 }

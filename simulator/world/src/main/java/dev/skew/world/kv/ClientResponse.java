@@ -13,15 +13,28 @@ import java.util.List;
  * @param context the causal context for the session's next request; may be empty
  * @param revision the store's revision after a consensus operation, otherwise 0
  * @param reason the server's error if the outcome is not {@link Outcome#OK}, otherwise empty
+ * @param writtenNanos the timestamp of the row that a read has found, in a store that has such
+ *     timestamps; otherwise 0. It is not traced.
  */
 public record ClientResponse(
-    long id, Outcome outcome, List<String> values, String context, long revision, Reason reason)
+    long id,
+    Outcome outcome,
+    List<String> values,
+    String context,
+    long revision,
+    Reason reason,
+    long writtenNanos)
     implements WireMessage {
 
   private static final int HEADER_BYTES = 120;
 
   public ClientResponse {
     values = List.copyOf(values);
+  }
+
+  public ClientResponse(
+      long id, Outcome outcome, List<String> values, String context, long revision, Reason reason) {
+    this(id, outcome, values, context, revision, reason, 0);
   }
 
   public ClientResponse(

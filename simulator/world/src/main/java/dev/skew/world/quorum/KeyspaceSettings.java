@@ -42,6 +42,11 @@ public record KeyspaceSettings(
         name, versioning, Replication.majorityOf(3), false, false, Merging.BY_HAND);
   }
 
+  /** Commit-wait needs the coordinator's bound on the time, so it ignores a client's timestamp. */
+  public boolean acceptsClientTimestamps() {
+    return versioning == Versioning.LAST_WRITE_WINS && !isCommitWaiting;
+  }
+
   boolean usesHybridTime() {
     return versioning == Versioning.HLC;
   }

@@ -69,7 +69,7 @@ final class ReadCoordinator {
 
   void onRequest(Requester requester, Operation.Get get) {
     int keyspace = context.settings.keyspaceOf(get.key());
-    int needed = needed(keyspace, get.consistency());
+    int needed = requester.request().options().replicasOr(needed(keyspace, get.consistency()));
     int range = context.ring.rangeOf(get.key());
     int[] replicas = replicas(keyspace, range);
     if (replicas.length < needed) {
@@ -339,7 +339,7 @@ final class ReadCoordinator {
     } else if (row instanceof StampedRow stamped && isHybrid(read)) {
       seen = CausalContext.withStamp(seen, stamped.stamp());
     }
-    read.requester.succeed(context, row.values(), seen);
+    read.requester.returnRow(context, row, seen);
   }
 
   private boolean isHybrid(ReadOperation read) {

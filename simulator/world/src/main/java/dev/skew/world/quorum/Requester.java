@@ -52,6 +52,13 @@ record Requester(
     respond(context, new ClientResponse(request.id(), Outcome.OK, values, seen, 0, ""));
   }
 
+  void returnRow(StoreContext context, Row row, String seen) {
+    respond(
+        context,
+        new ClientResponse(
+            request.id(), Outcome.OK, row.values(), seen, 0, Reason.NONE, row.changedAtNanos()));
+  }
+
   void fail(StoreContext context, Outcome outcome, Reason error) {
     String seen = request.context();
     respond(context, new ClientResponse(request.id(), outcome, List.of(), seen, 0, error));

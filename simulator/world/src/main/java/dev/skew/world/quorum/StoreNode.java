@@ -417,6 +417,11 @@ public final class StoreNode {
     return writes.progress(id);
   }
 
+  /** The same for the write to which it has last assigned a version. */
+  public Optional<WriteProgress> latestWriteProgress() {
+    return writes.progressOfLatest();
+  }
+
   /** All local rows, in key insertion order. */
   public List<KeyedRow> rows() {
     return replica.table().rows();

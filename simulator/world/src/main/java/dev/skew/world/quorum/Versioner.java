@@ -52,12 +52,16 @@ final class Versioner {
     return problem;
   }
 
-  /** Commit-wait needs the coordinator's bound on the time, so it ignores a client's timestamp. */
   private long lastWriteTimestamp(WriteOperation write) {
-    long ofClient = write.requester.timestampNanos();
-    return ofClient == 0 || context.keyspace(write.keyspace).isCommitWaiting()
-        ? wallTimestamp(write.keyspace)
-        : ofClient;
+    long ofClient = clientTimestamp(write);
+    return ofClient == 0 ? wallTimestamp(write.keyspace) : ofClient;
+  }
+
+  /** The client's timestamp if the write gets it, otherwise 0. */
+  long clientTimestamp(WriteOperation write) {
+    return context.keyspace(write.keyspace).acceptsClientTimestamps()
+        ? write.requester.timestampNanos()
+        : 0;
   }
 
   private Reason byTimestamp(WriteOperation write, long wallNanos) {

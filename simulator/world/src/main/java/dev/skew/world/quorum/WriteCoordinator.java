@@ -28,6 +28,7 @@ final class WriteCoordinator {
   private final Versioner versioner;
   private final SequenceMap<WriteOperation> writes = new SequenceMap<>();
   private final DeadlineQueue deadlines;
+  private long latestVersionedId;
 
   WriteCoordinator(
       StoreContext context,
@@ -149,6 +150,11 @@ final class WriteCoordinator {
     return isSloppy || liveCount(targets) >= context.keyspace(keyspace).replication().writeAcks();
   }
 
+  private int neededAcks(WriteOperation write) {
+    int configured = context.keyspace(write.keyspace).replication().writeAcks();
+    return write.requester.request().options().replicasOr(configured);
+  }
+
   private int liveCount(int[] targets) {
     int up = 0;
     for (int target : targets) {
@@ -161,7 +167,7 @@ final class WriteCoordinator {
     KeyspaceSettings keyspace = context.keyspace(write.keyspace);
     chooseTargets(write, keyspace);
     int up = liveCount(write.targets);
-    int needed = keyspace.replication().writeAcks();
+    int needed = neededAcks(write);
     if (up < needed) {
       rejectUnavailable(write, StoreError.WRITE_UNAVAILABLE.with(needed, up));
       return;
@@ -191,7 +197,7 @@ final class WriteCoordinator {
 
   /** Assigns the version once the responders overlap every write quorum. */
   private void versionOnQuorum(WriteOperation write) {
-    int acks = context.keyspace(write.keyspace).replication().writeAcks();
+    int acks = neededAcks(write);
     int needed = Math.min(acks, write.targets.length - acks + 1);
     if (Integer.bitCount(write.ackedMask) >= needed) {
       write.sentMask = 0;
@@ -206,6 +212,7 @@ final class WriteCoordinator {
       return;
     }
     await(write);
+    latestVersionedId = write.id;
     if (context.keyspace(write.keyspace).isCommitWaiting()) {
       write.waitingSinceNanos = context.localNanos();
       waitOrSend(write);
@@ -340,15 +347,24 @@ final class WriteCoordinator {
   }
 
   Optional<WriteProgress> progress(long id) {
-    return Optional.ofNullable(writes.get(id))
-        .map(
-            write ->
-                new WriteProgress(
-                    write.mutation.key(), Integer.bitCount(write.ackedMask), write.isAnswered));
+    return Optional.ofNullable(writes.get(id)).map(this::progressOf);
+  }
+
+  Optional<WriteProgress> progressOfLatest() {
+    return progress(latestVersionedId);
+  }
+
+  private WriteProgress progressOf(WriteOperation write) {
+    return new WriteProgress(
+        write.mutation.key(),
+        Integer.bitCount(write.ackedMask),
+        neededAcks(write),
+        write.isAnswered,
+        versioner.clientTimestamp(write));
   }
 
   private void respondIfDecided(WriteOperation write) {
-    int needed = context.keyspace(write.keyspace).replication().writeAcks();
+    int needed = neededAcks(write);
     int acked = Integer.bitCount(write.ackedMask);
     int possible = Integer.bitCount(write.sentMask & ~write.rejectedMask);
     if (acked >= needed) {

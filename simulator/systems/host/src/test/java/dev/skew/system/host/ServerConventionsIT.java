@@ -52,7 +52,7 @@ class ServerConventionsIT {
           curl store-0:7199                             | port 7199 is not supported
           curl mysql-0:3306                             | port 3306 is not supported
           mysqldump                                     | not supported in Skew; use mysql
-          cqlsh                                         | not supported in Skew; use nodetool
+          jstack                                        | not supported in Skew; use nodetool
           """)
   void aToolFollowsTheSystem(String line, String pattern) {
     assertThat(shell.type(line).text()).containsPattern(pattern);

@@ -20,6 +20,7 @@ import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.world.check.CausalityInspector.Issue;
 import dev.skew.world.check.CheckOptions;
+import dev.skew.world.check.CheckSuite;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.Mitigation;
 import dev.skew.world.fault.Untruth;
@@ -52,6 +53,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
   private final ResurrectionDetector deletions;
   private final StoreHealth health;
   private final Rollouts rollouts;
+  private final TerminalClient terminal;
   private double timeoutFactor = 1;
   private final Map<NodeId, Long> throughputs = new HashMap<>(); // never iterated
   private final Map<NodeId, Long> clientTimestamps = new HashMap<>(); // never iterated
@@ -64,6 +66,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
     deletions = new ResurrectionDetector(store, plan.settings().engine().isEnabled());
     health = new StoreHealth(store, deletions);
     rollouts = new Rollouts(cluster.queue(), this);
+    terminal = new TerminalClient(cluster, plan);
     if (isLikeCassandra()) {
       store.expectClosedPorts();
     }
@@ -99,7 +102,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
 
   /** As in Cassandra's drivers, a client's timestamps increase even if its clock steps back. */
   private long timestampOf(NodeId client) {
-    if (!cluster.scenario().machinery().store().clientTimestamps()) {
+    if (!isStampedByDriver(client)) {
       return 0;
     }
     long wallNanos =
@@ -108,6 +111,19 @@ final class StoreDeployment extends Deployment implements DeployTargets {
             .of(cluster.guests().machineOf(client))
             .wallNanos(cluster.queue().nowNanos());
     return clientTimestamps.merge(client, wallNanos, (last, now) -> Math.max(last + 1, now));
+  }
+
+  /** The terminal has no driver: its requests state their timestamps, if they have any. */
+  private boolean isStampedByDriver(NodeId client) {
+    return hasClientTimestamps() && !client.equals(cluster.console().address());
+  }
+
+  boolean hasClientTimestamps() {
+    return cluster.scenario().machinery().store().clientTimestamps();
+  }
+
+  TerminalClient terminal() {
+    return terminal;
   }
 
   StorePlan plan() {
@@ -211,6 +227,11 @@ final class StoreDeployment extends Deployment implements DeployTargets {
   @Override
   public Optional<Checks> checks() {
     return Optional.of(new Checks(CheckOptions.forQuorumStore(), store));
+  }
+
+  @Override
+  public void attach(CheckSuite suite) {
+    terminal.reportTo(suite);
   }
 
   @Override

@@ -99,16 +99,21 @@ final class StoreMechanism implements Mechanism {
     return events.stream()
         .filter(StoreEvent.WriteVersioned.class::isInstance)
         .map(StoreEvent.WriteVersioned.class::cast)
-        .findFirst()
-        .map(each -> versioning(store, each));
+        .reduce((earlier, later) -> later)
+        .flatMap(
+            event -> store.latestWriteProgress().map(write -> versioning(store, event, write)));
   }
 
-  private static Explanation versioning(StoreNode store, StoreEvent.WriteVersioned event) {
+  private static Explanation versioning(
+      StoreNode store, StoreEvent.WriteVersioned event, WriteProgress write) {
     KeyspaceSettings keyspace = store.keyspaceFor(event.key());
     String version =
         switch (keyspace.versioning()) {
           case LAST_WRITE_WINS ->
-              "stamps it by its own clock, which reads " + time(event.wallNanos());
+              write.clientTimestampNanos() == 0
+                  ? "stamps it by its own clock, which reads " + time(event.wallNanos())
+                  : "keeps the timestamp that the client gave it, "
+                      + time(write.clientTimestampNanos());
           case HLC -> "stamps it by its hybrid logical clock";
           case DB_TIMESTAMP -> "stamps it by the clock of the timestamp authority";
           case VECTOR_CLOCK -> "records which versions the client had seen";
@@ -121,7 +126,7 @@ final class StoreMechanism implements Mechanism {
                 event.node(),
                 event.key(),
                 version,
-                keyspace.replication().writeAcks(),
+                write.neededAcks(),
                 keyspace.replication().copies()));
   }
 
@@ -167,15 +172,14 @@ final class StoreMechanism implements Mechanism {
     if (before.isAnswered()) {
       return "The client has already been sent the result.";
     }
-    KeyspaceSettings.Replication replication = store.keyspaceFor(before.key()).replication();
     int acks = before.acks() + 1;
     return "That makes %d of %d replicas, %s."
         .formatted(
             acks,
-            replication.copies(),
-            acks >= replication.writeAcks()
+            store.keyspaceFor(before.key()).replication().copies(),
+            acks >= before.neededAcks()
                 ? "so the client is told that the write succeeded"
-                : "and it needs " + replication.writeAcks());
+                : "and it needs " + before.neededAcks());
   }
 
   private static Explanation write(String key, String sentence) {

@@ -33,6 +33,8 @@ enum StoreReason implements ReasonCode {
   ADDRESS_EXISTS(
       "A node with address /{0}:7000 already exists, cancelling join. Use cassandra.replace_address if you want to replace this node."),
   STREAM_FAILED("cannot join the ring, because streaming has failed: {0}"),
+  APPLICATION_KEY("{0} is a key of an application; write to another key"),
+  TIMESTAMP_IGNORED("keyspace {0} does not order writes by the timestamps of clients"),
   NO_CONFLICTS("no open conflicts"),
   NO_MATCHING_CONFLICT("no open conflicts for {0}");
 

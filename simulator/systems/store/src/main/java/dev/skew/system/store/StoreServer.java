@@ -121,11 +121,7 @@ final class StoreServer implements NodeProcess {
       clients.set(from.index());
       // Nodes take turns as coordinator, so it is also charged for the work of the replicas.
       context.countMessages(MESSAGES_PER_REQUEST * (request.weight().count() - 1));
-      long timestamp =
-          request.operation().isWrite()
-              ? software.installation().timestamps().applyAsLong(from)
-              : 0;
-      step(new StoreInput.Asked(from, request, timestamp));
+      step(new StoreInput.Asked(from, request, timestampOf(from, request)));
     } else if (message instanceof StoreOrder order) {
       step(new StoreInput.Ordered(order));
     } else if (message instanceof QuarantineRequest order) {
@@ -133,6 +129,13 @@ final class StoreServer implements NodeProcess {
           new StoreInput.QuarantineOrdered(
               from, order.id(), order.member(), order.isLift(), order.isForced()));
     }
+  }
+
+  private long timestampOf(NodeId client, ClientRequest request) {
+    long stated = request.options().timestampNanos();
+    return stated == 0 && request.operation().isWrite()
+        ? software.installation().timestamps().applyAsLong(client)
+        : stated;
   }
 
   private static boolean isNeededToJoin(WireMessage message) {

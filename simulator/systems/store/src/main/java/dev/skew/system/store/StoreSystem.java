@@ -155,6 +155,7 @@ public final class StoreSystem
             StorageFaults.COMPACTION,
             StorageFaults.MAINTENANCE,
             OperatorFaults.ALL,
+            KeyCommands.ALL,
             DeployFaults.ALL)
         .flatMap(List::stream)
         .toList();
@@ -305,12 +306,12 @@ public final class StoreSystem
 
   @Override
   public List<ToolSpec> tools() {
-    return List.of(Nodetool.SPEC);
+    return List.of(Nodetool.SPEC, Cqlsh.SPEC);
   }
 
   @Override
   public Optional<String> alternativeTo(String program) {
-    return program.matches("cqlsh|sstablemetadata|jstat|jstack|jmap|jcmd")
+    return program.matches("sstablemetadata|jstat|jstack|jmap|jcmd")
         ? Optional.of("nodetool")
         : Optional.empty();
   }

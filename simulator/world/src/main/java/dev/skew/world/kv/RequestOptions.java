@@ -1,0 +1,25 @@
+package dev.skew.world.kv;
+
+/**
+ * What a client decides for one request, in place of the server's settings.
+ *
+ * @param replicas how many replicas must answer; 0 leaves it to the server
+ * @param timestampNanos the timestamp of a write, since the Unix epoch; 0 for none
+ */
+public record RequestOptions(int replicas, long timestampNanos) {
+
+  public static final RequestOptions NONE = new RequestOptions(0, 0);
+
+  public RequestOptions {
+    if (replicas < 0 || timestampNanos < 0) {
+      throw new IllegalArgumentException(
+          "options must not be negative, got %d replicas and the timestamp %d"
+              .formatted(replicas, timestampNanos));
+    }
+  }
+
+  /** The number of replicas that must answer, given the server's setting. */
+  public int replicasOr(int configured) {
+    return replicas == 0 ? configured : replicas;
+  }
+}
