@@ -51,6 +51,21 @@ class DeliveryAuditTest {
   }
 
   @Test
+  void aMountedConfigurationWithoutReceiversIsRefused() {
+    Team team = TEAM.without(ROUTING).adding(ROUTING, "route: { receiver: pager }\n");
+
+    assertThat(team.findings()).isEqualTo("error invalid-file");
+  }
+
+  @Test
+  void aMountedConfigurationWithoutARouteIsRefused() {
+    String receivers = "receivers: [{ name: a, webhook_configs: [{ url: 'https://a.test/' }] }]\n";
+
+    assertThat(TEAM.without(ROUTING).adding(ROUTING, receivers).findings())
+        .isEqualTo("error invalid-file");
+  }
+
+  @Test
   void anAlertThatIsDiscardedByNameIsANote() {
     Team team =
         TEAM.replacing(

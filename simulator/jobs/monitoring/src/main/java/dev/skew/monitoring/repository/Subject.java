@@ -69,7 +69,7 @@ public enum Subject {
           scan.hasKind(
                   "Alertmanager", "AlertmanagerConfig", "VMAlertmanager", "VMAlertmanagerConfig")
               || scan.hasKey(AnsibleRoles.ROUTE, AnsibleRoles.RECEIVERS)
-              || (scan.hasKey("route") && scan.hasKey("receivers"))
+              || hasRouting(scan)
               || scan.hasKey("alertmanager.yml", "alertmanager.yaml", "alertmanagerSpec");
       case GRAFANA ->
           (scan.hasKey("apiVersion") && scan.hasKey("datasources", "contactPoints", "muteTimes"))
@@ -77,6 +77,19 @@ public enum Subject {
       case PROBER -> scan.hasKey("modules") && scan.hasKey("prober");
       case DEPLOYMENT -> deploysSomething(scan);
     };
+  }
+
+  /** Alertmanager refuses a file that lacks its route or its receivers, so one of them suffices. */
+  private static boolean hasRouting(KeyScan scan) {
+    return (scan.hasKey("route") && scan.hasKey("receivers", "receiver", "group_by"))
+        || (scan.hasKey("receivers")
+            && scan.hasKey(
+                "email_configs",
+                "opsgenie_configs",
+                "pagerduty_configs",
+                "slack_configs",
+                "telegram_configs",
+                "webhook_configs"));
   }
 
   private static boolean deploysSomething(KeyScan scan) {

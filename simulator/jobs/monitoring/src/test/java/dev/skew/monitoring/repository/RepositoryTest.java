@@ -34,6 +34,10 @@ final class RepositoryTest {
           {scrape_configs: [], positions: {}} | ''
           modules: {a: {prober: http}}        | PROBER
           policies: [{receiver: a}]           | GRAFANA
+          route: {receiver: a}                | ROUTING
+          receivers: [{slack_configs: []}]    | ROUTING
+          receivers: {otlp: {}}               | ''
+          route: {path: /shop}                | ''
           {openapi: 3, components: {}}        | ''
           '# kind: Service'                   | ''
           """)
