@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpTransport {
   public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
 
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
   private static final int MAX_REDIRECTS = 5;
   private static final int MAX_GET_CHARACTERS = 4_000;
   private static final int MAX_BODY_BYTES =
@@ -42,6 +44,7 @@ public final class HttpTransport {
   private final RemoteEndpoint endpoint;
   private final Duration timeout;
   private final HttpClient client;
+  private volatile boolean hasAnswered;
 
   public record Reply(int status, HttpHeaders headers, ByteBuffer body) {
     /** The beginning of the body. */
@@ -174,11 +177,13 @@ public final class HttpTransport {
           overflow
               .applyToEither(pending, each -> each)
               .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      hasAnswered = true;
       return new Reply(
           response.statusCode(),
           response.headers(),
           ByteBuffer.wrap(decompress(response.headers(), body.toByteArray())));
     } catch (TimeoutException e) {
+      refusePlainServer(request.uri());
       throw new QueryLimitException(
           "%s: no complete response within %s; check the server or raise %s"
               .formatted(
@@ -188,12 +193,49 @@ public final class HttpTransport {
       if (e.getCause() instanceof QueryLimitException limit) {
         throw limit;
       }
+      if (!(e.getCause() instanceof ConnectException)) {
+        refusePlainServer(request.uri());
+      }
       throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new HistoryException(endpoint + ": interrupted");
     } finally {
       pending.cancel(true);
+    }
+  }
+
+  /**
+   * A server without TLS answers a handshake with text, a reset or silence, so the failure itself
+   * does not show the cause.
+   */
+  private void refusePlainServer(URI failed) {
+    if (!hasAnswered && failed.getScheme().equals("https") && answersPlainHttp(failed)) {
+      throw new HistoryException(
+          "%s: the server uses plain HTTP, not HTTPS; replace https:// with http:// in %s"
+              .formatted(endpoint, endpoint.urlOption()));
+    }
+  }
+
+  /**
+   * Asks the same port, without the credentials, path or parameters of the URL. A server with TLS
+   * may also answer, but with status 400 or a redirect.
+   */
+  private boolean answersPlainHttp(URI secure) {
+    int port = secure.getPort() < 0 ? 443 : secure.getPort();
+    HttpRequest probe =
+        HttpRequest.newBuilder(URI.create("http://" + secure.getHost() + ":" + port + "/-/ready"))
+            .method("HEAD", HttpRequest.BodyPublishers.noBody())
+            .timeout(PROBE_TIMEOUT)
+            .build();
+    try {
+      int status = client.send(probe, HttpResponse.BodyHandlers.discarding()).statusCode();
+      return status / 100 == 2 || (status / 100 == 4 && status != 400);
+    } catch (IOException e) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
     }
   }
 

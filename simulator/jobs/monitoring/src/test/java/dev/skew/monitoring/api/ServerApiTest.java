@@ -55,6 +55,26 @@ final class ServerApiTest {
   }
 
   @Test
+  void httpsForAServerWithoutTlsNamesTheRemedyAndSendsNoCredentials() {
+    RemoteEndpoint secure = new RemoteEndpoint("https://ann:secret@" + server.address() + "/p?k=v");
+    HttpTransport impatient = new HttpTransport(secure, Duration.ofMillis(300), null);
+    PrometheusClient mistaken =
+        new PrometheusClient(impatient, 2, (millis, reason) -> waits.add(reason));
+
+    assertThatThrownBy(mistaken::checkAccess)
+        .hasMessageEndingWith(
+            "/p: the server uses plain HTTP, not HTTPS; replace https:// with http:// in --prometheus");
+    assertThat(waits).isEmpty();
+    assertThat(server.requests())
+        .singleElement()
+        .satisfies(
+            probe -> {
+              assertThat(probe.getRequestURI()).hasToString("/-/ready");
+              assertThat(probe.getRequestHeaders().containsKey("Authorization")).isFalse();
+            });
+  }
+
+  @Test
   void theSettingsComeFromTheStatusEndpoints() {
     enqueueData(
         "{}",
