@@ -43,12 +43,7 @@ public final class DrillTraffic {
       return continued(scenario);
     }
     List<Expectation> expect = new ArrayList<>(scenario.expect());
-    story.steps().stream()
-        .flatMap(step -> step.expect().stream())
-        .map(Expectation::probe)
-        .filter(Expectation.Probe.OfInvariant.class::isInstance)
-        .map(probe -> open(((Expectation.Probe.OfInvariant) probe).invariant()))
-        .forEach(expect::add);
+    story.checkedInvariants().forEach(each -> expect.add(open(each)));
     return continued(scenario.withStory(story.asDrill()).withExpect(expect));
   }
 

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.scenario;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -169,5 +170,14 @@ public record Expectation(
     Duration end = span.end();
     Span moved = new Span(span.start().plus(by), end == null ? null : end.plus(by), span.edge());
     return new Expectation(probe, moved, seeds, workload, comment);
+  }
+
+  /** The invariants that some expectations are about, in their order. */
+  public static List<Invariant> invariantsOf(List<Expectation> expectations) {
+    return expectations.stream()
+        .map(Expectation::probe)
+        .filter(Probe.OfInvariant.class::isInstance)
+        .map(probe -> ((Probe.OfInvariant) probe).invariant())
+        .toList();
   }
 }

@@ -239,4 +239,10 @@ public record Story(List<StoryStep> steps, List<StoryStep> traineeSteps) {
     }
     return new Story(kept, responses);
   }
+
+  /** The invariants about which its steps expect something. */
+  public List<Invariant> checkedInvariants() {
+    return Expectation.invariantsOf(
+        steps.stream().flatMap(each -> each.expect().stream()).toList());
+  }
 }

@@ -21,10 +21,8 @@ import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.input.BadInputException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Writes a scenario with action items, which expects no more damage and no later page than it has.
@@ -67,13 +65,8 @@ final class RegressionCheck {
     expectPages();
     refuseIf(expectations.isEmpty(), "the replay has neither requests nor a page to check");
     expectWrites();
-    Map<Object, Object> check = DrillScenarios.load(tested.variant().text());
-    Stream<Object> added =
-        expectations.stream().map(each -> DrillScenarios.parse("{" + each + "}"));
-    List<?> invariants = DrillScenarios.invariants(check);
-    check.put("expect", Stream.concat(added, invariants.stream()).toList());
-    DrillScenarios.uncheckSteps(check);
-    return DrillScenarios.dump(check);
+    return DrillScenarios.ofCheck(
+        tested.variant().text(), tested.variant().scenario().story(), expectations);
   }
 
   private void expectAvailability() {

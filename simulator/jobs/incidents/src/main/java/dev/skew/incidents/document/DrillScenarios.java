@@ -1,7 +1,10 @@
 package dev.skew.incidents.document;
 
+import dev.skew.rehearse.scenario.Expectation;
+import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StepRole;
+import dev.skew.rehearse.scenario.Story;
 import dev.skew.rehearse.scenario.StoryStep;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,14 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** Rewrites the text of a scenario for a drill. */
+/** Rewrites the text of a scenario for a drill, a playback or a regression check. */
 public final class DrillScenarios {
 
   private static final String BRIEFING =
@@ -49,20 +52,12 @@ public final class DrillScenarios {
         .noneMatch(each -> each.role() == StepRole.FAULT && each.command().isPresent())) {
       return "";
     }
-    Map<Object, Object> drill = load(text);
-    List<Object> timeline = new ArrayList<>();
-    for (Object each : list(drill, "timeline")) {
-      Map<Object, Object> entry = new LinkedHashMap<>((Map<?, ?>) each);
-      StepRole role = steps.get(timeline.size()).role();
-      if (role != StepRole.ROUTINE) {
-        entry.put("role", role.label());
-      }
-      timeline.add(entry);
-    }
-    drill.put("timeline", timeline);
-
-    var names = invariants(drill).stream().map(each -> ((Map<?, ?>) each).get("invariant"));
-    drill.put("expect", names.distinct().map(DrillScenarios::open).toList());
+    Map<Object, Object> drill = withRoles(text, steps);
+    Stream<Invariant> invariants =
+        Stream.concat(
+            Expectation.invariantsOf(incident.expect()).stream(),
+            incident.story().checkedInvariants().stream());
+    drill.put("expect", invariants.distinct().map(DrillScenarios::open).toList());
     drill.put("description", "A drill based on a real incident.");
     drill.remove("teaches");
     // The noise of a course drill would add events that the incident did not have.
@@ -85,31 +80,67 @@ public final class DrillScenarios {
     return dump(scenario);
   }
 
-  /** Its expectations of invariants. Those of its steps no longer require a violation. */
-  public static List<?> invariants(Map<?, ?> scenario) {
-    Stream<Object> ofSteps =
-        list(scenario, "timeline").stream()
-            .map(step -> ((Map<?, ?>) step).get("expect"))
-            .flatMap(
-                expect -> expect instanceof List<?> all ? all.stream() : Stream.ofNullable(expect))
-            .map(each -> (Map<?, ?>) each)
-            .filter(each -> each.containsKey("invariant"))
-            .map(each -> open(each.get("invariant")));
-    return Stream.concat(
-            list(scenario, "expect").stream()
-                .filter(each -> ((Map<?, ?>) each).containsKey("invariant")),
-            ofSteps)
-        .toList();
+  /**
+   * The scenario of an incident as a sandbox plays it. It states the model and the role of each
+   * step, which a sandbox cannot infer without the record.
+   */
+  public static String ofPlayback(Incident incident) {
+    List<StoryStep> steps = incident.told(incident.scenario()).story().steps();
+    Map<Object, Object> scenario = withRoles(incident.document().scenario(), steps);
+    scenario.put("model", incident.scenario().model().number());
+    return dump(scenario);
   }
 
-  private static Object open(@Nullable Object invariant) {
-    return parse("{invariant: " + invariant + ", verdict: open}");
+  /** Writes the role of each step into the timeline, if that has an entry for each. */
+  private static Map<Object, Object> withRoles(String text, List<StoryStep> steps) {
+    Map<Object, Object> scenario = load(text);
+    List<?> entries = list(scenario, "timeline");
+    if (!entries.isEmpty() && entries.size() == steps.size()) {
+      scenario.put(
+          "timeline",
+          IntStream.range(0, steps.size())
+              .mapToObj(i -> withRole((Map<?, ?>) entries.get(i), steps.get(i).role()))
+              .toList());
+    }
+    return scenario;
+  }
+
+  private static Map<Object, Object> withRole(Map<?, ?> entry, StepRole role) {
+    Map<Object, Object> step = new LinkedHashMap<>(entry);
+    if (role != StepRole.ROUTINE) {
+      step.put("role", role.label());
+    }
+    return step;
+  }
+
+  /**
+   * A scenario that expects only the given things and its own invariants. Those of its steps no
+   * longer require a violation.
+   *
+   * @param story that of the text
+   * @param expectations each is the content of a YAML flow mapping
+   */
+  public static String ofCheck(String text, Story story, List<String> expectations) {
+    Map<Object, Object> check = load(text);
+    List<Object> expect = new ArrayList<>();
+    expectations.forEach(each -> expect.add(parse("{" + each + "}")));
+    list(check, "expect").stream()
+        .filter(each -> ((Map<?, ?>) each).containsKey("invariant"))
+        .forEach(expect::add);
+    story.checkedInvariants().forEach(each -> expect.add(open(each)));
+    check.put("expect", expect);
+    uncheckSteps(check);
+    return dump(check);
+  }
+
+  private static Object open(Invariant invariant) {
+    return parse("{invariant: " + invariant.label() + ", verdict: open}");
   }
 
   /**
    * Keeps the steps of a story from deciding its verdict, because an action item may prevent them.
    */
-  public static void uncheckSteps(Map<Object, Object> scenario) {
+  private static void uncheckSteps(Map<Object, Object> scenario) {
     List<Object> timeline = new ArrayList<>();
     for (Object each : list(scenario, "timeline")) {
       Map<Object, Object> step = new LinkedHashMap<>((Map<?, ?>) each);
