@@ -5,8 +5,8 @@ import type { Seconds } from "../../base/time";
 import { ticks } from "../../base/time-scale";
 import { type Extent, linePath, nearest, percent, valueTicks } from "../../widgets/chart-scale";
 import styles from "./charts.module.css";
-import type { Curve, Incident } from "./incidents";
-import { axisOf, eventTime, isInRun, runTime, spaced } from "./times";
+import { type Curve, type Incident, useSimulatedRows } from "./incidents";
+import { asSimulated, axisOf, eventTime, isInRun, runTime, spaced } from "./times";
 
 const MARK_WIDTH = 20;
 const LABEL_WIDTH = 90;
@@ -24,7 +24,7 @@ export function Charts(props: { incident: Incident; curves: readonly Curve[]; du
     Math.max(0, incident.impact.start),
     Math.min(duration, incident.impact.end ?? duration),
   ];
-  const events = incident.events
+  const events = asSimulated(incident.events, useSimulatedRows(incident))
     .map((event) => ({ ...event, number: event.row + 1 }))
     .filter((event) => isInRun({ duration }, event));
   const marks = spaced(events, (duration * MARK_WIDTH) / Math.max(width, 1));

@@ -3,10 +3,16 @@ import { useState } from "react";
 import { plural } from "../../base/plural";
 import { Panel } from "../../widgets/panel";
 import { commandExamples } from "./commands";
-import { type Incident, type IncidentEvent, useEdit, useExampleCommands } from "./incidents";
+import {
+  type Incident,
+  type IncidentEvent,
+  useEdit,
+  useExampleCommands,
+  useSimulatedRows,
+} from "./incidents";
 import styles from "./incidents.module.css";
 import { Failure } from "./messages";
-import { eventTime, isInRun, runTime } from "./times";
+import { asSimulated, eventTime, isInRun, runTime } from "./times";
 
 const PAGE_SIZE = 100;
 
@@ -24,8 +30,17 @@ const STATUS: Record<IncidentEvent["status"], string> = {
 export function EventTable({ incident }: { incident: Incident }) {
   const { events, builtIn } = incident;
   const isFixed = builtIn || incident.written === true;
-  // A compressed run only estimates where a row falls. Its steps have the simulated times.
-  const timeHeading = incident.compressed ? "Scaled to the run" : "In the replay";
+  const rows = useSimulatedRows(incident);
+  // Without the times of its steps, a compressed run only estimates where a row falls.
+  const isEstimate = incident.compressed && rows.length === 0;
+  const timeHeading = isEstimate ? "Scaled to the run" : "In the replay";
+  const timeInRun = (event: IncidentEvent) => {
+    const [simulated] = asSimulated([event], rows);
+    if (!simulated) {
+      return "did not happen";
+    }
+    return isInRun(incident, simulated) ? runTime(incident, simulated.at) : "outside the run";
+  };
   const [shown, setShown] = useState(PAGE_SIZE);
   const decide = useEdit(incident.id, "decisions");
   const suggested = events.filter(({ status }) => status === "suggested");
@@ -69,9 +84,7 @@ export function EventTable({ incident }: { incident: Incident }) {
                   {event.message}
                 </td>
                 {isFixed ? (
-                  <td className={styles.narrow}>
-                    {isInRun(incident, event) ? runTime(incident, event.at) : "outside the run"}
-                  </td>
+                  <td className={styles.narrow}>{timeInRun(event)}</td>
                 ) : (
                   <td className={styles.command}>
                     <Command incident={incident} event={event} />

@@ -166,3 +166,9 @@ export function useAnalysis<K extends Kind>({ id, revision }: Incident, kind: K)
     stop: stop.mutate,
   };
 }
+
+/** When the rows of a compressed incident happened in its replay; empty until that is known. */
+export function useSimulatedRows(incident: Incident) {
+  const { status } = useAnalysis(incident, "replay");
+  return status?.outdated ? [] : (status?.result?.rows ?? []);
+}

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { eventTime, runTime, spaced } from "./times";
+import { asSimulated, eventTime, runTime, spaced } from "./times";
 
 test("a run with a date is labeled in UTC, across midnight", () => {
   expect(runTime({ start: "2024-03-05T23:59:30Z" }, 45)).toBe("00:00:15");
@@ -15,4 +15,19 @@ test("an event without a date shows its offset", () => {
 test("crowded marks are thinned from the first on", () => {
   const marks = [0, 4, 9, 10, 25].map((at) => ({ at }));
   expect(spaced(marks, 10).map(({ at }) => at)).toEqual([0, 10, 25]);
+});
+
+test("events move to the times of their steps, and a step that did not happen has no mark", () => {
+  const events = [60, 60, 700, 779].map((at, row) => ({ row, at }));
+  const rows = [
+    { row: 0, at: 135 },
+    { row: 2, at: 555 },
+    { row: 3, at: null },
+  ];
+
+  expect(asSimulated(events, rows)).toEqual([
+    { row: 1, at: 60 },
+    { row: 0, at: 135 },
+    { row: 2, at: 555 },
+  ]);
 });

@@ -31,6 +31,25 @@ export function isInRun({ duration }: { duration: Seconds }, { at }: { at: Secon
   return at >= 0 && at <= duration;
 }
 
+/** When a row happened in the replay; `at` is null if it did not. */
+export interface SimulatedRow {
+  readonly row: number;
+  readonly at: Seconds | null;
+}
+
+/** The events in time order, at their simulated times where the replay has those. */
+export function asSimulated<T extends { row: number; at: Seconds }>(
+  events: readonly T[],
+  rows: readonly SimulatedRow[],
+): T[] {
+  return events
+    .flatMap((event) => {
+      const { at } = rows.find(({ row }) => row === event.row) ?? event;
+      return at === null ? [] : [{ ...event, at }];
+    })
+    .sort((one, other) => one.at - other.at);
+}
+
 /** When an event was recorded. */
 export function eventTime({
   datetime,

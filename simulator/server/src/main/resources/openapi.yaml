@@ -5535,6 +5535,15 @@ components:
                   at: { $ref: "#/components/schemas/Seconds" }
                   name: { type: string }
             warnings: { type: array, items: { type: string } }
+            rows:
+              type: array
+              description: When each row of the timeline happened in this run, if the rows are the steps of a scenario that compresses time; otherwise empty.
+              items:
+                type: object
+                required: [row, at]
+                properties:
+                  row: { type: integer }
+                  at: { type: [number, "null"], description: In virtual seconds; null if the step did not happen. }
     IncidentWhatIf:
       type: object
       required: [state, percent, outdated, error, result]

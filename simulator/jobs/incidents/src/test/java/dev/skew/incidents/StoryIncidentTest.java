@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.skew.incidents.analysis.IncidentReplay;
 import dev.skew.incidents.analysis.ItemOutcome;
 import dev.skew.incidents.analysis.ItemQuestions;
 import dev.skew.incidents.analysis.PageReference;
@@ -236,6 +237,25 @@ class StoryIncidentTest {
         .containsExactly(0L, Duration.ofHours(2).toNanos());
     assertThat(story.toVirtualNanos().applyAsLong(Duration.ofHours(1).toNanos()))
         .isEqualTo(60 * SimTime.SECOND);
+  }
+
+  @Test
+  void theReplayOfACompressedStoryPutsEachRowAtTheTimeOfItsStep() {
+    String steps =
+        """
+          - { after: crash, delay: 20s, recorded: '10:01', role: response, command: chaos node crash --nodes api-0 }
+          - { after: crash, when: { metric: 'up > 1' }, recorded: '11:00', text: It never happens }
+          - { at: 90s, recorded: '12:00', command: chaos end --id crash }
+          - { after: crash, when: { metric: 'up{instance=~"api.*"} == 0' }, recorded: '13:00', text: Seen }
+        """;
+    String yaml = SYSTEM.replace("at: 30s,", "at: 30s, recorded: '10:00',") + steps;
+
+    IncidentReplay replay = ask(yaml, Questions.REPLAY).answers().replay().orElseThrow();
+
+    assertThat(replay.rows().subList(0, 4))
+        .extracting(IncidentReplay.SimulatedRow::at)
+        .containsExactly(30.0, 50.0, null, 90.0);
+    assertThat(replay.rows().get(4).at()).isBetween(30.0, 60.0);
   }
 
   @Test

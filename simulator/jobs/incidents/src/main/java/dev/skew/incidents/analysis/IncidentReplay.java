@@ -7,16 +7,22 @@ import dev.skew.incidents.document.Incident;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.StoryTimeline;
 import dev.skew.rehearse.incident.fit.ComparedSeries;
 import dev.skew.rehearse.incident.fit.Fitter;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.sheet.Quantity;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Story;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.simulation.StepResult;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param check null in a result of an earlier release
  * @param alerts the first firing of each built-in alert
+ * @param rows when the rows happened in this run, if they are steps and the scenario compresses
+ *     time; otherwise empty, as in a result of an earlier release
  */
 public record IncidentReplay(
     long seed,
@@ -32,11 +40,22 @@ public record IncidentReplay(
     @Nullable Check check,
     List<Curve> curves,
     List<Alert> alerts,
-    List<String> warnings) {
+    List<String> warnings,
+    List<SimulatedRow> rows) {
 
   private static final int MAX_RECORDED_CURVES = 12;
 
   public record Alert(double at, String name) {}
+
+  /**
+   * @param row its index in the timeline
+   * @param at null if its step did not happen
+   */
+  public record SimulatedRow(int row, @Nullable Double at) {}
+
+  public IncidentReplay {
+    rows = rows == null ? List.of() : rows;
+  }
 
   static IncidentReplay run(Incident incident, long seed, SimulationRunner runner) {
     MonitoredRun outcome = MonitoredRun.of(incident, incident.request(seed), runner);
@@ -49,7 +68,36 @@ public record IncidentReplay(
     SeriesBases bases = new SeriesBases(incident.document().basisOrUnknown(), check.comparison());
     String hash = outcome.report().traceHash();
     return new IncidentReplay(
-        seed, hash, check.withSeries(bases.of(series)), curves, alerts(outcome), warnings);
+        seed,
+        hash,
+        check.withSeries(bases.of(series)),
+        curves,
+        alerts(outcome),
+        warnings,
+        rows(incident, outcome.report().steps()));
+  }
+
+  /** The clock of a compressed incident only interpolates between the steps with a fixed time. */
+  private static List<SimulatedRow> rows(Incident incident, List<StepResult> results) {
+    Scenario scenario = incident.scenario();
+    List<Row> rows = incident.content().timeline().rows();
+    if (!incident.clock().isCompressed()
+        || !rows.equals(StoryTimeline.of(scenario).timeline().rows())) {
+      return List.of();
+    }
+    Story story = Story.of(scenario);
+    List<SimulatedRow> simulated = new ArrayList<>();
+    for (Row row : rows) {
+      String step = story.nameAt(StoryTimeline.stepIndexOf(row));
+      Optional<Double> at =
+          results.stream()
+              .filter(each -> each.name().equals(step))
+              .findFirst()
+              .flatMap(StepResult::simulated)
+              .map(time -> Documents.seconds(Duration.between(scenario.start(), time).toNanos()));
+      simulated.add(new SimulatedRow(simulated.size(), at.orElse(null)));
+    }
+    return simulated;
   }
 
   private static List<Alert> alerts(MonitoredRun outcome) {

@@ -79,4 +79,9 @@ public record StoryTimeline(Timeline timeline, LongUnaryOperator toVirtualNanos)
     return new StoryTimeline(
         new Timeline(scenario.name(), rows), offset -> TimeMapping.interpolate(anchors, offset));
   }
+
+  /** The position in the story of the step that one of its rows stands for. */
+  public static int stepIndexOf(Row row) {
+    return row.line() - 1;
+  }
 }
