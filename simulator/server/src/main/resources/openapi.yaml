@@ -812,6 +812,53 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "429": { $ref: "#/components/responses/TooMany" }
 
+  /api/sandboxes/{id}/writes:
+    parameters: [{ $ref: "#/components/parameters/id" }]
+    get:
+      tags: [Watching]
+      operationId: listWrites
+      summary: List writes to follow
+      description: |
+        Replays the run so far, and lists up to 20 writes of each kind to etcd, the store, MySQL and PostgreSQL.
+        Available to the trainer at any time, and to on-call after the run ends.
+      security: [{ trainer: [] }, { onCall: [] }]
+      parameters:
+        - { name: key, in: query, description: Only the keys that contain this text., schema: { type: string } }
+      responses:
+        "200":
+          description: The writes by kind. One write can be of several kinds.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/WriteList" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooMany" }
+
+  /api/sandboxes/{id}/write-diagram:
+    parameters: [{ $ref: "#/components/parameters/id" }]
+    get:
+      tags: [Watching]
+      operationId: showWriteDiagram
+      summary: Follow one write
+      description: |
+        Replays the run so far, and returns the sequence diagram of one write. Available to the trainer at any time,
+        and to on-call after the run ends.
+      security: [{ trainer: [] }, { onCall: [] }]
+      parameters:
+        - { name: write, in: query, required: true, description: "An `id` from `/writes`.", schema: { type: string } }
+      responses:
+        "200":
+          description: The diagram.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/WriteDiagram" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooMany" }
+
   /api/sandboxes/{id}/timeline:
     parameters: [{ $ref: "#/components/parameters/id" }]
     get:
@@ -8176,6 +8223,71 @@ components:
         virtualSeconds: { $ref: "#/components/schemas/Seconds" }
         nodes: { type: array, items: { $ref: "#/components/schemas/Machine" } }
         links: { type: array, items: { $ref: "#/components/schemas/FaultyLink" } }
+    WriteList:
+      type: object
+      required: [virtualSeconds, typed, lost, stale, recent]
+      properties:
+        virtualSeconds: { $ref: "#/components/schemas/Seconds" }
+        typed: { $ref: "#/components/schemas/WriteGroup", description: "An operator's writes, latest first." }
+        lost: { $ref: "#/components/schemas/WriteGroup", description: "Lost and missing writes, including those that a later write has replaced since." }
+        stale: { $ref: "#/components/schemas/WriteGroup", description: The other writes that a later read missed. }
+        recent: { $ref: "#/components/schemas/WriteGroup", description: "The applications' writes that have a reply, latest first." }
+    WriteGroup:
+      type: object
+      required: [count, writes]
+      properties:
+        count: { type: integer, description: Includes those that are not listed. }
+        writes: { type: array, items: { $ref: "#/components/schemas/WriteSummary" } }
+    WriteSummary:
+      type: object
+      required: [id, role, key, client, server, virtualSeconds, fate]
+      properties:
+        id: { type: string, description: It stays the same as the run goes on. }
+        role: { type: string }
+        key: { type: string }
+        value: { type: string, description: Absent for a deletion. }
+        client: { type: string }
+        server: { type: string, description: The server that the client chose first. }
+        virtualSeconds: { $ref: "#/components/schemas/Seconds" }
+        fate:
+          description: "`missing`: no running replica has the write, but one that is down or behind may."
+          enum: [acknowledged, lost, missing, stale-read, rejected, unknown]
+    WriteDiagram:
+      type: object
+      required: [write, headline, explanation, servers, heldSeconds, rows]
+      properties:
+        write: { $ref: "#/components/schemas/WriteSummary" }
+        headline: { type: string }
+        explanation: { type: array, items: { type: string }, description: Sentences on what became of the write and why. }
+        servers:
+          type: array
+          description: Any other node in the rows is a client.
+          items:
+            type: object
+            required: [name, title, holding, values]
+            properties:
+              name: { type: string }
+              title: { type: string, description: Its role when the write began. }
+              holding: { enum: [this-write, older, other, down, no-replica], description: "What it has under the key at `heldSeconds`." }
+              values: { type: array, items: { type: string } }
+        heldSeconds: { type: number, description: "When the loss was found, or else the time of the last row." }
+        rows: { type: array, items: { $ref: "#/components/schemas/WriteRow" }, description: In the order of time. }
+    WriteRow:
+      type: object
+      description: A message at the time of its arrival, or something that happened on one node.
+      required: [subject, kind, node, text, virtualSeconds, date, clock, clockOffsetSeconds]
+      properties:
+        subject: { enum: [rival, write, cluster, read], description: "`rival` is an earlier write that won against this one." }
+        kind:
+          enum: [request, forward, copy, confirmation, refusal, commit-notice, repair, reply, read, read-result, stale-result, cut, stamp, quorum, applied, discarded, reverted, down, up, promotion]
+        node: { type: string }
+        from: { type: string, description: "The sender of a message, or the other end of a cut link." }
+        sentSeconds: { type: number, description: When a message was sent; absent if it was dropped. }
+        text: { type: string }
+        virtualSeconds: { $ref: "#/components/schemas/Seconds" }
+        date: { type: string, format: date-time, description: The true time. }
+        clock: { type: string, format: date-time, description: The time on the node's own clock. }
+        clockOffsetSeconds: { type: number }
     Timeline:
       type: object
       required: [virtualSeconds, binSeconds, lines, campaigns, phases, landmarks, acts, said]

@@ -61,6 +61,7 @@ import dev.skew.serve.http.telemetry.ScrapeEndpoints;
 import dev.skew.serve.http.telemetry.SqlQueue;
 import dev.skew.serve.http.telemetry.TimelineEndpoints;
 import dev.skew.serve.http.telemetry.TraceEndpoints;
+import dev.skew.serve.http.telemetry.WriteEndpoints;
 import dev.skew.serve.job.JobResources;
 import dev.skew.serve.job.Jobs;
 import dev.skew.serve.job.Sweeps;
@@ -159,6 +160,7 @@ public final class HttpServer {
                 new EventEndpoints(sandboxes, system.executionContext(), streams).all(),
                 telemetry(sandboxes, settings.limits().queryTime(), sql),
                 new SceneEndpoints(sandboxes, runner, blocking).all(),
+                new WriteEndpoints(sandboxes, runner, blocking).all(),
                 new GrafanaDashboardEndpoints(Catalog.bundled()).all(),
                 new RunbookEndpoints(sandboxes).all(),
                 new ShellEndpoints(pacer, scores, sql, probe).all(streams),

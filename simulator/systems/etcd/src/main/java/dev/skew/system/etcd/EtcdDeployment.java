@@ -22,6 +22,9 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.rehearse.writes.WriteProtocol;
+import dev.skew.rehearse.writes.WriteSink;
+import dev.skew.rehearse.writes.WriteSource;
 import dev.skew.system.etcd.etcdctl.DataOwner;
 import dev.skew.system.etcd.etcdctl.EtcdAction;
 import dev.skew.system.etcd.etcdctl.EtcdSite;
@@ -53,7 +56,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The etcd cluster of one run. */
-final class EtcdDeployment extends Deployment implements EtcdSite, EtcdCoordination, AddedClients {
+final class EtcdDeployment extends Deployment
+    implements EtcdSite, EtcdCoordination, AddedClients, WriteSource {
 
   static final Metric UNCOMMITTED =
       Metric.gauge(
@@ -320,6 +324,11 @@ final class EtcdDeployment extends Deployment implements EtcdSite, EtcdCoordinat
   @Override
   public Optional<NodeId> leader() {
     return group.leader();
+  }
+
+  @Override
+  public WriteProtocol writeProtocol(WriteSink sink) {
+    return new EtcdWriteProtocol(this, cluster, sink);
   }
 
   @Override

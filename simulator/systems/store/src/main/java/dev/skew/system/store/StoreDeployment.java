@@ -18,6 +18,9 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.rehearse.writes.WriteProtocol;
+import dev.skew.rehearse.writes.WriteSink;
+import dev.skew.rehearse.writes.WriteSource;
 import dev.skew.world.check.CausalityInspector.Issue;
 import dev.skew.world.check.CheckOptions;
 import dev.skew.world.check.CheckSuite;
@@ -46,7 +49,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The quorum store of one run. */
-final class StoreDeployment extends Deployment implements DeployTargets {
+final class StoreDeployment extends Deployment implements DeployTargets, WriteSource {
 
   private final StorePlan plan;
   private final StoreObservation store;
@@ -222,6 +225,11 @@ final class StoreDeployment extends Deployment implements DeployTargets {
         cluster,
         store,
         cluster.scenario().machinery().store().clientFailover());
+  }
+
+  @Override
+  public WriteProtocol writeProtocol(WriteSink sink) {
+    return new StoreWriteProtocol(store, plan, sink);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.skew.system.etcd.server;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.raft.Payload;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts client requests from log entries. */
@@ -18,6 +19,13 @@ public final class EtcdEntries {
   /** The client operation in a log entry, or null if it has none. */
   public static @Nullable Operation operationOf(Payload payload) {
     return payload instanceof EtcdCommand.Kv kv ? kv.operation() : null;
+  }
+
+  /** The same, or an operator's deletion of one key. */
+  public static Optional<Operation> writeOf(Payload payload) {
+    return payload instanceof EtcdCommand.DeleteRange delete && delete.range().end().isEmpty()
+        ? Optional.of(new Operation.Delete(delete.range().from()))
+        : Optional.ofNullable(operationOf(payload)).filter(Operation::isWrite);
   }
 
   /** A message without the cluster and member IDs that may surround it. */

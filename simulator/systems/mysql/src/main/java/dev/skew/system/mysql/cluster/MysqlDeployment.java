@@ -19,6 +19,9 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.rehearse.writes.WriteProtocol;
+import dev.skew.rehearse.writes.WriteSink;
+import dev.skew.rehearse.writes.WriteSource;
 import dev.skew.system.mysql.server.HeartbeatWriter;
 import dev.skew.system.mysql.server.MysqlSoftware;
 import dev.skew.system.mysql.server.ReplicationObservation;
@@ -40,7 +43,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The MySQL servers of one run. The first starts as the primary, the others as its replicas. */
-public final class MysqlDeployment extends Deployment {
+public final class MysqlDeployment extends Deployment implements WriteSource {
 
   private final ReplicationObservation servers;
   private final FaultCauseTracker causes;
@@ -161,6 +164,11 @@ public final class MysqlDeployment extends Deployment {
   @Override
   public Endpoints endpoints(Topology.Node client, Endpoints configured) {
     return new ReplicaEndpoints(client, cluster, servers);
+  }
+
+  @Override
+  public WriteProtocol writeProtocol(WriteSink sink) {
+    return new MysqlWriteProtocol(servers, cluster, sink);
   }
 
   @Override

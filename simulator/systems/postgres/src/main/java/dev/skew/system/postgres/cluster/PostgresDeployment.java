@@ -17,6 +17,9 @@ import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.rehearse.writes.WriteProtocol;
+import dev.skew.rehearse.writes.WriteSink;
+import dev.skew.rehearse.writes.WriteSource;
 import dev.skew.system.postgres.engine.DataDirectory;
 import dev.skew.system.postgres.engine.Environment;
 import dev.skew.system.postgres.engine.Installation;
@@ -39,7 +42,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The database hosts of one run. The first starts as the primary, the others as its standbys. */
-public final class PostgresDeployment extends Deployment {
+public final class PostgresDeployment extends Deployment implements WriteSource {
 
   private final PostgresSettings settings;
   private final Servers servers;
@@ -179,6 +182,11 @@ public final class PostgresDeployment extends Deployment {
   @Override
   public Optional<NodeId> leader() {
     return servers.primary();
+  }
+
+  @Override
+  public WriteProtocol writeProtocol(WriteSink sink) {
+    return new PostgresWriteProtocol(servers, sink);
   }
 
   @Override

@@ -29,7 +29,7 @@ public record WalRecord(
   }
 
   /** A client sets a row, or deletes it with null. */
-  record Row(String key, @Nullable String value) implements Change {
+  public record Row(String key, @Nullable String value) implements Change {
     @Override
     public Object subject() {
       return key;

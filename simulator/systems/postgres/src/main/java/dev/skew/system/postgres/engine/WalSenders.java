@@ -50,11 +50,17 @@ public final class WalSenders {
     return candidates().limit(names.count()).anyMatch(sender::equals) ? "sync" : "potential";
   }
 
+  /** Whether commits wait for a standby. */
+  public boolean isSynchronous() {
+    return server.parameters().standbyNames().count() > 0
+        && !server.parameters().text(Parameter.SYNCHRONOUS_COMMIT).equals("local");
+  }
+
   /** The position up to which commits need not wait for standbys. */
   long confirmedLsn() {
     StandbyNames names = server.parameters().standbyNames();
     String level = server.parameters().text(Parameter.SYNCHRONOUS_COMMIT);
-    if (names.count() == 0 || level.equals("local")) {
+    if (!isSynchronous()) {
       return Long.MAX_VALUE;
     }
     long[] positions =

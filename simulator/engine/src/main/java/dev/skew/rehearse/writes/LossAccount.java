@@ -1,0 +1,128 @@
+package dev.skew.rehearse.writes;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.writes.ServerJournal.State;
+import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Explains the loss of a write by timestamps, by a failover, or else by what the servers have. */
+record LossAccount(Course course, Write.Loss loss) {
+
+  /** A timestamp this close to a clock is taken to come from it. */
+  private static final long SAME_CLOCK_NANOS = SimTime.MILLISECOND;
+
+  /** A timestamp's error is mentioned from this fraction of the difference between the two. */
+  private static final double RELEVANT_ERROR_RATIO = 0.25;
+
+  Conclusion conclusion() {
+    return loss.winner()
+        .map(this::byTimestamp)
+        .or(() -> course.takeover().filter(any -> loss.isCertain()).map(this::byTakeover))
+        .orElseGet(this::byAbsence);
+  }
+
+  private Conclusion byTimestamp(Write winner) {
+    Trail.Stamp own = course.trail().stamp().orElseThrow();
+    Trail.Stamp rival = course.journal().trailOf(winner).stamp().orElseThrow();
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
+        "This write came %s after another, but its timestamp, %s, is before that one's, %s."
+            .formatted(
+                Wording.duration(course.write().startNanos() - winner.startNanos()),
+                Wording.time(own.nanos()),
+                Wording.time(rival.nanos())));
+    double relevantNanos = RELEVANT_ERROR_RATIO * (rival.errorNanos() - own.errorNanos());
+    if (Math.abs(rival.errorNanos()) >= relevantNanos) {
+      sentences.add(clockSentence("the earlier write", rival));
+    }
+    if (Math.abs(own.errorNanos()) >= relevantNanos) {
+      sentences.add(clockSentence("this write", own));
+    }
+    sentences.add(
+        "The latest timestamp wins, so the replicas kept the earlier write, yet the client was told OK.");
+    return new Conclusion("Lost: an earlier write has a later timestamp", sentences);
+  }
+
+  /** Blames a clock only if the timestamp is that clock's reading. */
+  private static String clockSentence(String subject, Trail.Stamp stamp) {
+    return Stream.of(stamp.server(), stamp.client())
+        .filter(each -> Math.abs(each.clockNanos() - stamp.nanos()) <= SAME_CLOCK_NANOS)
+        .findFirst()
+        .map(
+            clock ->
+                "The clock of %s, which stamped %s, was %s."
+                    .formatted(clock.node(), subject, Wording.offset(clock.offsetNanos())))
+        .orElse(
+            "Compared with the true time, the timestamp of %s was %s."
+                .formatted(subject, Wording.offset(stamp.errorNanos())));
+  }
+
+  private Conclusion byTakeover(Moment promotion) {
+    NodeId successor = promotion.node();
+    String title = course.journal().leaderTitle();
+    long commitNanos = course.trail().commit().orElseThrow().atNanos();
+    List<String> sentences = new ArrayList<>(List.of(Conclusion.commitSentence(course)));
+    Conclusion.cutSentence(course).ifPresent(sentences::add);
+    if (promotion.atNanos() <= commitNanos) {
+      sentences.add(
+          "But %s was the %s by then, and has not applied the write.".formatted(successor, title));
+      return new Conclusion("Lost: written to a server that was not the " + title, sentences);
+    }
+    outageSentence(commitNanos, promotion.atNanos()).ifPresent(sentences::add);
+    boolean hadCopy =
+        course.copyAt(successor).filter(each -> each.atNanos() <= promotion.atNanos()).isPresent();
+    sentences.add(
+        hadCopy
+            ? "%s had received the write, but became the %s without having applied it."
+                .formatted(successor, title)
+            : "%s became the %s without having received the write.".formatted(successor, title));
+    revertSentence().ifPresent(sentences::add);
+    return new Conclusion("Lost in a failover: the new " + title + " never applied it", sentences);
+  }
+
+  private Optional<String> outageSentence(long commitNanos, long promotedNanos) {
+    return course.servers().statesOf(course.coordinator()).stream()
+        .filter(each -> each.atNanos() >= commitNanos && each.atNanos() <= promotedNanos)
+        .filter(each -> each.status() != ServerJournal.Status.RUNNING)
+        .findFirst()
+        .map(
+            state ->
+                "%s %s %s after the commit."
+                    .formatted(
+                        course.coordinator(),
+                        state.isDown() ? "went down" : "froze",
+                        Wording.duration(state.atNanos() - commitNanos)));
+  }
+
+  private Conclusion byAbsence() {
+    List<String> sentences = new ArrayList<>(List.of(Conclusion.commitSentence(course)));
+    Conclusion.cutSentence(course).ifPresent(sentences::add);
+    revertSentence().ifPresent(sentences::add);
+    sentences.add(
+        "The servers that answer for the key then had %s.".formatted(Wording.older(loss.held())));
+    if (loss.isCertain()) {
+      return new Conclusion("Lost: acknowledged, but no longer stored", sentences);
+    }
+    List<NodeId> down =
+        course.journal().replicas().stream()
+            .filter(
+                each ->
+                    course.servers().stateAt(each, loss.atNanos()).map(State::isDown).orElse(true))
+            .toList();
+    sentences.add(
+        Conclusion.sentenceAbout(down, "It may still be on the disk of %s, currently down.")
+            .orElse("A copy may still be on its way."));
+    return new Conclusion("Missing: no running replica has it", sentences);
+  }
+
+  private Optional<String> revertSentence() {
+    List<NodeId> reverted =
+        course.journal().replicas().stream()
+            .filter(each -> course.reverted(each).isPresent())
+            .toList();
+    return Conclusion.sentenceAbout(reverted, "%s had applied it, but later no longer had it.");
+  }
+}

@@ -1,0 +1,166 @@
+package dev.skew.rehearse.writes;
+
+import dev.skew.world.kv.ClientResponse;
+import dev.skew.world.kv.Operation;
+import dev.skew.world.kv.Outcome;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** A client's write to one key, with all its attempts, and what is known of it so far. */
+public final class Write {
+
+  static final long NEVER = Long.MAX_VALUE;
+
+  /**
+   * The finding that the owners of a key have only values from before a write.
+   *
+   * @param writeCount the writes of the key that had arrived by then
+   * @param held those values
+   * @param winner an earlier write whose timestamp is later
+   * @param isCertain false if a server that is down or behind may still have the write
+   */
+  record Loss(
+      long atNanos, int writeCount, List<String> held, Optional<Write> winner, boolean isCertain) {}
+
+  private final WriteId id;
+  private final Optional<String> value;
+  private final Origin origin;
+  private long acknowledgedNanos = NEVER;
+  private long settledNanos = NEVER;
+  private int attemptsInDoubt;
+  private String error = "";
+  private OptionalLong stampNanos = OptionalLong.empty();
+  private @Nullable Loss loss;
+  private boolean isMissedByRead;
+
+  Write(WriteId id, Optional<String> value, Origin origin) {
+    this.id = id;
+    this.value = value;
+    this.origin = origin;
+  }
+
+  /** The new value of each key that an operation writes; empty for a deletion. */
+  public static Map<String, Optional<String>> valuesOf(Operation operation) {
+    Map<String, Optional<String>> values = new LinkedHashMap<>();
+    if (operation instanceof Operation.Put put) {
+      values.put(put.key(), Optional.of(put.value()));
+    } else if (operation instanceof Operation.CompareAndSet set) {
+      values.put(set.key(), Optional.of(set.value()));
+    } else if (operation instanceof Operation.Delete delete) {
+      values.put(delete.key(), Optional.empty());
+    } else if (operation instanceof Operation.Transaction transaction) {
+      transaction.puts().forEach(put -> values.putAll(valuesOf(put)));
+    }
+    return values;
+  }
+
+  /** Empty for a deletion. */
+  public Optional<String> value() {
+    return value;
+  }
+
+  /** When its client first sent it. */
+  public long startNanos() {
+    return origin.sentNanos();
+  }
+
+  WriteId id() {
+    return id;
+  }
+
+  Origin origin() {
+    return origin;
+  }
+
+  /** Whether these values of its key show it. */
+  public boolean isAmong(List<String> values) {
+    return value.map(values::contains).orElse(values.isEmpty());
+  }
+
+  void onAttempt() {
+    attemptsInDoubt++;
+  }
+
+  void onResponse(long atNanos, ClientResponse response) {
+    error = response.error();
+    if (response.outcome() == Outcome.OK) {
+      acknowledgedNanos = Math.min(acknowledgedNanos, atNanos);
+      settle(atNanos);
+    } else if (response.outcome() == Outcome.FAILED) {
+      attemptsInDoubt--;
+    }
+  }
+
+  Outcome outcome() {
+    if (acknowledgedNanos != NEVER) {
+      return Outcome.OK;
+    }
+    return attemptsInDoubt == 0 ? Outcome.FAILED : Outcome.UNKNOWN;
+  }
+
+  /** That of the latest response; empty if there is none. */
+  String error() {
+    return error;
+  }
+
+  long acknowledgedNanos() {
+    return acknowledgedNanos;
+  }
+
+  void settle(long atNanos) {
+    settledNanos = Math.min(settledNanos, atNanos);
+  }
+
+  /** When it was first acknowledged or read; any write that starts later must replace it. */
+  long settledNanos() {
+    return settledNanos;
+  }
+
+  /** Of the timestamps of several attempts, the latest counts. */
+  void stamp(long nanos) {
+    stampNanos = OptionalLong.of(Math.max(nanos, stampNanos.orElse(nanos)));
+  }
+
+  OptionalLong stampNanos() {
+    return stampNanos;
+  }
+
+  boolean hasLaterStampThan(Write other) {
+    return stampNanos.orElse(Long.MIN_VALUE) > other.stampNanos.orElse(Long.MAX_VALUE);
+  }
+
+  Optional<Loss> loss() {
+    return Optional.ofNullable(loss);
+  }
+
+  void setLoss(@Nullable Loss found) {
+    loss = found;
+  }
+
+  void onMissedByRead() {
+    isMissedByRead = true;
+  }
+
+  boolean isMissedByRead() {
+    return isMissedByRead;
+  }
+
+  WriteSummary summary(boolean hasStaleRead) {
+    return new WriteSummary(id, value, origin, fate(hasStaleRead));
+  }
+
+  private WriteSummary.Fate fate(boolean hasStaleRead) {
+    if (loss != null) {
+      return loss.isCertain() ? WriteSummary.Fate.LOST : WriteSummary.Fate.MISSING;
+    }
+    return switch (outcome()) {
+      case OK -> hasStaleRead ? WriteSummary.Fate.STALE_READ : WriteSummary.Fate.ACKNOWLEDGED;
+      case FAILED -> WriteSummary.Fate.REJECTED;
+      case UNKNOWN -> WriteSummary.Fate.UNKNOWN;
+    };
+  }
+}

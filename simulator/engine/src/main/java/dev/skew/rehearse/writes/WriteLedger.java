@@ -1,0 +1,257 @@
+package dev.skew.rehearse.writes;
+
+import dev.skew.kernel.TraceEvent;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.ClientResponse;
+import dev.skew.world.kv.Operation;
+import dev.skew.world.kv.Outcome;
+import dev.skew.world.network.NetworkEvent.MessageDelivered;
+import dev.skew.world.network.NetworkEvent.MessageDropped;
+import dev.skew.world.node.MachineChanged;
+import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Pairs the requests to one system with their responses, and keeps the history of each key. */
+final class WriteLedger implements WriteSink {
+
+  private static final int WRITE_BYTES = 400;
+  private static final int CALL_BYTES = 300;
+
+  private final ObservedSystem system;
+  private final Set<NodeId> servers;
+  private final Predicate<String> isFollowed;
+  private final Optional<KeyJournal> journal;
+  private final Map<String, KeyHistory> keys = new LinkedHashMap<>();
+  private final Map<Call, List<Write>> writing = new HashMap<>(); // never iterated
+  private final Map<Call, PendingRead> reading = new HashMap<>(); // never iterated
+  private Optional<NodeId> leader = Optional.empty();
+  private long writeCount;
+
+  private record Call(NodeId client, NodeId server, long id) {}
+
+  private record PendingRead(KeyHistory key, Origin origin, WriteStep request) {}
+
+  /**
+   * @param drawnKey the key whose messages are recorded too
+   */
+  WriteLedger(
+      Cluster cluster,
+      Deployment deployment,
+      Predicate<String> isFollowed,
+      Optional<String> drawnKey) {
+    this.system =
+        new ObservedSystem(
+            cluster,
+            deployment,
+            deployment.checks().orElseThrow().data(),
+            ((WriteSource) deployment).writeProtocol(this));
+    this.servers = Set.copyOf(deployment.members());
+    this.isFollowed = isFollowed;
+    this.journal = drawnKey.map(key -> new KeyJournal(system, key));
+  }
+
+  /** Starts to observe the inputs of the servers. */
+  void attach() {
+    for (NodeId server : system.deployment().members()) {
+      system
+          .handle(server)
+          .observeInputs(
+              (process, input) -> {
+                if (input != null) {
+                  system.protocol().beforeInput(server, input.message());
+                }
+              });
+    }
+    system.cluster().observe(system.deployment().members(), this::afterInput);
+  }
+
+  private void afterInput(NodeId server) {
+    journal.ifPresent(each -> each.servers().look(server));
+    system.protocol().afterInput(server);
+    Optional<NodeId> current = system.deployment().leader();
+    if (current.isPresent() && !current.equals(leader)) {
+      leader = current;
+      journal.ifPresent(each -> each.servers().onPromoted(current.get()));
+      keys.values().forEach(this::findLosses);
+    }
+  }
+
+  void onTraceEvent(long atNanos, TraceEvent event) {
+    if (event instanceof MessageDelivered delivered) {
+      onMessage(Passage.of(delivered));
+    } else if (event instanceof MessageDropped dropped) {
+      onMessage(Passage.of(dropped));
+    } else if (event instanceof MachineChanged changed && servers.contains(changed.node())) {
+      journal.ifPresent(each -> each.servers().look(changed.node()));
+    } else {
+      system.protocol().onEvent(atNanos, event);
+    }
+  }
+
+  private void onMessage(Passage passage) {
+    boolean isFromServer = servers.contains(passage.from());
+    boolean isToServer = servers.contains(passage.to());
+    if (isFromServer && isToServer && journal.isPresent()) {
+      system.protocol().onMessage(passage);
+    } else if (!isFromServer && isToServer && passage.hasArrived()) {
+      system.protocol().requestOf(passage.message()).ifPresent(each -> onRequest(passage, each));
+    } else if (isFromServer && passage.message() instanceof ClientResponse response) {
+      Call call = new Call(passage.to(), passage.from(), response.id());
+      Optional.ofNullable(writing.remove(call))
+          .ifPresent(writes -> writes.forEach(each -> onReply(each, passage, response)));
+      Optional.ofNullable(reading.remove(call))
+          .ifPresent(read -> onResult(read, passage, response));
+    }
+  }
+
+  private void onRequest(Passage passage, ClientRequest request) {
+    if (request.isOnlyLogin()) {
+      return;
+    }
+    Call call = new Call(passage.from(), passage.to(), request.id());
+    Origin origin =
+        new Origin(
+            passage.from(),
+            passage.to(),
+            passage.sentNanos().orElseThrow(),
+            passage.from().equals(system.operator()));
+    if (request.operation() instanceof Operation.Get get) {
+      historyOf(get.key()).ifPresent(key -> reading.put(call, beginRead(key, origin, passage)));
+      return;
+    }
+    List<Write> writes = new ArrayList<>();
+    Write.valuesOf(request.operation())
+        .forEach(
+            (name, value) ->
+                historyOf(name)
+                    .ifPresent(key -> writes.add(beginWrite(key, value, origin, passage))));
+    if (!writes.isEmpty()) {
+      writing.put(call, writes);
+    }
+  }
+
+  private PendingRead beginRead(KeyHistory key, Origin origin, Passage passage) {
+    Moment arrival = system.now(passage.to());
+    return new PendingRead(
+        key, origin, WriteStep.message(WriteStep.Kind.READ, passage, arrival, "read"));
+  }
+
+  private Write beginWrite(KeyHistory key, Optional<String> value, Origin origin, Passage passage) {
+    findLosses(key);
+    writeCount++;
+    Write write = key.onRequest(value, origin);
+    journal.ifPresent(each -> each.onRequest(write, passage));
+    return write;
+  }
+
+  private void onReply(Write write, Passage passage, ClientResponse response) {
+    journal.ifPresent(each -> each.onReply(write, passage, response));
+    if (!passage.hasArrived()) {
+      return;
+    }
+    boolean wasAcknowledged = write.outcome() == Outcome.OK;
+    write.onResponse(system.nowNanos(), response);
+    if (!wasAcknowledged && response.outcome() == Outcome.OK) {
+      KeyHistory key = historyOf(write.id().key()).orElseThrow();
+      key.onAcknowledged(write);
+      findLosses(key);
+    }
+  }
+
+  private void onResult(PendingRead read, Passage passage, ClientResponse response) {
+    if (passage.hasArrived() && response.outcome() == Outcome.OK) {
+      read.key().onRead(read.origin().sentNanos(), system.nowNanos(), response.values());
+      findLosses(read.key());
+      journal.ifPresent(
+          each -> each.onRead(read.origin(), read.request(), passage, response.values()));
+    }
+  }
+
+  private Optional<KeyHistory> historyOf(String key) {
+    return isFollowed.test(key)
+        ? Optional.of(
+            keys.computeIfAbsent(
+                key,
+                absent -> new KeyHistory(system.role(), key, system.protocol().semantics(key))))
+        : Optional.empty();
+  }
+
+  private void findLosses(KeyHistory key) {
+    key.findLosses(system.holdings(key.key()), false);
+  }
+
+  /** Takes the last look at the data. */
+  void finish() {
+    keys.values().forEach(key -> key.findLosses(system.holdings(key.key()), true));
+  }
+
+  @Override
+  public Optional<Write> latest(String key, Predicate<Write> filter) {
+    return Optional.ofNullable(keys.get(key)).flatMap(each -> each.latest(filter));
+  }
+
+  @Override
+  public boolean isDrawn(String key) {
+    return journal.isPresent() && isFollowed.test(key);
+  }
+
+  @Override
+  public void onPassage(Write write, Passage passage, WriteStep.Kind kind, String text) {
+    journal.ifPresent(each -> each.onPassage(write, passage, kind, text));
+  }
+
+  @Override
+  public void onStamped(Write write, NodeId server, long stampNanos) {
+    write.stamp(stampNanos);
+    journal.ifPresent(each -> each.onStamped(write, server, stampNanos));
+  }
+
+  @Override
+  public void onCommitted(Write write, NodeId server) {
+    journal.ifPresent(each -> each.trailOf(write).onCommitted(system.now(server)));
+  }
+
+  @Override
+  public void onCommitted(Write write, Passage result) {
+    journal.ifPresent(each -> each.onCommitted(write, result));
+  }
+
+  @Override
+  public void onLocalRequest(NodeId server, ClientRequest request) {
+    OptionalLong now = OptionalLong.of(system.nowNanos());
+    onMessage(new Passage(system.operator(), server, request, now));
+  }
+
+  @Override
+  public void onLocalResponse(NodeId server, ClientResponse response) {
+    OptionalLong now = OptionalLong.of(system.nowNanos());
+    onMessage(new Passage(server, system.operator(), response, now));
+  }
+
+  List<Write> writes() {
+    return keys.values().stream().flatMap(each -> each.writes().stream()).toList();
+  }
+
+  Optional<WriteDiagram> diagram(WriteId id) {
+    return Optional.ofNullable(keys.get(id.key()))
+        .filter(key -> id.number() <= key.writes().size())
+        .map(key -> new Course(journal.orElseThrow(), key, key.writes().get(id.number() - 1)))
+        .map(course -> new DiagramBuilder(course).build());
+  }
+
+  long estimatedBytes() {
+    return (writeCount + keys.size()) * WRITE_BYTES
+        + (long) (writing.size() + reading.size()) * CALL_BYTES
+        + journal.map(KeyJournal::estimatedBytes).orElse(0L);
+  }
+}

@@ -1,0 +1,85 @@
+package dev.skew.rehearse.writes;
+
+import dev.skew.kernel.TraceListener;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Follows writes in a replay, so that a live run pays nothing for them. */
+public final class WriteRecorder implements RunListener, Onlooker {
+
+  private final Predicate<String> isFollowed;
+  private final Optional<WriteId> drawn;
+  private final List<WriteLedger> ledgers = new ArrayList<>();
+
+  private WriteRecorder(Predicate<String> isFollowed, Optional<WriteId> drawn) {
+    this.isFollowed = isFollowed;
+    this.drawn = drawn;
+  }
+
+  /** Lists the writes of a run to the keys that contain a text. */
+  public static WriteList list(SimulationRunner runner, RunRequest request, String keyPart) {
+    WriteRecorder recorder = new WriteRecorder(key -> key.contains(keyPart), Optional.empty());
+    recorder.replay(runner, request);
+    return WriteList.of(recorder.ledgers.stream().flatMap(each -> each.writes().stream()).toList());
+  }
+
+  /** The diagram of a write; empty if the run has no such write. */
+  public static Optional<WriteDiagram> draw(
+      SimulationRunner runner, RunRequest request, WriteId id) {
+    WriteRecorder recorder = new WriteRecorder(id.key()::equals, Optional.of(id));
+    recorder.replay(runner, request);
+    return recorder.ledgers.stream().findFirst().flatMap(each -> each.diagram(id));
+  }
+
+  private void replay(SimulationRunner runner, RunRequest request) {
+    if (request.endNanos() > 0) {
+      runner.run(request, this);
+      ledgers.forEach(WriteLedger::finish);
+    }
+  }
+
+  @Override
+  public Optional<TraceListener> traceListener() {
+    return Optional.of(
+        (atNanos, event) -> ledgers.forEach(each -> each.onTraceEvent(atNanos, event)));
+  }
+
+  @Override
+  public List<Onlooker> onlookers(Cluster cluster) {
+    cluster.deployments().stream()
+        .filter(this::isObserved)
+        .map(each -> new WriteLedger(cluster, each, isFollowed, drawn.map(WriteId::key)))
+        .forEach(ledgers::add);
+    ledgers.forEach(WriteLedger::attach);
+    return List.of(this);
+  }
+
+  private boolean isObserved(Deployment deployment) {
+    String role = deployment.system().name();
+    return deployment instanceof WriteSource
+        && !deployment.members().isEmpty()
+        && drawn.map(WriteId::role).orElse(role).equals(role);
+  }
+
+  /** It never polls, and is an onlooker so that its memory counts toward that of the run. */
+  @Override
+  public long nextNanos() {
+    return Long.MAX_VALUE;
+  }
+
+  @Override
+  public void look(long atNanos) {}
+
+  @Override
+  public long estimatedBytes() {
+    return ledgers.stream().mapToLong(WriteLedger::estimatedBytes).sum();
+  }
+}
