@@ -1,5 +1,8 @@
+import { Link } from "wouter";
 import type { Schema } from "../../api/client";
 import { duration } from "../../base/time";
+import { useSandbox } from "../../state/sandbox";
+import { diagramView } from "../../widgets/write-diagram/address";
 import styles from "./drill.module.css";
 import { StatusUpdates } from "./status-update";
 
@@ -12,6 +15,7 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
     timeToMitigate,
     timeToResolve,
     harm,
+    dataLoss,
     remaining = [],
     usersTold,
     statusUpdates = [],
@@ -39,6 +43,7 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
           <Figure name="Harm done" value={harm ? harmText(harm) : "not scored"} />
         </dl>
       )}
+      {dataLoss && <WriteLink dataLoss={dataLoss} />}
       {usersTold !== undefined && <p>{usersTold}</p>}
       {statusUpdates.length > 0 && <StatusUpdates of={statusUpdates} />}
       {stakeholderNotes.length > 0 && <p>{stakeholderNotes.join(" ")}</p>}
@@ -53,6 +58,20 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
         </div>
       )}
     </>
+  );
+}
+
+/** The mark leaves out the losses that no responder could prevent, so the link is there anyway. */
+function WriteLink(props: { dataLoss: NonNullable<Schema<"Mark">> }) {
+  const { id } = useSandbox();
+  const hasLoss = (props.dataLoss.value ?? 0) > 0;
+  return (
+    <p>
+      <Link href={`/sandboxes/${id}/${diagramView(hasLoss ? "lost" : undefined)}`}>
+        {hasLoss ? "Follow a lost write" : "Follow a write"}
+      </Link>{" "}
+      <span className="dim">from its client to each replica and back</span>
+    </p>
   );
 }
 

@@ -1,5 +1,6 @@
 import type { Schema } from "../../api/client";
 import { stopwatch } from "../../base/time";
+import { aliasOf, type WriteAlias } from "../../widgets/write-diagram/address";
 
 type Run = Schema<"Report">;
 
@@ -19,6 +20,11 @@ export function failuresOf(run: Run): Failure[] {
   return run.expectations
     .filter((each) => !each.met && each.seeds === "every-seed")
     .map(({ what, detail }) => ({ property: what, detail }));
+}
+
+/** The kinds of write that the violations of a run are about. */
+export function writesOf(run: Run): WriteAlias[] {
+  return [...new Set(run.violations.flatMap(({ invariant }) => aliasOf(invariant) ?? []))];
 }
 
 /** Parses runs from JSON Lines. */

@@ -12,14 +12,26 @@ import { MonitoringNotes } from "../../widgets/monitoring-notes";
 import { Panel } from "../../widgets/panel";
 import { Severity } from "../../widgets/severity";
 import { ErrorMessage } from "../../widgets/error-message";
+import { diagramView, type WriteAlias } from "../../widgets/write-diagram/address";
 import { CloseSweep } from "./close-sweep";
-import { failuresOf, runsOf } from "./failures";
+import { failuresOf, runsOf, writesOf } from "./failures";
 import styles from "./library.module.css";
 import { neverMet, seedCount, severity, verdict } from "./verdict";
 
 const ROUTE = "/api/sweeps/{sweep}";
 
 type Sweep = ApiResponse<typeof ROUTE>;
+
+/** A run to open in a sandbox, at the diagram of a write if one is given. */
+interface Reproduction {
+  readonly run: Schema<"Report">;
+  readonly write?: WriteAlias;
+}
+
+const FOLLOW: Readonly<Record<WriteAlias, string>> = {
+  lost: "Follow a lost write",
+  stale: "Follow a stale read",
+};
 
 /** A sweep's progress and failing seeds. */
 export function SweepResult(props: { id: string }) {
@@ -76,13 +88,14 @@ function Failures(props: { sweep: Sweep }) {
     staleTime: Infinity,
   });
   const start = useStart();
-  const reproduce = useMutation<unknown, Problem, Schema<"Report">>({
-    mutationFn: async ({ seed, virtualSeconds: until }) => {
+  const reproduce = useMutation<unknown, Problem, Reproduction>({
+    mutationFn: async ({ run: { seed, virtualSeconds: until }, write }) => {
       const scenario = await (await send(`${ROUTE}/scenario`, details)).text();
       await start.mutateAsync({
         scenario,
         seed,
         until,
+        ...(write && { view: diagramView(write) }),
         model: props.sweep.model,
         monitoring: monitoringOf(props.sweep),
       });
@@ -101,6 +114,22 @@ function Failures(props: { sweep: Sweep }) {
                   <b>{property}</b> <span className="dim">{detail}</span>
                 </li>
               ))}
+              {!needsCommand &&
+                writesOf(run).map((write) => (
+                  <li key={write}>
+                    <Button
+                      size="compact-xs"
+                      variant="subtle"
+                      aria-label={`${FOLLOW[write]} of seed ${run.seed}`}
+                      disabled={reproduce.isPending}
+                      onClick={() => {
+                        reproduce.mutate({ run, write });
+                      }}
+                    >
+                      {FOLLOW[write]}
+                    </Button>
+                  </li>
+                ))}
             </ul>
             <Button
               size="compact-xs"
@@ -108,9 +137,9 @@ function Failures(props: { sweep: Sweep }) {
               aria-label={`Reproduce seed ${run.seed}`}
               title="Reproduce this run in a sandbox and jump to its end"
               disabled={needsCommand}
-              loading={reproduce.isPending && reproduce.variables.seed === run.seed}
+              loading={reproduce.isPending && reproduce.variables.run.seed === run.seed}
               onClick={() => {
-                reproduce.mutate(run);
+                reproduce.mutate({ run });
               }}
             >
               Reproduce

@@ -2,8 +2,8 @@
 export type WriteAlias = "lost" | "stale";
 
 /** The view and query of a write's diagram, relative to its sandbox. */
-export function diagramView(write: WriteAlias): string {
-  return `cluster?show=writes&write=${write}`;
+export function diagramView(write?: WriteAlias): string {
+  return write ? `cluster?show=writes&write=${write}` : "cluster?show=writes";
 }
 
 const ALIASES: Readonly<Record<string, WriteAlias>> = {

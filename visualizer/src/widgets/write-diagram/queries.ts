@@ -22,6 +22,7 @@ export function useWriteList(key: string) {
     queryKey: ["writes", id, key, asOf],
     queryFn: ({ signal }) =>
       callApi("/api/sandboxes/{id}/writes", { ...details, signal, query: { key } }),
+    enabled: state !== "rushing",
     placeholderData: keepPreviousData,
     staleTime: Infinity,
   });
