@@ -48,7 +48,7 @@ final class StoreWriteProtocol implements WriteProtocol {
   @Override
   public Optional<Requirement> requirement(NodeId server, ClientRequest request) {
     String key = request.operation().keys().get(0);
-    int needed = keyspaceOf(key).replication().writeAcks();
+    int needed = request.options().replicasOr(keyspaceOf(key).replication().writeAcks());
     return Optional.of(new Requirement.Quorum(needed, replicas(key).size()));
   }
 
