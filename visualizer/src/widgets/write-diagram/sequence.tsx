@@ -14,7 +14,7 @@ import {
 } from "./layout";
 import styles from "./writes.module.css";
 
-const CHARACTER_WIDTH = 6.5;
+const CHARACTER_WIDTH = 6.7;
 const NOTE_HEIGHT = 19;
 const HEAD = 7;
 

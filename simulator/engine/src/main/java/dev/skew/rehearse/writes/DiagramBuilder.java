@@ -207,7 +207,7 @@ final class DiagramBuilder {
     if (leader.equals(Optional.of(node))) {
       return course.journal().leaderTitle();
     }
-    return isReplica ? "replica" : "not a replica";
+    return isReplica ? course.journal().followerTitle() : "not a replica";
   }
 
   private Holding holdingOf(State state) {

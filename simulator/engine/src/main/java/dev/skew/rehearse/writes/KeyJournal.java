@@ -107,6 +107,10 @@ final class KeyJournal {
     return system.protocol().leaderTitle();
   }
 
+  String followerTitle() {
+    return system.protocol().followerTitle();
+  }
+
   long estimatedBytes() {
     return (long) trails.size() * TRAIL_BYTES + (long) reads.size() * READ_BYTES;
   }

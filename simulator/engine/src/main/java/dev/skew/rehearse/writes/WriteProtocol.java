@@ -69,4 +69,9 @@ public interface WriteProtocol {
   default String leaderTitle() {
     return "primary";
   }
+
+  /** What it calls the other servers that hold a key. */
+  default String followerTitle() {
+    return "replica";
+  }
 }

@@ -164,6 +164,11 @@ final class EtcdWriteProtocol implements WriteProtocol {
     return "leader";
   }
 
+  @Override
+  public String followerTitle() {
+    return "follower";
+  }
+
   private Optional<EtcdServer> serverOf(NodeId member) {
     return Optional.ofNullable(etcd.group().server(member));
   }

@@ -61,4 +61,9 @@ final class PostgresWriteProtocol implements WriteProtocol {
   public List<NodeId> replicas(String key) {
     return servers.members();
   }
+
+  @Override
+  public String followerTitle() {
+    return "standby";
+  }
 }
