@@ -35,6 +35,7 @@ await measureLoad(
 );
 const page = await open(created);
 report("5 nodes at 10x", await measureFrames(page));
+await measureFifty();
 const largePage = await open(await createSandbox(scenarioWith(994), 1));
 report("1,000 nodes at 1x", await measureFrames(largePage));
 await largePage.close();
@@ -82,6 +83,34 @@ async function open({ id, tokens }) {
   await page.goto(`${SERVER}/sandboxes/${id}/cluster#token=${tokens.trainer}`);
   await page.locator("main h2").first().waitFor();
   return page;
+}
+
+/** The picture of 50 nodes with a partition and lossy links, running and then paused. */
+async function measureFifty() {
+  const sandbox = await createSandbox(scenarioWith(44), 1);
+  const post = (route, body) =>
+    fetch(`${SERVER}/api/sandboxes/${sandbox.id}/${route}`, {
+      method: "POST",
+      headers: { Authorization: `Bearer ${sandbox.tokens.trainer}` },
+      body: JSON.stringify(body),
+    });
+  await post("commands", { command: "chaos network partition --nodes minority" });
+  await post("commands", { command: "chaos network loss --probability 20% --nodes 2" });
+  const page = await open(sandbox);
+  report("50 nodes at 1x", await measureFrames(page));
+  await post("clock", { action: "pause" });
+  report("50 nodes, paused", await measureDrawing(page));
+  await page.close();
+}
+
+/** Counts what the page paints in 20 seconds, after it has shown the last change. */
+async function measureDrawing(page) {
+  await page.waitForTimeout(10_000);
+  await browser.startTracing(page, { categories: ["devtools.timeline"] });
+  await page.waitForTimeout(20_000);
+  const { traceEvents } = JSON.parse((await browser.stopTracing()).toString());
+  const count = (name) => traceEvents.filter((event) => event.name === name).length;
+  return `${count("Paint")} paints and ${count("FireAnimationFrame")} animation frames in 20 s`;
 }
 
 async function measureFrames(page) {

@@ -93,7 +93,7 @@ export function TimeSeries(props: {
   // Also runs after the previous effect recreates the chart.
   useEffect(() => {
     chart.current?.setSize({ width, height });
-  }, [width, height, names, unit, scheme]);
+  }, [width, height, names, measuredCount, unit, scheme, isCompact]);
 
   useEffect(() => {
     if (chart.current) {
@@ -193,7 +193,7 @@ function seriesOptions(
 function yRange(min: number | null, max: number | null): uPlot.Range.MinMax {
   const low = Math.min(min ?? 0, 0);
   const high = Math.max(max ?? 0, 0);
-  const padding = (high - low || 1) * 0.1;
+  const padding = high === low ? 1 : (high - low) * 0.1;
   return [low < 0 ? low - padding : 0, high + padding];
 }
 

@@ -1,4 +1,5 @@
-import { SegmentedControl } from "@mantine/core";
+import { Button, SegmentedControl } from "@mantine/core";
+import { useLocalStorage } from "@mantine/hooks";
 import { useMemo, useState } from "react";
 import { stopwatch } from "../../base/time";
 import { startMillis } from "../../state/clock";
@@ -37,6 +38,10 @@ export default function ClusterView() {
   const clock = useClock();
   const [selected, select] = useUrlParameter("node");
   const [tab, setTab] = useUrlParameter("show");
+  const [hasPicture, setPicture] = useLocalStorage({
+    key: "skew cluster picture",
+    defaultValue: true,
+  });
   const roles = scene?.groups?.map(({ role }) => role) ?? [];
   const filter = { ...chosen, role: chosen.role || (roles[0] ?? "") };
   const stepping = useStepping(filter, scene?.commands ?? 0);
@@ -56,6 +61,17 @@ export default function ClusterView() {
   const side = (
     <div className={styles.tabs}>
       <time className="dim">at {stopwatch(virtualSeconds, step ? 4 : 1)}</time>
+      {shown === "nodes" && (
+        <Button
+          size="compact-xs"
+          variant="subtle"
+          onClick={() => {
+            setPicture(!hasPicture);
+          }}
+        >
+          {hasPicture ? "Hide" : "Show"} the picture
+        </Button>
+      )}
       {traffic && (
         <SegmentedControl size="xs" aria-label="Show" data={TABS} value={shown} onChange={setTab} />
       )}
@@ -89,14 +105,16 @@ export default function ClusterView() {
                 />
               )}
               <div className={styles.groups}>
-                <div className={styles.picture}>
-                  <ClusterPicture
-                    scene={pictured}
-                    step={step}
-                    selected={selected}
-                    select={select}
-                  />
-                </div>
+                {hasPicture && (
+                  <div className={styles.picture}>
+                    <ClusterPicture
+                      scene={pictured}
+                      step={step}
+                      selected={selected}
+                      select={select}
+                    />
+                  </div>
+                )}
                 {[...byRole(nodes)].map(([role, members]) => (
                   <Group
                     key={role}

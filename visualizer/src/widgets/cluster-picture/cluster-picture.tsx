@@ -9,8 +9,8 @@ import { ActionMenu } from "./action-menu";
 import { linkActions, nodeActions } from "./actions";
 import styles from "./cluster-picture.module.css";
 import { FigureText } from "./figure-text";
-import { type Figure, sideCaptions } from "./figures";
-import { type Box, type Card, type Layout, layOut } from "./layout";
+import { type Figure, formerRoleOf, sideCaptions } from "./figures";
+import { type Box, type Card, GAP_WIDTH, type Layout, layOut } from "./layout";
 import { MessageLayer } from "./message-layer";
 import { hasWrongClock, isHealthy, isLeading } from "./node-text";
 import { pointAt, type Route, routesOf } from "./routes";
@@ -148,13 +148,14 @@ function Zones({ layout, scene }: { layout: Layout; scene: Scene }) {
       ))}
       {[...captions].map(([side, lines]) => {
         const bays = layout.bays.filter((bay) => bay.side === side);
-        const left = Math.min(...bays.map(({ x }) => x)) - 24;
-        const right = Math.max(...bays.map(({ x, width }) => x + width)) + 24;
+        // The caption can also use the gap before its side.
+        const left = Math.max(Math.min(...bays.map(({ x }) => x)) - GAP_WIDTH, 0);
+        const right = Math.max(...bays.map(({ x, width }) => x + width));
         const text = lines.join(" · ");
         return (
-          <b key={side} className={styles.side} style={{ left, width: right - left }} title={text}>
+          <p key={side} className={styles.side} style={{ left, width: right - left }} title={text}>
             {text}
-          </b>
+          </p>
         );
       })}
     </>
@@ -208,7 +209,7 @@ function FigureCard(
     children: (
       <FigureText
         figure={figure}
-        wasLeader={scene.picture?.silentLeaders.includes(figure.id) ?? false}
+        formerRole={formerRoleOf(scene, figure.id)}
         isTroubled={props.isTroubled}
       />
     ),

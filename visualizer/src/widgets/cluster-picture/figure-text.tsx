@@ -11,7 +11,11 @@ const CROSS = "M2.5 1 6 4.5 9.5 1 11 2.5 7.5 6 11 9.5 9.5 11 6 7.5 2.5 11 1 9.5 
 const SCREEN = "M1 2h10v6H7v1.5h2V11H3V9.5h2V8H1z";
 
 /** What a card says: the name, the state, and a wrong clock or the value of a key. */
-export function FigureText(props: { figure: Figure; wasLeader: boolean; isTroubled: boolean }) {
+export function FigureText(props: {
+  figure: Figure;
+  formerRole: string | undefined;
+  isTroubled: boolean;
+}) {
   const { names, servers, id } = props.figure;
   const [node] = servers;
   if (!node) {
@@ -30,22 +34,36 @@ export function FigureText(props: { figure: Figure; wasLeader: boolean; isTroubl
     <>
       <b>
         <Icon path={isHealthy(node) ? mark : CROSS} />{" "}
-        {isGroup ? `${servers.length} × ${node.roleLabel}` : id}
+        {isGroup ? groupName(names, node.roleLabel) : id}
       </b>
-      <span className={styles.state}>
-        {/* The members of a group can be in different terms. */}
-        {isGroup && isHealthy(node) && node.consensus ? node.consensus.role : stateText(node)}
-      </span>
-      {props.wasLeader && (
-        <span className={styles.warning}>
-          <Icon path={CROWN} /> was the leader
-        </span>
+      <span className={styles.state}>{stateOf(node, isGroup)}</span>
+      {props.formerRole !== undefined && (
+        <span className={styles.warning}>was the {props.formerRole}</span>
       )}
       {hasWrongClock(node) && <WrongClock servers={servers} />}
       {props.isTroubled && <span className={styles.warning}>faulty links inside</span>}
       {!isGroup && node.copy && <Value copy={node.copy} />}
     </>
   );
+}
+
+const MAX_NAMED = 3;
+
+/** Names a few numbered servers as `etcd 1, 2`, and counts more. */
+function groupName(names: readonly string[], roleLabel: string): string {
+  const stems = new Set(names.map((name) => name.replace(/-\d+$/, "")));
+  const [stem = ""] = stems;
+  return names.length <= MAX_NAMED && stems.size === 1
+    ? `${stem} ${names.map((name) => name.slice(stem.length + 1)).join(", ")}`
+    : `${names.length} × ${roleLabel}`;
+}
+
+function stateOf(node: Machine, isGroup: boolean): string {
+  if (node.status === "off") {
+    return "powered off";
+  }
+  // The members of a group can be in different terms.
+  return isGroup && isHealthy(node) && node.consensus ? node.consensus.role : stateText(node);
 }
 
 function Icon({ path }: { path: string }) {

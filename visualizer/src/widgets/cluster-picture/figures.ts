@@ -41,7 +41,7 @@ export function figuresOf(scene: Scene, grouping: Grouping): Figure[] {
     const isPlain = isHealthy(node) && !hasWrongClock(node) && !isSuspect;
     const standsAlone =
       isLeading(node) ||
-      scene.picture?.silentLeaders.includes(node.name) === true ||
+      formerRoleOf(scene, node.name) !== undefined ||
       (grouping === "healthy" && !isPlain);
     const kind = standsAlone ? [node.name] : [...conditionOf(node), isSuspect];
     add(kind, node.name, node.region, [node]);
@@ -50,6 +50,11 @@ export function figuresOf(scene: Scene, grouping: Grouping): Figure[] {
     add([], name, region, []);
   }
   return [...figures.values()];
+}
+
+/** The role of a server that led until it stopped answering. */
+export function formerRoleOf({ picture }: Scene, server: string): string | undefined {
+  return picture?.silentLeaders.find(({ name }) => name === server)?.role;
 }
 
 /** What the servers on one card must have in common, so that its text is true of each. */

@@ -8172,7 +8172,12 @@ components:
         silentLeaders:
           type: array
           description: The servers that do not answer, and that were a leader or a primary when they last did.
-          items: { type: string }
+          items:
+            type: object
+            required: [name, role]
+            properties:
+              name: { type: string }
+              role: { enum: [leader, primary] }
         connections:
           type: array
           description: Each direction between two machines that have talked so far. Empty for more than 64 machines.

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.scene;
 
 import dev.skew.observe.lint.ExprTrees;
+import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.rehearse.tune.rule.Threshold;
@@ -22,10 +23,19 @@ public record AlertChart(Expr measured, Optional<Threshold> threshold) {
   }
 
   private static Stream<Expr> alternatives(Expr expression) {
-    return ExprTrees.stripParens(expression) instanceof Expr.Binary binary
-            && binary.operator() == BinaryOperator.OR
-        ? Stream.concat(alternatives(binary.left()), alternatives(binary.right()))
+    Expr bare = ExprTrees.stripParens(expression);
+    if (bare instanceof Expr.Binary binary && binary.operator() == BinaryOperator.OR) {
+      return Stream.concat(alternatives(binary.left()), alternatives(binary.right()));
+    }
+    return bare instanceof Expr.Aggregate aggregate && mergesAlerts(aggregate)
+        ? alternatives(aggregate.operand())
         : Stream.of(expression);
+  }
+
+  /** As in {@code max without (instance) (x > 1)}, which fires exactly when its operand would. */
+  private static boolean mergesAlerts(Expr.Aggregate aggregate) {
+    return aggregate.operator() == AggregateOperator.MAX
+        || aggregate.operator() == AggregateOperator.MIN;
   }
 
   private static AlertChart ofCondition(Expr condition) {

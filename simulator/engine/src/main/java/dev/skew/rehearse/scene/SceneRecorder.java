@@ -5,7 +5,9 @@ import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -74,17 +76,19 @@ public final class SceneRecorder implements Onlooker {
     return (before == null ? scenes.firstEntry() : before).getValue();
   }
 
-  /** The servers that do not answer in a scene, and that led when a scene last showed them. */
-  public Set<NodeId> silentLeaders(Scene scene) {
+  /**
+   * The servers that do not answer in a scene, and that led when they last did, as they were then.
+   */
+  public List<SceneNode> silentLeaders(Scene scene) {
     Set<NodeId> silent = new TreeSet<>();
     scene.nodes().stream().filter(each -> !each.isRunning()).forEach(each -> silent.add(each.id()));
-    Set<NodeId> leaders = new TreeSet<>();
+    List<SceneNode> leaders = new ArrayList<>();
     Iterator<Scene> earlier =
         scenes.headMap(scene.atNanos(), true).descendingMap().values().iterator();
     while (!silent.isEmpty() && earlier.hasNext()) {
       for (SceneNode node : earlier.next().nodes()) {
         if (node.isRunning() && silent.remove(node.id()) && node.isLeading()) {
-          leaders.add(node.id());
+          leaders.add(node);
         }
       }
     }

@@ -63,6 +63,7 @@ final class OnCallResponses {
   static Map<String, String> of(RunningServer server, SandboxFixture drill) {
     OnCallResponses all = new OnCallResponses(server, drill);
     all.send("GET", "/map?at=25", "");
+    all.send("GET", "/map?internals=true&picture=true", "");
     if (Soak.ENABLED) {
       all.readCatalogs();
     }

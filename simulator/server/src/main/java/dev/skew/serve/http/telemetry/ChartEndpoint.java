@@ -4,6 +4,7 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleStatus;
 import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.scene.AlertChart;
 import dev.skew.rehearse.scene.KeyChart;
 import dev.skew.rehearse.scene.SceneSource;
@@ -27,8 +28,11 @@ record ChartEndpoint(Sandboxes sandboxes) {
 
   private static JsonObject.Fields chartsOf(SandboxRun run) {
     List<SceneSource> systems =
-        Plugins.of(SceneSource.class).stream()
-            .filter(each -> !each.keyCharts().isEmpty() && hasServers(run, each))
+        run.premises().machines().stream()
+            .map(Machine::role)
+            .distinct()
+            .flatMap(role -> Plugins.named(SceneSource.class, role).stream())
+            .filter(each -> !each.keyCharts().isEmpty())
             .toList();
     List<Rule.Alerting> alerts = new ArrayList<>();
     for (RuleStatus status : run.monitoring().rules()) {
@@ -46,10 +50,6 @@ record ChartEndpoint(Sandboxes sandboxes) {
       write(json.putObject("clocks"), KeyChart.CLOCKS);
       json.putObjects("alerts", alerts, ChartEndpoint::write);
     };
-  }
-
-  private static boolean hasServers(SandboxRun run, SceneSource system) {
-    return run.premises().machines().stream().anyMatch(each -> each.role().equals(system.name()));
   }
 
   private static void write(JsonObject json, KeyChart chart) {

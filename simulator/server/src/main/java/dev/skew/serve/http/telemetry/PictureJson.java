@@ -4,6 +4,7 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.scene.ConnectionWindow.Connection;
 import dev.skew.rehearse.scene.Scene;
+import dev.skew.rehearse.scene.SceneNode;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
@@ -20,7 +21,7 @@ record PictureJson(
     List<Machine> clients,
     List<Connection> connections,
     OptionalLong windowNanos,
-    Set<NodeId> silentLeaders)
+    List<SceneNode> silentLeaders)
     implements JsonObject.Fields {
 
   /**
@@ -48,7 +49,12 @@ record PictureJson(
         "clients",
         clients,
         (out, client) -> out.put("name", client.id().name()).put("region", client.region().name()));
-    json.put("silentLeaders", silentLeaders.stream().map(NodeId::name).toList());
+    json.putObjects(
+        "silentLeaders",
+        silentLeaders,
+        (out, node) ->
+            out.put("name", node.id().name())
+                .put("role", node.consensus() == null ? "primary" : "leader"));
     json.putObjects("connections", connections, this::write);
     windowNanos.ifPresent(nanos -> json.putSeconds("windowSeconds", nanos));
   }

@@ -92,6 +92,25 @@ class TimelineEndpointsIT {
   }
 
   @Test
+  void onCallSeesWhichMachinesTalkButNotTheirMessages() {
+    JsonNode full = get("/map?internals=true&picture=true", drill.trainer()).get("picture");
+    JsonNode monitored = get("/map?internals=true&picture=true", drill.onCall()).get("picture");
+
+    assertThat(monitored.get("clients").findValuesAsText("name")).containsExactly("client-0");
+    assertThat(monitored.findValuesAsText("to")).isEqualTo(full.findValuesAsText("to"));
+    for (String field : List.of("delivered", "dropped", "lostPackets", "windowSeconds")) {
+      assertThat(full.findValues(field)).as(field).isNotEmpty();
+      assertThat(monitored.findValues(field)).as(field).isEmpty();
+    }
+  }
+
+  @Test
+  void anAlertsChartIsWhatItsRuleCompares() {
+    assertThat(get("/charts", drill.onCall()).at("/alerts/0/charts"))
+        .hasToString("[{\"query\":\"up\",\"comparison\":\"==\",\"threshold\":1.0}]");
+  }
+
+  @Test
   void aBadQueryForStepsIsRefusedWithTheChoices() {
     Map.of(
             "after=1&until=2",
