@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { test, waitForView } from "./browser";
-import { callApi } from "./server";
+import { callApi, sandboxAt } from "./server";
 import { enter, focusTerminal } from "./terminal";
 
 const doc = (path: string) => readFileSync(`../docs/${path}`, "utf8");
@@ -30,8 +30,27 @@ test("a drill", async ({ open }) => {
   await button(page, "Acknowledge").first().waitFor();
   await focusTerminal(page);
   await enter(page, "kubectl get deployments", "UP-TO-DATE");
-  await page.getByRole("figure", { name: "Errors of ingress" }).waitFor();
+  await page.getByText("fires if").first().waitFor();
   await save(page, "drill");
+});
+
+test("a cluster", async ({ open }) => {
+  const scenario = `
+name: three-zones
+duration: 1h
+topology:
+  regions: [eu-west, eu-north, us-east]
+  nodes: [{ role: etcd, count: 5 }, { role: client }]
+workloads: [{ name: config, target: consensus, open: { rate: 10/s }, mix: { write: 1 } }]
+timeline:
+  - { at: 10s, fault: chaos network partition --nodes region:eu-north }
+  - { at: 12s, fault: chaos time jump --by -30s --nodes etcd-3 }
+`;
+  const created = await sandboxAt(scenario, 20);
+  const page = await open(`/sandboxes/${created.id}/cluster`, { token: created.tokens.trainer });
+  const picture = page.getByRole("group", { name: "Picture" });
+  await picture.getByText("Partition").waitFor();
+  await picture.screenshot({ path: "../docs/images/cluster.png" });
 });
 
 test("a lesson", async ({ open }) => {

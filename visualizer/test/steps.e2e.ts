@@ -147,6 +147,7 @@ soakTest("steps without a postmortem are checked, and marked on a dashboard", as
   await button(page, "Play").click();
   await button(page, "Skip to the end").click();
   await steps(page).getByText("missed").waitFor();
+  await page.getByRole("link", { name: "Dashboards" }).click();
   await page
     .getByRole("figure", { name: "Services: errors" })
     .getByRole("button", { name: "Changes at 1:30" })

@@ -112,11 +112,7 @@ function Header({ incident }: { incident: Incident }) {
   const startPlaying = () => {
     playback.mutate(undefined, {
       onSuccess: (played) => {
-        play.mutate({
-          scenario: played.scenario,
-          seed: 1,
-          view: played.application ? "dashboards" : "cluster",
-        });
+        play.mutate({ scenario: played.scenario, seed: 1 });
       },
     });
   };

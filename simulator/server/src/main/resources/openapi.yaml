@@ -3185,10 +3185,9 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [scenario, application]
+                required: [scenario]
                 properties:
                   scenario: { type: string }
-                  application: { type: boolean, description: Whether the system has an application. }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }

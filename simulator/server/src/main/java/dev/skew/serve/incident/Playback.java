@@ -7,11 +7,10 @@ import dev.skew.incidents.document.Incident;
  * What a sandbox needs to play an incident.
  *
  * @param scenario states the role of each step, which a sandbox cannot infer without the record
- * @param application whether the system has one
  */
-record Playback(String scenario, boolean application) {
+record Playback(String scenario) {
 
   static Playback of(Incident incident) {
-    return new Playback(DrillScenarios.ofPlayback(incident), incident.scenario().hasApplication());
+    return new Playback(DrillScenarios.ofPlayback(incident));
   }
 }
