@@ -65,21 +65,24 @@ steps:
     then: Two candidates cannot both get three of five votes. That is why a term never has two leaders.
 
   - title: Find it on the dashboard
-    view: truth
+    dashboard: etcd
     text: |
-      On call, you do not see votes. You see what they leave in the metrics. Look at the
-      Truth Health Monitor:
+      On call, you do not see votes. You see what they leave in the metrics. In the browser, read the
+      top row of the etcd dashboard. These queries give two of its values in the terminal:
 
       ```sh
-      dashboard truth-health
+      promql 'sum(1 - up{job="etcd"})'
+      promql 'max(changes(etcd_server_leader_changes_seen_total[15m]))'
       ```
-    run: dashboard truth-health
-    explain: '*Write Quorum Failures* covers the last five minutes. *Truth Confidence Score* says how many of the running members have a leader now.'
-    ask: What did the election cost?
+    run: |
+      promql 'sum(1 - up{job="etcd"})'
+      promql 'max(changes(etcd_server_leader_changes_seen_total[15m]))'
+    explain: '*Members down* counts the members that do not answer the monitoring. *Leader changes in 15 minutes* counts the new leaders that the members have seen.'
+    ask: What does the dashboard say?
     choices:
-      - { wrong: Nothing at all., why: Look at Write Quorum Failures. Nobody could commit a write until there was a new leader. }
-      - { right: 'A few writes failed, and the cluster has a leader again.', why: A brief rise in failed writes is the usual trace of an election. }
-      - { wrong: The cluster has been without a leader ever since., why: All running members report a leader. }
+      - { wrong: All is as it was before., why: Look at Members down. The cluster has replaced its leader but not the lost member. }
+      - { right: 'One member is down, and the others have elected a new leader.', why: A member that is down and a leader change at the same time are the usual trace of a leader that died. }
+      - { wrong: The cluster has been without a leader ever since., why: A leader change means that an election succeeded. All running members report a leader. }
     then: The cluster works, but it can now lose only one more member. That is why a member that is down needs your attention.
 
   - title: Bring it back

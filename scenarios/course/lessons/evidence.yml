@@ -71,7 +71,7 @@ steps:
       - { wrong: orders has crashed., why: It is still writing its log and answering requests. }
 
   - title: Correct the setting
-    view: services
+    dashboard: services
     text: |
       Services read their settings from variables. List those of orders:
 

@@ -31,7 +31,7 @@ steps:
       promql: min_over_time(mysql_slave_status_seconds_behind_master{instance=~"mysql-1.*"}[30s]) > 25
 
   - title: Find it on the dashboard
-    view: truth
+    dashboard: truth
     text: |
       ```sh
       dashboard truth-health
@@ -40,11 +40,11 @@ steps:
       To ask a replica itself, use `mysql -h mysql-1 -e 'SHOW REPLICA STATUS\G'`.
     run: dashboard truth-health
     explain: Each panel has its target in parentheses, and marks a value that misses it with `warn` or `page`.
-    ask: Which panel of the Truth Health Monitor shows the problem?
+    ask: What does the Truth Health Monitor show?
     choices:
-      - { wrong: Write Quorum Failures, why: 'No write has failed, and this database has no quorum.' }
-      - { wrong: Fork Length, why: 'The replica has the same history as the primary, only less of it.' }
-      - { right: P99 Consistency Lag, why: 'It is near 30 seconds, and its target is 5.' }
+      - { wrong: Writes are failing., why: 'No panel says so. The primary does not wait for its replicas, so it still accepts writes.' }
+      - { wrong: A replica has stopped., why: 'It counts no stopped replicas. They still copy the writes of the primary, only late.' }
+      - { right: A replica is far behind., why: 'P99 Consistency Lag is near 30 seconds, and its target is 5.' }
 
   - title: Lose the primary
     view: cluster

@@ -59,7 +59,7 @@ steps:
       - { wrong: The shop is only slow., why: 'The checkout answered at once, but with the error 500.' }
 
   - title: Follow the errors
-    view: services
+    dashboard: services
     text: |
       A request passes through several services. It enters at the ingress, which calls web, which
       calls others. When one service fails, all of its callers fail too.

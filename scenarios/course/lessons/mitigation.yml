@@ -9,7 +9,7 @@ setup:
 
 steps:
   - title: Find what is slow
-    view: services
+    dashboard: services
     text: |
       Product pages have become slow, and nobody has released anything. Type `dashboard services`, and
       look at the calls that web makes. Their p99 is the time within which 99 of 100 calls end.
@@ -37,7 +37,7 @@ steps:
     done: { typed: status-update, printed: 'status update posted:' }
 
   - title: Mitigate
-    view: services
+    dashboard: services
     text: |
       To mitigate is to reduce the harm without removing the cause. A product page works without its
       reviews, but web waits two seconds before it gives up on them.

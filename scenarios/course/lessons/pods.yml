@@ -52,7 +52,7 @@ steps:
       - { wrong: A health check is different., why: The lines Liveness and Readiness are the same in both. }
 
   - title: Repair it
-    view: services
+    dashboard: services
     text: |
       Deleting the pods would not help, because their replacements get the same limit. Take back the
       change as you did in the last lesson, and `wait` until both pods are ready.

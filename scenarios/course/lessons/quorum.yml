@@ -64,7 +64,7 @@ steps:
     then: Three members stored it, so it is committed. Their logs are now longer than those of the other two. To follow a write in the browser, choose *Writes* in the list beside **Next message**, and press that button.
 
   - title: Find it on the dashboard
-    view: truth
+    dashboard: truth
     text: |
       No real dashboard shows a cut cable. You infer a partition from members that are running but have
       no leader. The Daily Truth Audit asks this first:

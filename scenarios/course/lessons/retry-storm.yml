@@ -17,7 +17,7 @@ steps:
       - { wrong: Every request is slightly slower., why: 'Most requests lose no packet, and are as quick as before.' }
 
   - title: Lose packets
-    view: time
+    dashboard: time
     text: |
       A request normally takes about 45 ms. Lose packets for a minute, and look at the latencies on the
       Message Flow Reality Check:
@@ -52,7 +52,7 @@ steps:
       - { right: It stays overloaded., why: 'Three times three attempts make up to 72 requests per second. Those time out in its queue, and are retried in turn.' }
 
   - title: Start a storm
-    view: time
+    dashboard: time
     text: |
       Try it, and `wait`:
 
@@ -67,7 +67,7 @@ steps:
     then: The fault ended over a minute ago, and the outage continues. This is a retry storm.
 
   - title: Find it on the dashboard
-    view: time
+    dashboard: time
     text: |
       The Retry Storm Radar shows the *amplification*: how many requests a service gets for each request of a user.
 
@@ -80,7 +80,7 @@ steps:
     answer: database
 
   - title: End the storm
-    view: time
+    dashboard: time
     text: |
       There is nothing to roll back, and waiting will not help. The load must fall below what the
       database can serve.

@@ -44,7 +44,7 @@ steps:
       - { right: Return to the version that worked., why: 'A rollback is quick, and you can undo it if you were wrong.' }
 
   - title: Roll back
-    view: services
+    dashboard: services
     text: |
       You do not need to know commands by heart. `kubectl rollout --help` lists what you can do with
       revisions, and `kubectl rollout undo --help` has examples.

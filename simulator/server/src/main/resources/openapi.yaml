@@ -1132,10 +1132,11 @@ paths:
                     type: array
                     items:
                       type: object
-                      required: [name, title]
+                      required: [name, title, applies]
                       properties:
                         name: { type: string, examples: [truth-health] }
                         title: { type: string }
+                        applies: { type: boolean, description: Whether the scenario has a system that it covers. }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -1184,11 +1185,13 @@ paths:
                     type: array
                     items:
                       type: object
-                      required: [name, title, builtIn]
+                      required: [name, title, builtIn, applies, main]
                       properties:
                         name: { type: string, examples: [hosts] }
                         title: { type: string }
                         builtIn: { type: boolean }
+                        applies: { type: boolean, description: False for a built-in dashboard of a system that the scenario lacks. }
+                        main: { type: boolean, description: Whether it shows the system that the scenario is about. }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -7714,7 +7717,7 @@ components:
           required: [text, view, run, explain, ask, choices, conclusion]
           properties:
             text: { type: string }
-            view: { type: string }
+            view: { type: string, description: "The address in the web UI, relative to the sandbox.", examples: [cluster, "dashboards?dashboard=etcd"] }
             run: { type: string }
             explain: { type: string }
             ask: { type: string }

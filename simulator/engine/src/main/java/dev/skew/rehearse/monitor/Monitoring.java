@@ -196,9 +196,9 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     return new BuiltInQueries(scenario);
   }
 
-  /** The built-in dashboards, adapted to the profile. */
+  /** The built-in dashboards, adapted to the profile and to the scenario's systems. */
   public Dashboards dashboards() {
-    return new Dashboards(engine(), builtInQueries()::adapt);
+    return new Dashboards(engine(), builtInQueries()::adapt, new PresentSystems(scenario)::has);
   }
 
   /** The metrics in a query of which metric relabeling has dropped or renamed every series. */
@@ -219,7 +219,8 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
             query -> {
               queries.add(query);
               return query;
-            })
+            },
+            new PresentSystems(scenario)::has)
         .view(name, store, atMillis);
     List<String> dropped = droppedMetrics(String.join(" ", queries));
     return dropped.isEmpty()

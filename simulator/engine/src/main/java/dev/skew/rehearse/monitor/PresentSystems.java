@@ -10,16 +10,18 @@ import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSchema;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.world.plugin.Plugins;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Selects the built-in alerts and runbooks of the systems that a scenario has. Those of no system
- * always apply.
+ * Selects the built-in alerts, runbooks and dashboards of the systems that a scenario has. Those of
+ * no system always apply.
  */
 public final class PresentSystems {
 
@@ -32,11 +34,49 @@ public final class PresentSystems {
   public PresentSystems(Scenario scenario) {
     this.scenario = scenario;
     for (CatalogSource system : Plugins.of(CatalogSource.class)) {
-      boolean isPresent =
-          !(system instanceof SystemSchema) || Placed.hasServers(system.name(), Names.of(scenario));
+      boolean isPresent = !(system instanceof SystemSchema) || has(system.name());
       system.catalogFiles().forEach(file -> files.put(file, isPresent));
       system.sharedAlerts().forEach(alert -> alerts.merge(alert, isPresent, Boolean::logicalOr));
     }
+  }
+
+  public boolean has(String system) {
+    return Placed.hasServers(system, Names.of(scenario));
+  }
+
+  /** Whether a built-in Grafana dashboard applies. */
+  public boolean hasDashboard(String name) {
+    return files.getOrDefault(dashboardFile(name), true);
+  }
+
+  /** Whether a built-in Grafana dashboard is that of the system that the scenario is about. */
+  public boolean isMainDashboard(String name) {
+    return mainSystem()
+        .flatMap(system -> Plugins.named(CatalogSource.class, system))
+        .filter(system -> system.catalogFiles().contains(dashboardFile(name)))
+        .isPresent();
+  }
+
+  /** The only system that workloads address or, without workloads, the only one with machines. */
+  private Optional<String> mainSystem() {
+    List<String> addressed =
+        scenario.workloads().stream()
+            .map(workload -> WorkloadTarget.named(workload.targetName()).role())
+            .distinct()
+            .toList();
+    List<String> systems = addressed.isEmpty() ? systemsWithMachines() : addressed;
+    return systems.size() == 1 ? Optional.of(systems.get(0)) : Optional.empty();
+  }
+
+  private List<String> systemsWithMachines() {
+    return SystemSchema.all().stream()
+        .map(SystemSchema::name)
+        .filter(system -> !scenario.topology().withRole(system).isEmpty())
+        .toList();
+  }
+
+  private static String dashboardFile(String name) {
+    return EntryKind.DASHBOARD.directory() + name + ".json";
   }
 
   public boolean hasRunbook(String name) {

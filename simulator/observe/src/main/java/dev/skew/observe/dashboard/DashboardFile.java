@@ -28,6 +28,9 @@ import java.util.Objects;
  * <p>Either can set {@code unit}, {@code row} and {@code limits}. {@code row} names a row by labels
  * in braces, where {@code machine} is the instance without its port. Limits read {@code warn above
  * 1, alert 2, page 3}, or use {@code below}, or {@code beyond} for absolute values.
+ *
+ * <p>{@code systems} names the systems that export the metrics. In a scenario that has none of
+ * them, a query or a panel is left out, and a dashboard is not listed.
  */
 final class DashboardFile {
   private static final YamlTree.Kind KIND = new YamlTree.Kind("a dashboard", "a title and panels");
@@ -43,19 +46,29 @@ final class DashboardFile {
     YamlValue root =
         Objects.requireNonNull(
             YamlValue.read(text, KIND, problems), () -> problems.inOrder().toString());
-    String title = text(root.fields("title", "panels"), "title");
+    Map<String, YamlValue> fields = root.fields("title", "systems", "panels");
     List<PanelDefinition> panels =
         root.itemsAt("panels").stream().map(DashboardFile::panel).toList();
     if (problems.count() > 0) {
       throw new IllegalArgumentException(problems.inOrder().toString());
     }
-    return new DashboardDefinition(name, title, panels);
+    return new DashboardDefinition(
+        name, text(fields, "title"), Scope.parse(text(fields, "systems")), panels);
   }
 
   private static PanelDefinition panel(YamlValue panel) {
     Map<String, YamlValue> fields =
         panel.fields(
-            "id", "title", "type", "target", "optional", "row", "unit", "limits", "queries");
+            "id",
+            "title",
+            "type",
+            "target",
+            "optional",
+            "row",
+            "unit",
+            "limits",
+            "systems",
+            "queries");
     return new PanelDefinition(
         text(fields, "id"),
         text(fields, "title"),
@@ -68,7 +81,8 @@ final class DashboardFile {
 
   private static Query query(YamlValue query, Map<String, YamlValue> inherited) {
     Map<String, YamlValue> fields = new LinkedHashMap<>(inherited);
-    fields.putAll(query.fields("title", "row", "unit", "limits", "query", "formerly", "input"));
+    fields.putAll(
+        query.fields("title", "row", "unit", "limits", "query", "formerly", "input", "systems"));
     return new Query(
         text(fields, "title"),
         text(fields, "row"),
@@ -77,7 +91,8 @@ final class DashboardFile {
         text(fields, "query"),
         /* window= */ "",
         text(fields, "formerly"),
-        constant(text(fields, "input"), PanelDefinition.Input.NONE));
+        constant(text(fields, "input"), PanelDefinition.Input.NONE),
+        Scope.parse(text(fields, "systems")));
   }
 
   private static String text(Map<String, YamlValue> fields, String key) {

@@ -83,6 +83,9 @@ public final class DashboardText {
 
   private String text(DashboardView view, String when) {
     StringBuilder text = new StringBuilder(styler.title(view.title()) + ", " + when + "\n");
+    if (view.panels().isEmpty()) {
+      text.append("\nThe scenario has none of the systems that this dashboard covers.\n");
+    }
     for (Panel panel : view.panels()) {
       String target = panel.target().isEmpty() ? "" : "  (" + panel.target() + ")";
       text.append('\n')

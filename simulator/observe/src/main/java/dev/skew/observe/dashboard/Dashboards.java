@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Every dashboard, by name. */
@@ -19,6 +20,7 @@ public final class Dashboards {
 
   private final PromqlEngine engine;
   private final UnaryOperator<String> rewriteQuery;
+  private final Predicate<String> hasSystem;
 
   /** Dashboards for the default monitoring profile. */
   public Dashboards() {
@@ -27,8 +29,15 @@ public final class Dashboards {
 
   /** Dashboards whose queries are rewritten before they are evaluated. */
   public Dashboards(PromqlEngine engine, UnaryOperator<String> rewriteQuery) {
+    this(engine, rewriteQuery, system -> true);
+  }
+
+  /** Dashboards that leave out the panels and rows of the systems that a scenario lacks. */
+  public Dashboards(
+      PromqlEngine engine, UnaryOperator<String> rewriteQuery, Predicate<String> hasSystem) {
     this.engine = engine;
     this.rewriteQuery = rewriteQuery;
+    this.hasSystem = hasSystem;
   }
 
   /** Returns the dashboard titles by name, in the order in which to check them on call. */
@@ -43,6 +52,12 @@ public final class Dashboards {
     Map<String, String> titles = titles();
     titles.keySet().retainAll(OF_APPLICATIONS);
     return titles;
+  }
+
+  /** Whether a dashboard is about a system that the scenario has. */
+  public boolean applies(String name) {
+    DashboardDefinition dashboard = named(name);
+    return dashboard.scope().isIn(hasSystem) && !dashboard.panelsWithin(hasSystem).isEmpty();
   }
 
   /**
@@ -66,7 +81,7 @@ public final class Dashboards {
   }
 
   /** Builds a dashboard from stored values, keyed by their current or former queries. */
-  static DashboardView fromStored(String name, Map<String, Double> figures, long atMillis) {
+  DashboardView fromStored(String name, Map<String, Double> figures, long atMillis) {
     Map<String, Double> values = new LinkedHashMap<>(figures);
     for (PanelDefinition panel : named(name).panels()) {
       for (PanelDefinition.Query query : panel.queries()) {
@@ -81,10 +96,10 @@ public final class Dashboards {
         atMillis);
   }
 
-  private static DashboardView view(String name, DashboardQuerier querier, long atMillis) {
+  private DashboardView view(String name, DashboardQuerier querier, long atMillis) {
     DashboardDefinition dashboard = named(name);
     List<Panel> panels = new ArrayList<>();
-    for (PanelDefinition definition : dashboard.panels()) {
+    for (PanelDefinition definition : dashboard.panelsWithin(hasSystem)) {
       Panel panel = new PanelEvaluator(definition, querier).evaluate();
       if (!definition.isOptional() || !panel.rows().isEmpty()) {
         panels.add(panel);

@@ -1,6 +1,8 @@
 package dev.skew.observe.dashboard;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +54,14 @@ record PanelDefinition(
 
   PanelDefinition withSubjects(String other) {
     return new PanelDefinition(id, title, type, target, isOptional, other, queries);
+  }
+
+  /** The panel without the queries of absent systems; empty if it has only such queries. */
+  Optional<PanelDefinition> within(Predicate<String> hasSystem) {
+    List<Query> kept = queries.stream().filter(query -> query.scope().isIn(hasSystem)).toList();
+    return kept.isEmpty() && !queries.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new PanelDefinition(id, title, type, target, isOptional, subjects, kept));
   }
 
   /** How {@link PanelEvaluator} turns the results of the queries into rows. */
@@ -124,26 +134,27 @@ record PanelDefinition(
       String text,
       String window,
       String formerly,
-      Input input) {
+      Input input,
+      Scope scope) {
 
     static Query of(String title, Unit unit, String text) {
-      return new Query(title, "", unit, Limits.NONE, text, "", "", Input.NONE);
+      return new Query(title, "", unit, Limits.NONE, text, "", "", Input.NONE, Scope.ANY);
     }
 
     Query withRow(String other) {
-      return new Query(title, other, unit, limits, text, window, formerly, input);
+      return new Query(title, other, unit, limits, text, window, formerly, input, scope);
     }
 
     Query withLimits(Limits other) {
-      return new Query(title, row, unit, other, text, window, formerly, input);
+      return new Query(title, row, unit, other, text, window, formerly, input, scope);
     }
 
     Query withWindow(String other) {
-      return new Query(title, row, unit, limits, text, other, formerly, input);
+      return new Query(title, row, unit, limits, text, other, formerly, input, scope);
     }
 
     Query withText(String other) {
-      return new Query(title, row, unit, limits, other, window, formerly, input);
+      return new Query(title, row, unit, limits, other, window, formerly, input, scope);
     }
   }
 }

@@ -14,6 +14,8 @@ import java.util.List;
 
 /** The rate, errors and latency of services, and the saturation of what they depend on. */
 final class ServicesDashboard {
+
+  static final Scope SCOPE = Scope.parse("service");
   private static final String BY_ROUTE = "app, http_request_method, http_route";
   private static final String BY_CALLEE = "app, server_address";
   private static final String BY_POOL = "app, db_client_connection_pool_name";
@@ -28,6 +30,7 @@ final class ServicesDashboard {
     return new DashboardDefinition(
         "services",
         "Services",
+        SCOPE,
         List.of(
             services(),
             endpoints().optional(),

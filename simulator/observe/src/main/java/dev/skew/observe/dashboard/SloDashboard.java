@@ -73,6 +73,7 @@ final class SloDashboard {
     return new DashboardDefinition(
         "slo",
         "SLO",
+        ServicesDashboard.SCOPE,
         List.of(
             indicators(),
             burnRates(),

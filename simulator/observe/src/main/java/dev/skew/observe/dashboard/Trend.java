@@ -49,9 +49,10 @@ public final class Trend {
    * @param runs at least one, oldest first
    * @param atMillis the time of the last run, since the epoch
    */
-  public static DashboardView of(String name, List<Run> runs, long atMillis) {
+  public static DashboardView of(
+      Dashboards dashboards, String name, List<Run> runs, long atMillis) {
     List<DashboardView> views =
-        runs.stream().map(run -> Dashboards.fromStored(name, run.figures(), atMillis)).toList();
+        runs.stream().map(run -> dashboards.fromStored(name, run.figures(), atMillis)).toList();
     DashboardView last = views.get(views.size() - 1);
     List<Panel> panels = new ArrayList<>();
     for (int i = 0; i < last.panels().size(); i++) {

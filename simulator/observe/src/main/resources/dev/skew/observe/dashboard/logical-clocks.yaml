@@ -3,6 +3,7 @@ title: Logical Clock Inspector
 panels:
   - id: vector-clock-gaps
     title: Vector Clock Gaps
+    systems: store
     type: matrix
     row: "{machine}"
     queries:
@@ -15,6 +16,7 @@ panels:
 
   - id: logical-clocks
     title: Logical Clock Health
+    systems: store
     row: "{machine}"
     queries:
       # The largest step of a member's counter from one scrape to the next.

@@ -38,9 +38,11 @@ panels:
     target: at most one leader
     queries:
       - title: leaders
+        systems: etcd
         limits: warn above 1, page 1
         query: sum(etcd_server_is_leader)
       - title: HLC ahead of wall clock
+        systems: store
         unit: seconds
         limits: warn above 0.1, page 0.5
         query: max(hlc_ahead_seconds)

@@ -33,6 +33,7 @@ panels:
 
   - id: circuit-breakers
     title: Circuit Breaker Status
+    systems: service
     type: circuit-breakers
     queries:
       # A disabled breaker computes no failure rate, so that of the last minute stands in.

@@ -40,6 +40,7 @@ panels:
       - title: retries (24h)
         query: sum(increase(requests_total{retry="true"}[24h]))
       - title: successful
+        systems: service
         unit: share
         limits: warn below 0.9
         query: sum(increase(envoy_cluster_upstream_rq_retry_success[24h])) / sum(increase(envoy_cluster_upstream_rq_retry[24h]))
@@ -59,6 +60,7 @@ panels:
 
   - id: concurrent-writes
     title: Any concurrent writes to same entity?
+    systems: store
     type: figures
     target: no manual merges
     queries:

@@ -9,9 +9,11 @@ panels:
     limits: warn above 0, page 0
     queries:
       - title: etcd members without a leader
+        systems: etcd
         query: count(etcd_server_has_leader == 0) or vector(0)
       # A quarantined node is marked down too, but it is not partitioned.
       - title: store nodes marked down by a peer
+        systems: store
         query: |-
           max(store_down_members - count without (node) (quarantined_node) or store_down_members)
           or vector(0)
@@ -19,6 +21,7 @@ panels:
 
   - id: version-mismatch
     title: Any version mismatch?
+    systems: store
     type: figures
     target: 0
     queries:
@@ -28,6 +31,7 @@ panels:
 
   - id: replica-staleness
     title: Max replica staleness?
+    systems: mysql store
     type: figures
     target: below 3 s
     queries:
@@ -39,6 +43,7 @@ panels:
 
   - id: conflict-backlog
     title: Conflict backlog size?
+    systems: store
     type: figures
     target: 0
     queries:

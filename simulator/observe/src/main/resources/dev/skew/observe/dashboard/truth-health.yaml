@@ -9,10 +9,12 @@ panels:
     limits: warn above 0.005, page 0.01
     queries:
       - title: quorum store
+        systems: store
         query: |-
           (sum(increase(quorum_writes_total{result!="ok"}[5m])) or vector(0))
             / sum(increase(quorum_writes_total[5m]))
       - title: etcd
+        systems: etcd
         query: |-
           (sum(increase(grpc_server_handled_total{grpc_method=~"Put|Txn|DeleteRange", grpc_code!="OK"}[5m])) or vector(0))
             / sum(increase(grpc_server_handled_total{grpc_method=~"Put|Txn|DeleteRange"}[5m]))
@@ -23,16 +25,19 @@ panels:
     target: below 5 s
     queries:
       - title: replica lag
+        systems: mysql store
         unit: seconds
         limits: warn above 3, page 5
         query: quantile(0.99, mysql_slave_lag_seconds or store_replication_lag_seconds)
       # A replica with a stopped SQL thread reports no lag, which is worse than high lag.
       - title: stopped MySQL replicas
+        systems: mysql
         limits: warn above 0, page 0
         query: sum((mysql_slave_status_slave_sql_running or mysql_slave_status_replica_sql_running) == bool 0)
 
   - id: fork-length
     title: Fork Length
+    systems: etcd
     type: figures
     target: at most 1 entry
     queries:
@@ -43,6 +48,7 @@ panels:
 
   - id: byzantine-alerts
     title: Byzantine Alerts
+    systems: store
     type: figures
     target: 0
     queries:
@@ -52,6 +58,7 @@ panels:
 
   - id: conflict-resolution
     title: Conflict Resolution
+    systems: store
     type: figures
     target: at most 10 manual per day
     queries:
@@ -65,6 +72,7 @@ panels:
 
   - id: versions
     title: Version Distribution
+    systems: store
     type: bars
     target: at most 2 versions
     row: "{app_version}"
@@ -82,25 +90,32 @@ panels:
     queries:
       # The product of the factors below. Each is a healthy fraction, and is 1 if its system is absent.
       - title: overall score
+        systems: etcd mysql store
         query: |-
           (1 - (((sum(increase(quorum_writes_total{result!="ok"}[5m])) or vector(0))
             / sum(increase(quorum_writes_total[5m]))) >= 0 or vector(0)))
             * (1 - (((sum(increase(grpc_server_handled_total{grpc_method=~"Put|Txn|DeleteRange", grpc_code!="OK"}[5m])) or vector(0))
             / sum(increase(grpc_server_handled_total{grpc_method=~"Put|Txn|DeleteRange"}[5m]))) >= 0 or vector(0)))
-            * (avg(etcd_server_has_leader) or vector(1))
+            * (avg(etcd_server_has_leader) or 0 * count(up{job="etcd"} == 0) or vector(1))
             * (1 - clamp_max(max(mysql_slave_lag_seconds or store_replication_lag_seconds) / 30, 1) or vector(1))
             * (1 - count(count by (node) (quarantined_node)) / count(app_info) or vector(1))
       - title: store write success rate
+        systems: store
         query: |-
           1 - (((sum(increase(quorum_writes_total{result!="ok"}[5m])) or vector(0))
             / sum(increase(quorum_writes_total[5m]))) >= 0 or vector(0))
       - title: etcd write success rate
+        systems: etcd
         query: |-
           1 - (((sum(increase(grpc_server_handled_total{grpc_method=~"Put|Txn|DeleteRange", grpc_code!="OK"}[5m])) or vector(0))
             / sum(increase(grpc_server_handled_total{grpc_method=~"Put|Txn|DeleteRange"}[5m]))) >= 0 or vector(0))
+      # Of the running members, and 0 if none is running.
       - title: etcd members with a leader
-        query: avg(etcd_server_has_leader) or vector(1)
+        systems: etcd
+        query: avg(etcd_server_has_leader) or 0 * count(up{job="etcd"} == 0) or vector(1)
       - title: replica freshness
+        systems: mysql store
         query: 1 - clamp_max(max(mysql_slave_lag_seconds or store_replication_lag_seconds) / 30, 1) or vector(1)
       - title: nodes not quarantined
+        systems: store
         query: 1 - count(count by (node) (quarantined_node)) / count(app_info) or vector(1)

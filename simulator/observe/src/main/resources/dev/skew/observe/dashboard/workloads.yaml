@@ -1,5 +1,6 @@
 # The replicas, containers, jobs, volumes and nodes of a container cluster.
 title: Workloads
+systems: kubernetes
 panels:
   - id: replicas
     title: Replicas

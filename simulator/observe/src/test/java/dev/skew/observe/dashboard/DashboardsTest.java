@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.skew.observe.dashboard.DashboardText.Styler;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import java.util.List;
@@ -149,6 +153,57 @@ class DashboardsTest {
         .as("the product, and then its factors")
         .extracting(row -> Math.round(1000 * row.figures().get(0).value()))
         .containsExactly(300L, 500L, 1000L, 600L, 1000L, 1000L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "etcd, truth-health, quorum-failures fork-length confidence",
+    "mysql, truth-health, consistency-lag confidence",
+    "store, truth-health, quorum-failures consistency-lag byzantine-alerts conflict-resolution versions confidence",
+    "etcd, truth-audit, partitioned-nodes",
+    "mysql, pillars, clocks messages timeouts",
+    "store, retry-storm, retry-rate storm-components"
+  })
+  void panelsOfAbsentSystemsAreLeftOut(String system, String name, String ids) {
+    assertThat(of(system).view(name, store, NOW).panels())
+        .extracting(Panel::id)
+        .containsExactly(ids.split(" "));
+  }
+
+  @Test
+  void anAbsentSystemHasNoScore() {
+    assertThat(of("etcd").view("truth-health", store, NOW).panels().get(2).rows())
+        .extracting(Row::label)
+        .containsExactly("overall score", "etcd write success rate", "etcd members with a leader");
+    assertThat(
+            DashboardText.of(of("postgres").view("truth-health", store, NOW), "now", Styler.NONE))
+        .contains("none of the systems")
+        .doesNotContain("%");
+  }
+
+  @Test
+  void aClusterWhoseMembersAreAllDownScoresNothing() {
+    series(millis -> 0, "up", "job", "etcd");
+
+    Row score =
+        row(of("etcd").view("truth-health", store, NOW), "Truth Confidence Score", "overall score");
+
+    assertThat(score.figures().get(0).value()).isZero();
+  }
+
+  @Test
+  void aDashboardAppliesOnlyWithOneOfItsSystems() {
+    assertThat(Dashboards.titles().keySet())
+        .filteredOn(name -> !of("service").applies(name))
+        .containsExactly("truth-health", "truth-audit", "logical-clocks", "workloads");
+    assertThat(Dashboards.titles().keySet())
+        .filteredOn(name -> !of("store").applies(name))
+        .containsExactly("services", "slo", "workloads");
+  }
+
+  private static Dashboards of(String system) {
+    return new Dashboards(
+        new PromqlEngine(PromqlOptions.of(Mode.V3)), query -> query, system::equals);
   }
 
   @Test

@@ -10,9 +10,10 @@ import org.junit.jupiter.api.Test;
 class TrendTest {
 
   private static final List<Row> STANDUP =
-      Dashboards.fromStored("standup", Map.of(), 0).panels().stream()
-          .flatMap(panel -> panel.rows().stream())
-          .toList();
+      new Dashboards()
+          .fromStored("standup", Map.of(), 0).panels().stream()
+              .flatMap(panel -> panel.rows().stream())
+              .toList();
 
   private static String query(String label) {
     return STANDUP.stream()
@@ -31,7 +32,11 @@ class TrendTest {
   @Test
   void theLastRunIsRatedAndComparedWithThePreviousOne() {
     DashboardView trend =
-        Trend.of("standup", List.of(run("monday", 0.6, 0.5, 1), run("tuesday", 0.187, 0.95, 1)), 7);
+        Trend.of(
+            new Dashboards(),
+            "standup",
+            List.of(run("monday", 0.6, 0.5, 1), run("tuesday", 0.187, 0.95, 1)),
+            7);
 
     Panel skew = trend.panels().get(0);
     assertThat(skew.id()).isEqualTo("clock-skew");
@@ -54,7 +59,12 @@ class TrendTest {
         new Trend.Run(
             "recent", Map.of("max(mysql_slave_lag_seconds or store_replication_lag_seconds)", 1.0));
 
-    Row staleness = Trend.of("truth-audit", List.of(old, recent), 0).panels().get(2).rows().get(0);
+    Row staleness =
+        Trend.of(new Dashboards(), "truth-audit", List.of(old, recent), 0)
+            .panels()
+            .get(2)
+            .rows()
+            .get(0);
 
     assertThat(staleness.figures()).extracting(Figure::value).containsExactly(9.0, 1.0);
   }
@@ -63,10 +73,11 @@ class TrendTest {
   void everyDailyFigureHasAUniqueQuery() {
     for (String name : Trend.DASHBOARDS) {
       List<String> queries =
-          Dashboards.fromStored(name, Map.of(), 0).panels().stream()
-              .flatMap(panel -> panel.rows().stream())
-              .map(row -> row.figures().get(0).query())
-              .toList();
+          new Dashboards()
+              .fromStored(name, Map.of(), 0).panels().stream()
+                  .flatMap(panel -> panel.rows().stream())
+                  .map(row -> row.figures().get(0).query())
+                  .toList();
 
       assertThat(queries).isNotEmpty().doesNotHaveDuplicates().doesNotContain("");
     }

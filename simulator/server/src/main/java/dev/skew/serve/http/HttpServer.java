@@ -161,7 +161,7 @@ public final class HttpServer {
                 telemetry(sandboxes, settings.limits().queryTime(), sql),
                 new SceneEndpoints(sandboxes, runner, blocking).all(),
                 new WriteEndpoints(sandboxes, runner, blocking).all(),
-                new GrafanaDashboardEndpoints(Catalog.bundled()).all(),
+                new GrafanaDashboardEndpoints(Catalog.bundled()).all(sandboxes),
                 new RunbookEndpoints(sandboxes).all(),
                 new ShellEndpoints(pacer, scores, sql, probe).all(streams),
                 new HistoryEndpoints(sandboxes, factory, runner, version, blocking).all(),

@@ -5,6 +5,7 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.PUT;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.dashboard.Trend;
 import dev.skew.runs.result.DashboardJson;
 import dev.skew.serve.http.routing.Bodies;
@@ -106,6 +107,7 @@ record TeamEndpoints(Team team, ScenarioDirectory scenarios) {
     DashboardJson.write(
         json.putObject("dashboard"),
         Trend.of(
+            new Dashboards(),
             name,
             runs.stream()
                 .map(run -> new Trend.Run(MINUTE.format(run.ended()), run.figures()))

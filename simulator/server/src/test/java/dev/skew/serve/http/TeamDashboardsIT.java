@@ -7,11 +7,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** In the drill of an application, on-call has only the dashboards that its team would have. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -73,6 +76,39 @@ class TeamDashboardsIT {
 
     assertThat(reply.get("out").asText()).contains("services").doesNotContain("clock-skew");
     assertThat(reply.get("err").asText()).contains("unknown dashboard \"clock-skew\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "plain-cluster, etcd hosts, etcd, true",
+    "clock-desync, hosts, '', true",
+    "truth-crisis, etcd hosts, '', true",
+    "retry-storm, hosts, '', false"
+  })
+  void theListsSayWhatFitsTheScenario(String name, String grafana, String main, boolean hasTruth) {
+    SandboxFixture sandbox = create(Map.of("scenario", name, "speed", 0));
+
+    assertThat(names(sandbox, "/grafana-dashboards", "applies")).isEqualTo(grafana);
+    assertThat(names(sandbox, "/grafana-dashboards", "main")).isEqualTo(main);
+    assertThat(names(sandbox, "/dashboards", "applies").contains("truth-health"))
+        .isEqualTo(hasTruth);
+    assertThat(shell(sandbox, "dashboard").contains("truth-health")).isEqualTo(hasTruth);
+    assertThat(shell(sandbox, "dashboard truth-health").contains("Fork Length"))
+        .isEqualTo(grafana.contains("etcd"));
+  }
+
+  private String names(SandboxFixture sandbox, String list, String flag) {
+    return get(sandbox, list, sandbox.onCall()).get("dashboards").findParents("name").stream()
+        .filter(each -> each.get(flag).asBoolean())
+        .map(each -> each.get("name").asText())
+        .collect(Collectors.joining(" "));
+  }
+
+  private String shell(SandboxFixture sandbox, String line) {
+    return server
+        .post(sandbox.path() + "/shell", "{\"line\": \"" + line + "\"}")
+        .get("out")
+        .asText();
   }
 
   @Test

@@ -26,6 +26,7 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.AlertSummary;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.PresentSystems;
 import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.rehearse.simulation.AlertHistory;
 import java.time.Duration;
@@ -153,8 +154,14 @@ public final class Queries {
   public Turn dashboard(Call call) {
     Map<String, String> titles =
         site.withholdsDashboards() ? Dashboards.applicationTitles() : Dashboards.titles();
+    Dashboards dashboards =
+        new Dashboards(
+            engine(),
+            monitoring.builtInQueries()::adapt,
+            new PresentSystems(monitoring.scenario())::has);
     if (call.words().isEmpty()) {
       Columns list = new Columns("NAME", "TITLE");
+      titles.keySet().removeIf(each -> !dashboards.applies(each));
       titles.forEach(list::add);
       return Turn.print(list.render(2));
     }
@@ -168,9 +175,7 @@ public final class Queries {
               + Suggestions.hint(name, List.copyOf(titles.keySet())));
     }
     long nowMillis = monitoring.millisAt(site.premises().nowNanos());
-    DashboardView view =
-        new Dashboards(engine(), monitoring.builtInQueries()::adapt)
-            .view(name, monitoring.series(), nowMillis);
+    DashboardView view = dashboards.view(name, monitoring.series(), nowMillis);
     String text =
         DashboardText.of(view, Dates.iso(nowMillis), DashboardText.Styler.NONE)
             + DashboardText.findings(view);

@@ -1,6 +1,8 @@
 package dev.skew.training.lesson;
 
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.runbook.Condition;
 import dev.skew.world.fault.spi.FaultTypes;
 import java.util.List;
@@ -11,9 +13,14 @@ import java.util.stream.Stream;
 /** Parses one step of a lesson file. */
 final class LessonStepReader {
 
+  /** The dashboards of the web UI besides those in Grafana's format. */
+  private static final List<String> RATED_DASHBOARDS = List.of("services", "slo", "truth", "time");
+
+  /** For {@code truth}, {@code time} and {@code services}, the web UI opens that dashboard. */
   private static final List<String> VIEWS =
       List.of(
           "cluster", "timeline", "truth", "time", "explore", "alerts", "dashboards", "services");
+
   private static final List<String> LETTERS = List.of("a", "b", "c", "d", "e", "f");
 
   private LessonStepReader() {}
@@ -21,7 +28,17 @@ final class LessonStepReader {
   static LessonStep read(YamlValue step) {
     LessonFields fields =
         LessonFields.of(
-            step, "title", "text", "view", "run", "explain", "done", "ask", "choices", "answer",
+            step,
+            "title",
+            "text",
+            "view",
+            "dashboard",
+            "run",
+            "explain",
+            "done",
+            "ask",
+            "choices",
+            "answer",
             "then");
     Goal goal = fields.get("done").map(LessonStepReader::goal).orElse(Goal.NONE);
     if (fields.get("done").isEmpty() && fields.get("ask").isEmpty()) {
@@ -47,7 +64,22 @@ final class LessonStepReader {
     if (!view.isEmpty() && !VIEWS.contains(view)) {
       fields.reject("view", "must be one of " + String.join(", ", VIEWS));
     }
-    return view;
+    return fields.get("dashboard").isPresent() ? dashboard(fields, view) : view;
+  }
+
+  /** The address of the dashboard that a step names. */
+  private static String dashboard(LessonFields fields, String view) {
+    String name = fields.text("dashboard");
+    List<String> names =
+        Stream.concat(
+                RATED_DASHBOARDS.stream(), Catalog.bundled().names(EntryKind.DASHBOARD).stream())
+            .toList();
+    if (!names.contains(name)) {
+      fields.reject("dashboard", "must be one of " + String.join(", ", names));
+    } else if (!view.isEmpty() && !view.equals("dashboards")) {
+      fields.reject("dashboard", "opens the view dashboards, so the step cannot name another view");
+    }
+    return "dashboards?dashboard=" + name;
   }
 
   private static Goal goal(YamlValue done) {

@@ -28,11 +28,33 @@ class LessonReaderTest {
           did: chaos node crash  | did: chaos node cras   | 15 | start of a chaos command
           wrong: They cannot.    | right: They cannot.    | 22 | a right one and a wrong one
           ask: Can they write?   | view: map              | 20 | must be one of
+          ask: Can they write?   | dashboard: etdc        | 20 | must be one of .*etcd
           """)
   void anErrorHasItsLineAndRemedy(String before, String after, int line, String remedy) {
     assertThatThrownBy(() -> Lesson.read("small.yml", SmallLesson.edited(before, after)))
         .isInstanceOf(BadFileException.class)
         .hasMessageFindingMatch("small.yml:" + line + ":.*" + remedy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "dashboard: etcd, dashboards?dashboard=etcd",
+    "dashboard: truth, dashboards?dashboard=truth",
+    "view: truth, truth"
+  })
+  void aStepOpensADashboard(String key, String address) throws BadFileException {
+    assertThat(Lesson.read("small.yml", withKeys(key)).steps().get(2).view()).isEqualTo(address);
+  }
+
+  @Test
+  void aStepCannotOpenADashboardAndAnotherView() {
+    assertThatThrownBy(() -> Lesson.read("small.yml", withKeys("view: alerts", "dashboard: etcd")))
+        .hasMessageContaining("cannot name another view");
+  }
+
+  private static String withKeys(String... keys) {
+    String ask = "ask: Can they write?";
+    return SmallLesson.edited(ask, String.join("\n    ", keys) + "\n    " + ask);
   }
 
   @Test

@@ -104,7 +104,10 @@ public final class DashboardCommand extends CliCommand {
       DashboardView view =
           runs.isEmpty()
               ? dashboards.view(each, monitoring.series(), atMillis)
-              : Trend.of(each, runs, atMillis);
+              : Trend.of(dashboards, each, runs, atMillis);
+      if (name.equals(ALL) && view.panels().isEmpty()) {
+        continue;
+      }
       if (format.isJson()) {
         console.printJson(
             json -> {

@@ -3,6 +3,7 @@ package dev.skew.serve.http.content;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;
+import dev.skew.rehearse.monitor.PresentSystems;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
@@ -10,6 +11,7 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.sandbox.Sandboxes;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,10 +36,10 @@ public final class GrafanaDashboardEndpoints {
             .toList();
   }
 
-  public List<Endpoint> all() {
+  public List<Endpoint> all(Sandboxes sandboxes) {
     String path = "/api/sandboxes/{id}/grafana-dashboards";
     return List.of(
-        Access.ON_CALL.get(path, call -> Responses.completed(list(own(call)))),
+        Access.ON_CALL.get(path, call -> list(call, sandboxes)),
         Access.ON_CALL.get(path + "/{name}", this::show));
   }
 
@@ -45,7 +47,13 @@ public final class GrafanaDashboardEndpoints {
     return call.sandbox().plan().monitoring().dashboards();
   }
 
-  HttpResponse list(List<SourceText> own) {
+  private CompletionStage<HttpResponse> list(Call call, Sandboxes sandboxes) {
+    return sandboxes
+        .query(call.id(), run -> new PresentSystems(run.monitoring().scenario()))
+        .thenApply(systems -> list(own(call), systems));
+  }
+
+  HttpResponse list(List<SourceText> own, PresentSystems systems) {
     Map<String, String> all = new LinkedHashMap<>();
     own.forEach(each -> all.put(each.name(), title(each.name(), each.text())));
     Set<String> ownNames = Set.copyOf(all.keySet());
@@ -61,7 +69,9 @@ public final class GrafanaDashboardEndpoints {
                 (out, name) ->
                     out.put("name", name)
                         .put("title", all.get(name))
-                        .put("builtIn", !ownNames.contains(name))));
+                        .put("builtIn", !ownNames.contains(name))
+                        .put("applies", ownNames.contains(name) || systems.hasDashboard(name))
+                        .put("main", systems.isMainDashboard(name))));
   }
 
   private static String title(String name, String json) {

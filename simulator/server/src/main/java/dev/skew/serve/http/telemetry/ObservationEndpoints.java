@@ -65,17 +65,20 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
   }
 
   private CompletionStage<HttpResponse> dashboards(Call call) {
-    return sandboxes
-        .query(call.id(), run -> titles(call, run))
-        .thenApply(
-            titles ->
-                Bodies.json(
-                    json ->
-                        json.putObjects(
-                            "dashboards",
-                            titles.entrySet(),
-                            (out, each) ->
-                                out.put("name", each.getKey()).put("title", each.getValue()))));
+    return sandboxes.query(
+        call.id(), run -> list(titles(call, run), run.monitoring().dashboards()));
+  }
+
+  private static HttpResponse list(Map<String, String> titles, Dashboards dashboards) {
+    return Bodies.json(
+        json ->
+            json.putObjects(
+                "dashboards",
+                titles.entrySet(),
+                (out, each) ->
+                    out.put("name", each.getKey())
+                        .put("title", each.getValue())
+                        .put("applies", dashboards.applies(each.getKey()))));
   }
 
   private static Map<String, String> titles(Call call, SandboxRun run) {
