@@ -1,7 +1,8 @@
 import type { Page } from "playwright-core";
 import { beforeAll, expect } from "vitest";
 import { a11yViolations, waitForView, screenshot, SOAK, soakTest, test } from "./browser";
-import { callApi, type CreatedSandbox, runTo } from "./server";
+import { clipped } from "./clipping";
+import { callApi, type CreatedSandbox, runTo, sandboxAt } from "./server";
 
 const SCENARIO = `
 name: dashboards
@@ -195,5 +196,61 @@ soakTest(
       );
       await page.close();
     }
+  },
+);
+
+const picker = (page: Page) => page.getByRole("combobox", { name: "Dashboard" });
+
+soakTest.for([
+  ["plain-cluster", "etcd", ["Truth", "Time", "etcd", "Hosts"]],
+  ["clock-desync", "skew/truth", ["Truth", "Time", "Hosts"]],
+  ["replica-lag-injection", "mysql", ["Truth", "Time", "Hosts", "MySQL"]],
+  ["truth-crisis", "skew/truth", ["Truth", "Time", "etcd", "Hosts"]],
+  ["retry-storm", "skew/services", ["Services", "SLO", "Truth", "Time", "Hosts"]],
+] as const)("%s opens on %s, and each dashboard fits", async ([name, first, titles], { open }) => {
+  const { id, tokens } = await sandboxAt(name, 100);
+  const page = await open(`/sandboxes/${id}/dashboards`, { token: tokens.trainer, width: 1440 });
+
+  expect(await picker(page).inputValue()).toBe(first);
+  expect(await picker(page).getByRole("option").allInnerTexts()).toEqual(titles);
+  for (const title of titles) {
+    await picker(page).selectOption({ label: title });
+    await inspect(page, `dashboard-${name}-${title}`);
+  }
+});
+
+/** Checks a wide window in the light theme, and a narrow one in the dark theme. */
+async function inspect(page: Page, name: string): Promise<void> {
+  for (const [width, colorScheme] of [
+    [1440, "light"],
+    [1024, "dark"],
+  ] as const) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.emulateMedia({ colorScheme });
+    await waitForView(page);
+    expect.soft(await a11yViolations(page), name).toEqual([]);
+    expect.soft(await clipped(page), name).toEqual([]);
+    await screenshot(page, `${name}-${width}-${colorScheme}`);
+  }
+}
+
+soakTest(
+  "former addresses keep their time, and a selection stays in its sandbox",
+  async ({ open }) => {
+    const other = await sandboxAt("retry-storm", 30);
+    const page = await open(`/sandboxes/${other.id}/services?dashboard=slo&at=20&compare=1h`);
+    expect(await picker(page).inputValue()).toBe("skew/slo");
+    expect(await page.getByLabel("Compare with").inputValue()).toBe("1h");
+    expect(new URL(page.url()).searchParams.get("at")).toBe("20");
+
+    await picker(page).selectOption("Hosts");
+    await page.getByRole("link", { name: "Explore" }).click();
+    await page.getByRole("link", { name: "Dashboards" }).click();
+    expect(await picker(page).inputValue()).toBe("hosts");
+
+    await page.goto(`${new URL(path(), page.url()).href}#token=${drill.tokens.onCall}`);
+    expect(await picker(page).inputValue()).toBe("etcd");
+    await page.goto(page.url().replace(/dashboards$/, "services"));
+    await page.getByText("The Services dashboard does not apply to this scenario").waitFor();
   },
 );

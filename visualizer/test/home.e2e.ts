@@ -127,13 +127,42 @@ soakTest("the example request and every link work", async ({ open }) => {
 
 soakTest.for([
   ["Watch alerts fire", "alerts"],
-  ["Create sandbox", "cluster"],
+  ["Create sandbox", "drill"],
 ] as const)("%s opens the %s view", async ([name, view], { open }) => {
   const page = await open("/");
 
   await page.getByRole("button", { name }).click();
 
   expect(await opened(page, view)).toMatchObject({ scenario: "truth-crisis", state: "running" });
+});
+
+soakTest("the four jobs lead to every page, at its former address", async ({ open }) => {
+  const page = await open("/");
+  const jobs = page.getByRole("navigation", { name: "Main" }).getByRole("link");
+  const pages = page.getByRole("navigation", { name: "Pages" }).getByRole("link");
+  const visited: string[] = [];
+  await waitForView(page);
+
+  for (const job of await jobs.all()) {
+    await job.click();
+    await job.and(page.locator("[aria-current]")).waitFor();
+    for (const link of (await pages.count()) > 0 ? await pages.all() : [job]) {
+      await link.click();
+      await link.and(page.locator("[aria-current]")).waitFor();
+      visited.push(`${await job.innerText()} ${new URL(page.url()).pathname}`);
+    }
+  }
+
+  expect(visited).toEqual([
+    "Training /course",
+    "Training /team",
+    "Alert validation /system",
+    "Alert validation /rules",
+    "Incident replay /incidents",
+    "Scenarios /scenarios",
+    "Scenarios /editor",
+  ]);
+  expect(await a11yViolations(page)).toEqual([]);
 });
 
 soakTest("a sweep link from an earlier release keeps its scenario", async ({ open }) => {

@@ -61,7 +61,7 @@ test("an admin invites a trainee, who abandons a drill and is then removed", asy
   await click(page, "Workspace", "link");
   await click(page, "Skew home", "link");
   await page.getByText("(abandoned)").waitFor();
-  expect(await page.locator("nav a").allInnerTexts()).toEqual(["Course"]);
+  expect(await page.locator("nav a").allInnerTexts()).toEqual(["Training"]);
   expect(await page.locator("main input, main [role=tab]").count()).toBe(0);
   await screenshot(page, "course-trainee");
 

@@ -102,5 +102,5 @@ test("the coverage map", { timeout: MAP_MILLIS }, async ({ open }) => {
   await page.getByRole("heading", { name: "Coverage map" }).evaluate((heading) => {
     heading.scrollIntoView({ block: "start" });
   });
-  await save(page, "coverage", 556, 48);
+  await save(page, "coverage", 556, 84);
 });

@@ -238,7 +238,7 @@ soakTest("the clock heatmap has a time axis and hover values", async ({ open }) 
   await expect.poll(() => heatmap.locator("figcaption").innerText()).toMatch(/ at 2:30: .*\d/);
 });
 
-test("panel help, which is matched by position, belongs to the server's panels", async () => {
+test("panel help belongs to the server's panels", async () => {
   const titles = async (name: string) => {
     const path = `/api/sandboxes/${crisis.id}/dashboards/${name}`;
     const { panels } = await callApi<Schema<"Dashboard">>(path, crisis.tokens.onCall);
@@ -267,3 +267,22 @@ test("the service graph and the SLO dashboard show a retry storm", async ({ open
   await page.getByRole("combobox", { name: "Dashboard" }).selectOption("SLO");
   await page.getByText("longer than the data: 5m, 1h, 6h").first().waitFor();
 });
+
+soakTest.for(["truth-crisis", "replica-lag-injection", "kubernetes/shop-on-kubernetes", "shop"])(
+  "every example of Explore has a result in %s",
+  async (scenario, { open }) => {
+    const { id, tokens } = await sandboxAt(scenario, 100);
+    const page = await open(`/sandboxes/${id}/explore`, { token: tokens.trainer });
+    await page.getByText("Clock offsets in seconds").waitFor();
+    await screenshot(page, `examples-${scenario.replace("/", "-")}`);
+
+    for (const example of await page.locator("main li code").all()) {
+      const query = encodeURIComponent((await example.getAttribute("title")) ?? "");
+      const { data } = await callApi<{ data: { result: unknown[] } }>(
+        `/api/sandboxes/${id}/prometheus-virtual/api/v1/query?query=${query}`,
+        tokens.trainer,
+      );
+      expect.soft(data.result, decodeURIComponent(query)).not.toEqual([]);
+    }
+  },
+);

@@ -1,17 +1,31 @@
 import { expect, it } from "vitest";
 import type { Me } from "../state/me";
-import { pagesFor } from "./pages";
+import { jobsFor } from "./pages";
 
 const titles = (role: Me["role"], via: Me["via"]) =>
-  pagesFor({ role, via }).map((page) => page.title);
+  Object.fromEntries(
+    jobsFor({ role, via }).map(({ title, pages }) => [title, pages.map((page) => page.title)]),
+  );
+
+const USUAL = {
+  Training: ["Course", "Team"],
+  "Alert validation": ["System", "Rules"],
+  "Incident replay": ["Incidents"],
+  Scenarios: ["Library", "Editor"],
+};
 
 it("offers a trainee only the course", () => {
-  expect(titles("trainee", "proxy")).toEqual(["Course"]);
+  expect(titles("trainee", "proxy")).toEqual({ Training: ["Course"] });
+});
+
+it("offers a trainer the four jobs", () => {
+  expect(titles("trainer", "personal-token")).toEqual(USUAL);
 });
 
 it("offers People only to admins of a server with a token", () => {
-  const usual = titles("admin", "none");
-
-  expect(titles("trainer", "personal-token")).toEqual(usual);
-  expect(titles("admin", "server-token")).toEqual([...usual, "People"]);
+  expect(titles("admin", "none")).toEqual(USUAL);
+  expect(titles("admin", "server-token")).toEqual({
+    ...USUAL,
+    Training: ["Course", "Team", "People"],
+  });
 });

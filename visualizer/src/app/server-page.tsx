@@ -5,8 +5,9 @@ import { Empty } from "../widgets/empty";
 import { TokenForm } from "../widgets/token-form";
 import { Boundary } from "./boundary";
 import { Frame } from "./frame";
-import { type Page, pagesFor } from "./pages";
-import styles from "./sandbox-page.module.css";
+import { type Job, jobsFor, mayOpen, type Page, PAGES } from "./pages";
+import header from "./sandbox-page.module.css";
+import styles from "./server-page.module.css";
 
 /** A page that needs no sandbox, if the user is signed in and their role allows it. */
 export function ServerPage({ page }: { page: Page }) {
@@ -22,21 +23,15 @@ export function ServerPage({ page }: { page: Page }) {
       </Frame>
     );
   }
-  const pages = pagesFor(me);
-  if (!pages.includes(page)) {
-    return <Redirect to={pages[0]?.path ?? "/"} replace />;
+  if (!mayOpen(me, page)) {
+    return <Redirect to={PAGES.find((each) => mayOpen(me, each))?.path ?? "/"} replace />;
   }
+  const jobs = jobsFor(me);
+  const job = jobs.find(({ pages }) => pages.includes(page));
   return (
     <Frame
-      navigation={
-        <nav aria-label="Pages" className={styles.navigation}>
-          {pages.map(({ path, title }) => (
-            <Link key={path} href={path} aria-current={path === page.path ? "page" : undefined}>
-              {title}
-            </Link>
-          ))}
-        </nav>
-      }
+      navigation={<JobLinks jobs={jobs} current={job} />}
+      strip={job && job.pages.length > 1 && <PageLinks job={job} current={page} />}
     >
       <Boundary>
         <Suspense>
@@ -44,5 +39,37 @@ export function ServerPage({ page }: { page: Page }) {
         </Suspense>
       </Boundary>
     </Frame>
+  );
+}
+
+function JobLinks(props: { jobs: readonly Job[]; current: Job | undefined }) {
+  return (
+    <nav aria-label="Main" className={header.navigation}>
+      {props.jobs.map((job) => (
+        <Link
+          key={job.title}
+          href={job.pages[0]?.path ?? "/"}
+          aria-current={job === props.current ? "true" : undefined}
+        >
+          {job.title}
+        </Link>
+      ))}
+    </nav>
+  );
+}
+
+function PageLinks(props: { job: Job; current: Page }) {
+  return (
+    <nav aria-label="Pages" className={styles.pages}>
+      {props.job.pages.map((page) => (
+        <Link
+          key={page.path}
+          href={page.path}
+          aria-current={page === props.current ? "page" : undefined}
+        >
+          {page.title}
+        </Link>
+      ))}
+    </nav>
   );
 }

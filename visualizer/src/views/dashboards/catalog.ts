@@ -1,5 +1,5 @@
 import type { ApiResponse } from "../../api/client";
-import { RATED, RATED_PREFIX } from "./rated";
+import { RATED, RATED_PREFIX, type RatedDashboard } from "./rated";
 import type { SavedDashboard } from "./saved-dashboards";
 
 /** The dashboards of a sandbox, by origin. */
@@ -14,23 +14,44 @@ export interface Group {
   readonly items: { value: string; label: string }[];
 }
 
-/** The dashboards to choose from. The first one opens by default. */
-export function groupsOf({ rated, grafana, saved }: Catalog): Group[] {
+/** `withheld` until a drill ends, and `absent` if the scenario has none of its systems. */
+export function availability(
+  { sources }: RatedDashboard,
+  { rated }: Catalog,
+): "offered" | "withheld" | "absent" {
+  const served = rated.filter(({ name }) => sources.includes(name));
+  if (served.length < sources.length) {
+    return "withheld";
+  }
+  return served.some(({ applies }) => applies) ? "offered" : "absent";
+}
+
+/** The dashboards to choose from. */
+export function groupsOf(catalog: Catalog): Group[] {
   const served = (isBuiltIn: boolean) =>
-    grafana
-      .filter(({ builtIn }) => builtIn === isBuiltIn)
+    catalog.grafana
+      .filter(({ builtIn, applies }) => builtIn === isBuiltIn && applies)
       .map(({ name, title }) => ({ value: name, label: title }));
-  const offered = RATED.filter(({ source }) => rated.some(({ name }) => name === source)).map(
-    ({ id, title }) => ({ value: id, label: title }),
-  );
+  const option = ({ id, title }: { id: string; title: string }) => ({ value: id, label: title });
+  const offered = RATED.filter((each) => availability(each, catalog) === "offered");
   return [
     { group: "Your team", items: served(false) },
-    { group: "Built in", items: [...offered, ...served(true)] },
-    {
-      group: "Saved in this browser",
-      items: saved.map(({ id, title }) => ({ value: id, label: title })),
-    },
+    { group: "Built in", items: [...offered.map(option), ...served(true)] },
+    { group: "Saved in this browser", items: catalog.saved.map(option) },
   ].filter(({ items }) => items.length > 0);
+}
+
+/** The dashboard that fits the sandbox best. */
+export function defaultOf({ rated, grafana }: Catalog): string | undefined {
+  const applies = (source: string) => rated.some((each) => each.name === source && each.applies);
+  const inOrder = [
+    grafana.find(({ builtIn }) => !builtIn)?.name,
+    applies("services") ? "skew/services" : undefined,
+    grafana.find(({ main }) => main)?.name,
+    applies("truth-health") ? "skew/truth" : undefined,
+    grafana.find((each) => each.applies)?.name,
+  ];
+  return inOrder.find((id) => id !== undefined);
 }
 
 /** The dashboard that a URL or a lesson names. `truth` is short for `skew/truth` if it is free. */

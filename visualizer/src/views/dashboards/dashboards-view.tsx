@@ -5,7 +5,7 @@ import { useOnce } from "../../state/queries";
 import { useSandbox } from "../../state/sandbox";
 import { Empty } from "../../widgets/empty";
 import { ErrorMessage } from "../../widgets/error-message";
-import { type Catalog, groupsOf, idOf } from "./catalog";
+import { availability, type Catalog, defaultOf, groupsOf, idOf } from "./catalog";
 import styles from "./dashboards.module.css";
 import { readText } from "./json-file";
 import { OpenDialog } from "./open-dialog";
@@ -41,13 +41,12 @@ function Dashboards(served: Omit<Catalog, "saved">) {
   const selection = useSelection();
   const files = useOwnFiles(selection.open);
   const catalog = { ...served, saved: files.saved };
-  const groups = groupsOf(catalog);
-  const id = idOf(selection.dashboardId ?? groups[0]?.items[0]?.value ?? "", catalog);
+  const id = idOf(selection.dashboardId ?? defaultOf(catalog) ?? "", catalog);
   const rated = RATED.find((each) => each.id === id);
   return (
     <div className={styles.view}>
       <Picker
-        groups={groups}
+        groups={groupsOf(catalog)}
         id={id}
         own={files.saved.find((each) => each.id === id)}
         onSelect={selection.open}
@@ -74,17 +73,20 @@ function Dashboards(served: Omit<Catalog, "saved">) {
 }
 
 function Rated(props: { dashboard: RatedDashboard; catalog: Catalog }) {
-  const { title, source, content } = props.dashboard;
-  const isWithheld = !props.catalog.rated.some(({ name }) => name === source);
+  const { title, content } = props.dashboard;
+  const state = availability(props.dashboard, props.catalog);
+  const reason = state === "withheld" ? "opens after the drill" : "does not apply to this scenario";
   return (
     <div className={styles.wide}>
-      <h1 className="sr-only">{title}</h1>
-      {isWithheld ? (
-        <Empty title={`The ${title} dashboard opens after the drill`}>
+      {state === "offered" ? (
+        <>
+          <h1 className="sr-only">{title}</h1>
+          {content}
+        </>
+      ) : (
+        <Empty title={`The ${title} dashboard ${reason}`}>
           <p>Select another dashboard from the list.</p>
         </Empty>
-      ) : (
-        content
       )}
     </div>
   );

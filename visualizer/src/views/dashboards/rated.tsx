@@ -9,8 +9,8 @@ export interface RatedDashboard {
   /** Its prefix keeps it apart from a team's Grafana dashboard of the same name. */
   readonly id: string;
   readonly title: string;
-  /** The server's dashboard that it starts with. */
-  readonly source: string;
+  /** The server's dashboards that it shows. */
+  readonly sources: readonly string[];
   readonly content: ReactNode;
 }
 
@@ -20,10 +20,20 @@ export const RATED: readonly RatedDashboard[] = [
   {
     id: "skew/services",
     title: "Services",
-    source: "services",
+    sources: ["services"],
     content: <ServicesDashboard name="services" />,
   },
-  { id: "skew/slo", title: "SLO", source: "slo", content: <ServicesDashboard name="slo" /> },
-  { id: "skew/truth", title: "Truth", source: "truth-health", content: <TruthDashboard /> },
-  { id: "skew/time", title: "Time", source: "pillars", content: <TimeDashboard /> },
+  { id: "skew/slo", title: "SLO", sources: ["slo"], content: <ServicesDashboard name="slo" /> },
+  {
+    id: "skew/truth",
+    title: "Truth",
+    sources: ["truth-health", "truth-audit", "standup"],
+    content: <TruthDashboard />,
+  },
+  {
+    id: "skew/time",
+    title: "Time",
+    sources: ["pillars", "clock-skew", "message-flow", "timeouts", "retry-storm", "logical-clocks"],
+    content: <TimeDashboard />,
+  },
 ];

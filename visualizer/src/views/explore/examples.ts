@@ -3,89 +3,137 @@ export interface Example {
   readonly query: string;
 }
 
-/** Verbatim from the operations handbook, including queries with known defects. */
-export const PROMQL_EXAMPLES: readonly Example[] = [
-  { about: "Targets up, by job", query: "sum by (job) (up)" },
-  { about: "Clock offsets above 200 ms", query: "abs(node_ntp_offset_seconds) > 0.2" },
-  {
-    about: "Split brain (known defect)",
-    query: 'count(count by (partition_id) (\n  up{job="etcd"} == 1\n)) > 1',
-  },
-  { about: "Conflicts (known defect)", query: "rate(conflicts_total[5m]) > 100" },
-  {
-    about: "p99 request latency",
-    query: `histogram_quantile(0.99,
-  sum(rate(http_request_duration_seconds_bucket[5m]))
-  by (le, service, destination)
-)`,
-  },
-  {
-    about: "Message loss (known defect)",
-    query: `rate(messages_sent_total[5m]) - rate(messages_received_total[5m])
-/ rate(messages_sent_total[5m])`,
-  },
-  {
-    about: "Retry rate vs. the last hour (known defect)",
-    query: `(rate(requests_total{retry="true"}[1m]) / rate(requests_total[1m]))
-/ (rate(requests_total{retry="true"}[1h]) / rate(requests_total[1h]))`,
-  },
-  {
-    about: "Load vs. five minutes ago",
-    query: `sum(rate(requests_total[1m])) by (layer)
-/ sum(rate(requests_total[1m] offset 5m)) by (layer)`,
-  },
-];
+interface PromqlExample extends Example {
+  /** The metric without which it has no result. */
+  readonly metric?: string;
+}
 
-/** For an application with the default monitoring profile. */
-export const APPLICATION_EXAMPLES: readonly Example[] = [
+interface SqlExample extends Example {
+  /** The role of the nodes that fill its table; by default, any. */
+  readonly role?: string;
+}
+
+/** The examples whose metrics a sandbox has scraped, which its monitoring profile also decides. */
+export function promqlExamples(metrics: readonly string[]): Example[] {
+  return PROMQL_EXAMPLES.filter(({ metric }) => metric === undefined || metrics.includes(metric));
+}
+
+/** The examples for a sandbox whose nodes have these roles. */
+export function sqlExamples(roles: readonly string[]): Example[] {
+  return SQL_EXAMPLES.filter(({ role }) => role === undefined || roles.includes(role));
+}
+
+export const PROMQL_EXAMPLES: readonly PromqlExample[] = [
   { about: "Targets up, by job", query: "sum by (job) (up)" },
   {
     about: "Responses by route and status",
+    metric: "http_server_request_duration_seconds_count",
     query: `sum by (http_route, http_response_status_code) (
   rate(http_server_request_duration_seconds_count[1m])
 )`,
   },
   {
-    about: "Failed calls by callee",
+    about: "Calls by callee and error",
+    metric: "http_client_request_duration_seconds_count",
     query: `sum by (server_address, error_type) (
-  rate(http_client_request_duration_seconds_count{error_type!=""}[1m])
+  rate(http_client_request_duration_seconds_count[1m])
 )`,
   },
   {
     about: "p99 latency by callee",
+    metric: "http_client_request_duration_seconds_bucket",
     query: `histogram_quantile(0.99, sum by (server_address, le) (
   rate(http_client_request_duration_seconds_bucket[1m])
 ))`,
   },
+  {
+    about: "etcd members that have a leader",
+    metric: "etcd_server_has_leader",
+    query: "etcd_server_has_leader",
+  },
+  {
+    about: "etcd leader changes in 15 minutes",
+    metric: "etcd_server_leader_changes_seen_total",
+    query: "changes(etcd_server_leader_changes_seen_total[15m])",
+  },
+  {
+    about: "Store writes by result",
+    metric: "quorum_writes_total",
+    query: "sum by (result) (rate(quorum_writes_total[1m]))",
+  },
+  {
+    about: "Store conflicts per second",
+    metric: "conflicts_total",
+    query: "sum(rate(conflicts_total[5m]))",
+  },
+  {
+    about: "Store nodes by version",
+    metric: "app_info",
+    query: "count by (app_version) (app_info)",
+  },
+  {
+    about: "MySQL replication lag in seconds",
+    metric: "mysql_slave_lag_seconds",
+    query: "mysql_slave_lag_seconds",
+  },
+  {
+    about: "MySQL servers that are read-only",
+    metric: "mysql_global_variables_read_only",
+    query: "mysql_global_variables_read_only",
+  },
+  {
+    about: "PostgreSQL replication lag in seconds",
+    metric: "pg_replication_lag_seconds",
+    query: "pg_replication_lag_seconds",
+  },
+  {
+    about: "PostgreSQL sessions by state",
+    metric: "pg_stat_activity_count",
+    query: "sum by (state) (pg_stat_activity_count)",
+  },
+  {
+    about: "Available pods by deployment",
+    metric: "kube_deployment_status_replicas_available",
+    query: "sum by (deployment) (kube_deployment_status_replicas_available)",
+  },
+  {
+    about: "Clock offsets in seconds",
+    metric: "node_time_seconds",
+    query: "node_time_seconds - timestamp(node_time_seconds)",
+  },
+  {
+    about: "p99 latency by caller and destination",
+    metric: "http_request_duration_seconds_bucket",
+    query: `histogram_quantile(0.99, sum by (service, destination, le) (
+  rate(http_request_duration_seconds_bucket[5m])
+))`,
+  },
+  {
+    about: "Share of requests without a response",
+    metric: "messages_sent_total",
+    query: `clamp_min(1 - sum by (service, destination) (rate(messages_received_total[5m]))
+  / sum by (service, destination) (rate(messages_sent_total[5m])), 0)`,
+  },
+  {
+    about: "Attempts per request, by layer",
+    metric: "requests_total",
+    query: `sum by (layer) (rate(requests_total[1m]))
+  / sum by (layer) (rate(requests_total{retry="false"}[1m]))`,
+  },
 ];
 
 /** Each also appears in docs/sql.md, whose queries are tested. */
-export const SQL_EXAMPLES: readonly Example[] = [
+export const SQL_EXAMPLES: readonly SqlExample[] = [
   {
-    about: "Entities with multiple versions",
-    query: `-- Conflict Detection
-WITH conflict_pairs AS (
-    SELECT entity_id,
-           COUNT(DISTINCT value_hash) as versions,
-           COUNT(DISTINCT node_id) as writers
-    FROM write_log
-    WHERE timestamp > NOW() - INTERVAL '1 hour'
-    GROUP BY entity_id
-    HAVING COUNT(DISTINCT value_hash) > 1
-)
-SELECT COUNT(*) as conflicts,
-       AVG(versions) as avg_versions,
-       MAX(writers) as max_writers
-FROM conflict_pairs;`,
-  },
-  {
-    about: "Actual write conflicts",
+    about: "Write conflicts",
+    role: "store",
     query: `SELECT count(DISTINCT entity_id) AS entities,
        count(*) FILTER (resolved_at IS NULL) AS versions_left
 FROM conflicts;`,
   },
   {
     about: "Replication lag by region",
+    role: "mysql",
     query: `-- Replication Lag by Region
 SELECT
     replica_region,
@@ -99,17 +147,12 @@ GROUP BY replica_region
 ORDER BY max_lag_ms DESC;`,
   },
   {
-    about: "Version skew (known defect)",
-    query: `-- Version Skew Detection
-SELECT
-    app_version,
-    COUNT(DISTINCT node_id) as node_count,
-    MIN(first_seen) as first_deployed,
-    MAX(last_seen) as last_active
+    about: "Running versions",
+    query: `SELECT role, app_version, count(DISTINCT node_id) AS node_count, max(last_seen) AS last_active
 FROM node_heartbeats
-WHERE last_seen > NOW() - INTERVAL '10 minutes'
-GROUP BY app_version
-HAVING COUNT(DISTINCT app_version) > 1;`,
+WHERE last_seen > now() - INTERVAL '1 minute'
+GROUP BY ALL
+ORDER BY ALL;`,
   },
   {
     about: "Maximum clock skew in 24 hours",
@@ -126,6 +169,7 @@ AND time > NOW() - INTERVAL '24 hours';`,
   },
   {
     about: "Concurrent writes",
+    role: "store",
     query: `-- Concurrent writes
 SELECT entity_id, COUNT(DISTINCT node_id)
 FROM writes
@@ -135,11 +179,13 @@ HAVING COUNT(DISTINCT node_id) > 1;`,
   },
   {
     about: "Commit index by member",
+    role: "etcd",
     query: `-- Find divergence point
 SELECT MAX(committed_index) FROM raft_log GROUP BY node_id;`,
   },
   {
     about: "Leader elections",
+    role: "etcd",
     query: `SELECT time, node_id, message
 FROM events
 WHERE kind = 'role-changed' AND fields->>'role' = 'leader'

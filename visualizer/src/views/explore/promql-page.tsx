@@ -1,18 +1,19 @@
 import { SegmentedControl } from "@mantine/core";
 import { type ReactNode, useMemo } from "react";
 import { useSearchParams } from "wouter";
+import { callApi } from "../../api/client";
 import { queryInstant, type Sample } from "../../api/instant-query";
 import { MAX_STEPS, queryRange, type SeriesTable } from "../../api/range-query";
 import { stopwatch } from "../../base/time";
 import { distinguish, selector, seriesNames } from "../../base/series-names";
 import { earliestSeconds, startMillis } from "../../state/clock";
 import { useSelectedTime, useWindowLength } from "../../state/selected-time";
-import { useAtTime } from "../../state/queries";
+import { useAtTime, useLive } from "../../state/queries";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { Panel } from "../../widgets/panel";
 import { TimeSeries } from "../../widgets/time-series";
 import { ResultTable } from "./result-table";
-import { APPLICATION_EXAMPLES, PROMQL_EXAMPLES } from "./examples";
+import { promqlExamples } from "./examples";
 import styles from "./explore.module.css";
 import { promql } from "./languages";
 import { Notes } from "./notes";
@@ -27,11 +28,12 @@ const MAX_LINES = 50;
 
 /** Runs PromQL queries at the selected time. */
 export default function PromqlPage(props: { kindPicker: ReactNode }) {
-  const { details, hasApplication } = useSandbox();
+  const { details } = useSandbox();
   const [search, setSearch] = useSearchParams();
   const isTable = search.get("as") === "table";
   const language = useMemo(() => promql(details), [details]);
   const { data, error, refetch } = usePromql(isTable);
+  const metrics = useMetricNames();
   const messages = useMemo(
     () =>
       error
@@ -45,7 +47,7 @@ export default function PromqlPage(props: { kindPicker: ReactNode }) {
       kindPicker={props.kindPicker}
       language={language}
       hint="sum by (job) (up)"
-      examples={hasApplication ? APPLICATION_EXAMPLES : PROMQL_EXAMPLES}
+      examples={promqlExamples(metrics)}
       messages={messages}
       rerun={refetch}
     >
@@ -83,6 +85,19 @@ export default function PromqlPage(props: { kindPicker: ReactNode }) {
       )}
     </QueryEditor>
   );
+}
+
+function useMetricNames(): readonly string[] {
+  const { data } = useLive(
+    ["metric names"],
+    (details) =>
+      callApi("/api/sandboxes/{id}/prometheus-virtual/api/v1/{path}", {
+        ...details,
+        path: { ...details.path, path: "label/__name__/values" },
+      }),
+    SCRAPE_SECONDS,
+  );
+  return (data?.data ?? []) as string[];
 }
 
 interface PromqlResult {

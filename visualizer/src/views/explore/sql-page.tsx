@@ -2,10 +2,11 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useMemo } from "react";
 import { type ApiResponse, callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
+import { useClusterMap } from "../../state/cluster-map";
 import { useSandbox } from "../../state/sandbox";
 import { Panel } from "../../widgets/panel";
 import { ResultTable, type Cell } from "./result-table";
-import { SQL_EXAMPLES } from "./examples";
+import { sqlExamples } from "./examples";
 import styles from "./explore.module.css";
 import { sqlOver, type Tables } from "./languages";
 import { Notes } from "./notes";
@@ -21,13 +22,14 @@ export default function SqlPage(props: { kindPicker: ReactNode }) {
   const tables = useSql("SELECT table_name, column_name, data_type FROM duckdb_columns()").data;
   const language = useMemo(() => sqlOver(tables ? tablesOf(tables) : {}), [tables]);
   const { data, error, refetch, isFetching } = useSql(query);
+  const nodes = useClusterMap().data?.nodes ?? [];
   const messages = useMemo(() => (error ? [{ text: error.message, isError: true }] : []), [error]);
   return (
     <QueryEditor
       kindPicker={props.kindPicker}
       language={language}
       hint="SELECT ... FROM events"
-      examples={SQL_EXAMPLES}
+      examples={sqlExamples(nodes.map(({ role }) => role))}
       messages={messages}
       rerun={refetch}
     >

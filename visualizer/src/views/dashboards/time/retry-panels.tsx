@@ -13,12 +13,17 @@ export function RetryPanels(props: { dashboard: Dashboard }) {
   return (
     <>
       {storm && (
-        <div className={styles.three}>
+        <div className={`${styles.cell} ${breakers ? styles.three : styles.five}`}>
           <FiguresPanel panel={storm} help={HELP.retryRate} />
         </div>
       )}
       {layers && (
-        <MeasuredPanel panel={layers} help={HELP.layers} flush className={styles.four}>
+        <MeasuredPanel
+          panel={layers}
+          help={HELP.layers}
+          flush
+          className={breakers ? styles.four : styles.seven}
+        >
           <FigureTable panel={layers} of="layer" />
         </MeasuredPanel>
       )}

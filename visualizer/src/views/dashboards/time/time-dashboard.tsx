@@ -33,7 +33,7 @@ export default function TimeDashboard() {
     { title: "Timeouts", panels: timeouts.panels },
     { title: "Retries", panels: retries.panels },
     { title: "Ordering", panels: order.panels.map(withGapTitles) },
-  ];
+  ].filter(({ panels }) => panels.length > 0);
   return (
     <div className={styles.time}>
       <MonitoringNotes of={{ notes: queries.flatMap(({ data }) => data?.warning ?? []) }} />

@@ -34,7 +34,7 @@ export const VERSIONS: PanelHelp = {
 };
 
 export const CONFIDENCE: PanelHelp = {
-  why: "Each factor is 100 % when its component is healthy or absent, so any one of them can lower the score. Below 99 %, one response in a hundred may be wrong. Below 90 %, do not rely on the cluster's data.",
+  why: "Each factor is 100 % when its component is healthy, so any one of them can lower the score. Below 99 %, one response in a hundred may be wrong. Below 90 %, do not rely on the cluster's data.",
   noData: "No data yet.",
 };
 

@@ -36,7 +36,7 @@ export default function TruthDashboard() {
         }))}
         healthyText="All consistency metrics are within their thresholds."
       />
-      {hasApplication && (
+      {hasApplication && panels.length > 0 && (
         <p className="dim">
           These panels cover the consistency of data stores. For the requests of users, see
           Services.
@@ -54,7 +54,7 @@ export default function TruthDashboard() {
         )}
       </div>
       <div className={styles.questions}>
-        <Audit panels={audit.data.panels} />
+        {audit.data.panels.length > 0 && <Audit panels={audit.data.panels} />}
         <Standup panels={standup.data.panels} />
       </div>
     </div>
