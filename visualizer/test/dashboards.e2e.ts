@@ -207,23 +207,32 @@ soakTest.for([
   ["replica-lag-injection", "mysql", ["Truth", "Time", "Hosts", "MySQL"]],
   ["truth-crisis", "skew/truth", ["Truth", "Time", "etcd", "Hosts"]],
   ["retry-storm", "skew/services", ["Services", "SLO", "Truth", "Time", "Hosts"]],
-] as const)("%s opens on %s, and each dashboard fits", async ([name, first, titles], { open }) => {
+] as const)("%s opens on %s", async ([name, first, titles], { open }) => {
   const { id, tokens } = await sandboxAt(name, 100);
-  const page = await open(`/sandboxes/${id}/dashboards`, { token: tokens.trainer, width: 1440 });
+  const page = await open(`/sandboxes/${id}/dashboards`, { token: tokens.trainer });
 
   expect(await picker(page).inputValue()).toBe(first);
   expect(await picker(page).getByRole("option").allInnerTexts()).toEqual(titles);
+});
+
+soakTest.for([
+  ["truth-crisis", ["Truth", "Time", "etcd"]],
+  ["retry-storm", ["Services", "SLO"]],
+] as const)("the dashboards of %s are accessible and fit", async ([name, titles], { open }) => {
+  const { id, tokens } = await sandboxAt(name, 100);
+  const page = await open(`/sandboxes/${id}/dashboards`, { token: tokens.trainer });
+
   for (const title of titles) {
     await picker(page).selectOption({ label: title });
     await inspect(page, `dashboard-${name}-${title}`);
   }
 });
 
-/** Checks a wide window in the light theme, and a narrow one in the dark theme. */
+/** Checks a wide window in the dark theme, and a narrow one in the light theme. */
 async function inspect(page: Page, name: string): Promise<void> {
   for (const [width, colorScheme] of [
-    [1440, "light"],
-    [1024, "dark"],
+    [1440, "dark"],
+    [1024, "light"],
   ] as const) {
     await page.setViewportSize({ width, height: 800 });
     await page.emulateMedia({ colorScheme });

@@ -78,6 +78,12 @@ test("a learner errs, goes back, returns later and finishes a lesson", async ({ 
 
   for (const [index, given] of (WEEK[title] ?? []).entries()) {
     await pass(page, index + 1, given);
+    if (index === 4) {
+      for (const name of ["Members down", "Leader changes in 15 minutes"]) {
+        await page.getByRole("article", { name }).getByText("1", { exact: true }).waitFor();
+      }
+      await screenshot(page, "lesson-etcd-dashboard");
+    }
     await button(page, /^(Continue|Finish the lesson)$/).click();
     if (index === 2) {
       await page.getByRole("button", { name: "Next message" }).click();

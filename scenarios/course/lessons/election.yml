@@ -67,17 +67,23 @@ steps:
   - title: Find it on the dashboard
     dashboard: etcd
     text: |
-      On call, you do not see votes. You see what they leave in the metrics. In the browser, read the
-      top row of the etcd dashboard. These queries give two of its values in the terminal:
+      On call, you do not see votes. You see what they leave in the metrics. Type `wait`, so that the etcd
+      dashboard catches up, and read its top row. In a terminal, these queries give two of its values:
 
       ```sh
       promql 'sum(1 - up{job="etcd"})'
       promql 'max(changes(etcd_server_leader_changes_seen_total[15m]))'
       ```
     run: |
+      wait
       promql 'sum(1 - up{job="etcd"})'
       promql 'max(changes(etcd_server_leader_changes_seen_total[15m]))'
     explain: '*Members down* counts the members that do not answer the monitoring. *Leader changes in 15 minutes* counts the new leaders that the members have seen.'
+    done:
+      # The panels can be one scrape interval behind the queries.
+      promql: |
+        max(changes(etcd_server_leader_changes_seen_total[1h] offset 15s)) > 0
+        and min(min_over_time(up{job="etcd"}[1h] offset 15s)) == 0
     ask: What does the dashboard say?
     choices:
       - { wrong: All is as it was before., why: Look at Members down. The cluster has replaced its leader but not the lost member. }
