@@ -199,6 +199,21 @@ class ChecklistsIT {
   }
 
   @Test
+  void openingARunbookCompletesNoneOfItsSteps() {
+    for (Runbook each : RunbookPack.standard()) {
+      assertThat(shell.type("runbook " + each.name()).out()).as(each.name()).doesNotContain("[x]");
+    }
+  }
+
+  @Test
+  void aCompletedStepKeepsItsCommand() {
+    shell.type("promql 'etcd_server_has_leader == 0'");
+
+    assertThat(shell.type("runbook several-faults").out())
+        .containsPattern("\\[x]  1 .*\n +\\$ promql 'etcd_server_has_leader == 0'");
+  }
+
+  @Test
   void theToolDecidesWhetherAnOptionAsksForHelp() throws Exception {
     String runbook = "{ runbook: own, symptom: any, steps: [{ do: Look, done: { typed: df } }] }";
     try (SingleUserShell own = shell(runbook)) {
@@ -227,6 +242,7 @@ class ChecklistsIT {
   void stepIsInProgressUntilItsEffectIsObserved() {
     shell.type("chaos writes freeze; chaos raft step-down --nodes leader");
     assertThat(marks()).isEqualTo("xx-~  ");
+    assertThat(shell.type("runbook own").out()).contains("2  Look  skipped\n");
 
     shell.type("sleep 30");
     assertThat(marks()).isEqualTo("xx-x> ");

@@ -40,11 +40,17 @@ public record Checklist(Runbook runbook, boolean isTriggered, List<Item> items) 
    *
    * @param sinceNanos the virtual time at which it was completed or started
    * @param problem why its state cannot be determined; otherwise empty
+   * @param isSkipped whether it is an inspection that counts as done only because of a later action
    */
-  public record Item(Step step, State state, OptionalLong sinceNanos, String problem) {
+  public record Item(
+      Step step, State state, OptionalLong sinceNanos, String problem, boolean isSkipped) {
+
+    public Item(Step step, State state, OptionalLong sinceNanos, String problem) {
+      this(step, state, sinceNanos, problem, false);
+    }
 
     Item withState(State other) {
-      return new Item(step, other, sinceNanos, problem);
+      return new Item(step, other, sinceNanos, problem, isSkipped);
     }
   }
 }

@@ -52,6 +52,9 @@ public final class ChecklistJson {
     if (item.sinceNanos().isPresent()) {
       json.put("since", (double) item.sinceNanos().getAsLong() / SimTime.SECOND);
     }
+    if (item.isSkipped()) {
+      json.put("skipped", true);
+    }
     json.putUnlessEmpty("problem", item.problem());
   }
 }

@@ -64,11 +64,9 @@ public final class ChecklistText {
   private static void append(StringBuilder text, String runbook, int number, Item item) {
     Step step = item.step();
     String answer = step.answer().isEmpty() ? "" : "(" + step.answer() + ") ";
-    String since =
-        item.sinceNanos().isPresent() ? "  " + Units.stopwatch(item.sinceNanos().getAsLong()) : "";
     String link = step.linkedRunbook().map(name -> ": runbook " + name).orElse("");
     text.append(
-        "%s %2d  %s%s%s%s\n".formatted(mark(item), number, answer, step.task(), link, since));
+        "%s %2d  %s%s%s%s\n".formatted(mark(item), number, answer, step.task(), link, since(item)));
     String command = step.command().isEmpty() || !link.isEmpty() ? "" : "$ " + step.command();
     boolean isStarted = item.state() == Checklist.State.BEGUN;
     if (isStarted || item.state() == Checklist.State.NEXT) {
@@ -76,10 +74,19 @@ public final class ChecklistText {
       line(text, command);
       line(text, isStarted && link.isEmpty() ? "action taken; waiting for verification" : "");
       line(text, step.done().isEmpty() ? "$ runbook " + runbook + " done " + number : "");
-    } else if (item.state() == Checklist.State.OPEN) {
+    } else if (item.state() != Checklist.State.NOT_NEEDED) {
       line(text, command);
     }
     line(text, item.problem());
+  }
+
+  private static String since(Item item) {
+    if (item.isSkipped()) {
+      return "  skipped";
+    }
+    return item.sinceNanos().isPresent()
+        ? "  " + Units.stopwatch(item.sinceNanos().getAsLong())
+        : "";
   }
 
   private static String mark(Item item) {

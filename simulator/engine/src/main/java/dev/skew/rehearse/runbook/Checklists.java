@@ -131,14 +131,10 @@ public final class Checklists {
   }
 
   /** Records a line typed in a shell. */
-  public void onTyped(String line) {
-    String normalized = TypedText.normalize(line);
+  public void onTyped(TypedLine line) {
     runbooks.stream()
         .flatMap(runbook -> runbook.steps().stream())
-        .flatMap(step -> step.done().stream())
-        .filter(Condition.Typed.class::isInstance)
-        .map(condition -> TypedText.normalize(((Condition.Typed) condition).text()))
-        .filter(normalized::contains)
+        .flatMap(step -> step.textsTypedIn(line).stream())
         .forEach(text -> add(new TypedText(text, site.premises().nowNanos())));
   }
 

@@ -268,7 +268,7 @@ final class RunbookProgress {
           && item.step().isInspection()
           && passed.isPresent()
           && !undecidedChoices.contains(item.step().answer())) {
-        items.set(i, new Item(item.step(), State.DONE, passed, ""));
+        items.set(i, new Item(item.step(), State.DONE, passed, "", /* isSkipped= */ true));
       } else if (item.sinceNanos().isPresent() && item.step().isBlocking()) {
         passed = item.sinceNanos();
       }

@@ -39,6 +39,15 @@ public record Step(
     return !done.isEmpty() && done.stream().allMatch(Condition.Typed.class::isInstance);
   }
 
+  /** The normalized texts of the {@code typed} conditions that a line meets. */
+  List<String> textsTypedIn(TypedLine line) {
+    return done.stream()
+        .filter(Condition.Typed.class::isInstance)
+        .map(condition -> TypedText.normalize(((Condition.Typed) condition).text()))
+        .filter(text -> line.meets(text, command))
+        .toList();
+  }
+
   /** The conditions that are responder actions. */
   List<Condition> actions() {
     return done.stream().filter(Condition::isAction).toList();

@@ -316,7 +316,7 @@ public final class Shell {
           "skew: a line is limited to %d characters, got %d"
               .formatted(Context.MAX_SCRIPT, line.length()));
     }
-    checklists.onTyped(new MentionedCommands(commands.tools, messageTools).removeFrom(line));
+    checklists.onTyped(new MentionedCommands(commands.tools, messageTools).divide(line));
     if (program.isPresent()) {
       return feed(context, program.get(), line);
     }

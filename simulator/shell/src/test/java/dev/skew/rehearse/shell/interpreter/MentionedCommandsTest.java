@@ -2,6 +2,8 @@ package dev.skew.rehearse.shell.interpreter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.runbook.TypedLine;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -22,22 +24,43 @@ class MentionedCommandsTest {
         "'a\nb'",
         "'a\\'"
       })
-  void theTextOfAMessageIsRemoved(String text) {
-    assertThat(mentions.removeFrom("ls; say " + text + "; df")).isEqualTo("ls;say; df");
+  void aMessageIsNoAction(String text) {
+    assertThat(mentions.divide("ls; say " + text + "; df"))
+        .isEqualTo(new TypedLine("ls; df", List.of("say " + text)));
   }
 
   @Test
   void aRequestForHelpIsNoMessage() {
-    assertThat(mentions.removeFrom("say --help")).isEmpty();
+    assertThat(mentions.divide("say --help")).isEqualTo(new TypedLine("", List.of()));
   }
 
   @Test
   void aLongMessageDoesNotOverflowTheStack() {
-    assertThat(mentions.removeFrom("say \"" + "a;".repeat(30_000) + "\"")).isEqualTo("say;");
+    assertThat(mentions.divide("say \"" + "a;".repeat(30_000) + "\"").actions()).isEmpty();
   }
 
   @Test
   void theQuotesOfOtherToolsCanHoldCommands() {
-    assertThat(mentions.removeFrom("ssh a 'df; du --help'")).isEqualTo("ssh a 'df;");
+    assertThat(mentions.divide("ssh a 'df; du --help'").actions()).isEqualTo("ssh a 'df;");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "runbook stale-secret",
+        "runbook stale-secret | grep secret",
+        "claim stale-secret orders",
+        "escalate application --evidence 'the secret is old'",
+        "man kubectl",
+        "# is it the secret? df; du"
+      })
+  void aTopicOrACommentIsNoAction(String line) {
+    assertThat(mentions.divide(line).actions()).isEmpty();
+  }
+
+  @Test
+  void theCommandsInAndAfterAMentionAreActions() {
+    assertThat(mentions.divide("escalate network --evidence \"$(ntpq -p)\" || df").actions())
+        .contains("ntpq -p", "df");
   }
 }
