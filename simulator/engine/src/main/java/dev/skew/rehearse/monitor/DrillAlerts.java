@@ -13,8 +13,10 @@ import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The alerts of the team in a drill, which may lack some and may not name hosts. */
@@ -30,8 +32,14 @@ final class DrillAlerts {
           "master_uuid",
           "source_host",
           "source_uuid");
+
+  /** A label in a template, with any noun that introduces it, as in "Pod {{ $labels.pod }}". */
   private static final Pattern HOST_REFERENCE =
-      Pattern.compile("\\{\\{ *\\$labels\\.(" + String.join("|", HOST_LABELS) + ") *}}");
+      Pattern.compile(
+          "(?i:\\b(?:the )?(host|instance|member|node|pod|replica|server|slot) )?"
+              + "\\{\\{ *(?:\\$labels|\\.Labels)\\.("
+              + String.join("|", HOST_LABELS)
+              + ") *(?:\\|[^}]*)?}}");
 
   private static final ValueCache<SeriesKey, List<Labels>> SERIES = new ValueCache<>(8);
 
@@ -123,7 +131,7 @@ final class DrillAlerts {
     annotations.replaceAll(
         (name, template) ->
             HOST_REFERENCE.matcher(template.text()).find()
-                ? withoutHosts(alert.name(), template)
+                ? AlertTemplate.parse(alert.name(), withoutHosts(template.text()))
                 : template);
     return new Rule.Alerting(
         alert.name(),
@@ -154,11 +162,28 @@ final class DrillAlerts {
         };
   }
 
-  private static AlertTemplate withoutHosts(String alert, AlertTemplate template) {
-    return AlertTemplate.parse(
-        alert,
-        HOST_REFERENCE
-            .matcher(template.text())
-            .replaceAll(label -> label.group(1).equals("slot_name") ? "[any slot]" : "[any host]"));
+  /** An address can only lose the name, while a sentence gets "a host" in its place. */
+  static String withoutHosts(String annotation) {
+    boolean isAddress = annotation.matches("https?://.*");
+    return HOST_REFERENCE
+        .matcher(annotation)
+        .replaceAll(reference -> isAddress ? "" : indefinite(reference, annotation));
+  }
+
+  private static String indefinite(MatchResult reference, String annotation) {
+    String written = reference.group(1);
+    String noun = written == null ? nounOf(reference.group(2)) : written.toLowerCase(Locale.ROOT);
+    String article = noun.equals("instance") ? "an" : "a";
+    boolean startsSentence =
+        annotation.substring(0, reference.start()).matches("(?s)(.*[.!?]\\s)?\\s*");
+    return (startsSentence ? "A" + article.substring(1) : article) + " " + noun;
+  }
+
+  private static String nounOf(String label) {
+    return switch (label) {
+      case "node", "pod" -> label;
+      case "slot_name" -> "slot";
+      default -> "host";
+    };
   }
 }
