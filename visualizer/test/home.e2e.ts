@@ -65,16 +65,14 @@ test("a hosted practice drill starts paused, with a trainee link", async ({ open
   expect(await page.title()).toContain("split-brain");
 });
 
-test("a course drill is hosted from the home page", async ({ open }) => {
+test("the home page hosts the first drill of level 1 by default", async ({ open }) => {
   const page = await open("/");
 
-  await page
-    .getByRole("combobox", { name: "Drill" })
-    .selectOption({ label: "An etcd member is down" });
   await page.getByRole("button", { name: "Host a drill", exact: true }).click();
 
   expect(await opened(page, "drill")).toMatchObject(HOSTED);
   await expect.poll(() => page.title()).toContain("member-down");
+  await page.getByText("Trainee link.").waitFor();
   expect(await page.getByLabel("Trainee link").inputValue()).toContain("#token=");
 });
 
@@ -93,6 +91,7 @@ soakTest.for([
 soakTest("solo practice starts a self-paced drill in the on-call role", async ({ open }) => {
   const page = await open("/");
 
+  await page.getByRole("combobox", { name: "Drill" }).selectOption("truth-crisis");
   await page.getByRole("button", { name: "Practice solo" }).click();
 
   expect(await opened(page, "drill")).toMatchObject({ state: "running", speed: 1 });

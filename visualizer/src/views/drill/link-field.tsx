@@ -76,7 +76,7 @@ export function TraineeLink() {
   return (
     <>
       <p>
-        Send this link to the trainees. It hides the injected faults.{" "}
+        <b>Trainee link.</b> Send it to the team. It hides the injected faults.{" "}
         <a href={link} target="_blank" rel="noreferrer">
           Open as trainee
         </a>

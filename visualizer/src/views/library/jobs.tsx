@@ -22,11 +22,12 @@ const SEED = 42;
 const optionOf = ({ name = "" }: Schema<"Briefing">) => `course:${name}`;
 
 export function TrainOnCall(props: { scenarios: Scenarios }) {
-  const [scenario, setScenario] = useState(STARTER);
-  const levels = useCourse().data?.levels ?? [];
-  const courseDrill = levels
-    .flatMap(({ drills }) => drills)
-    .find((each) => optionOf(each) === scenario)?.name;
+  const [chosen, setScenario] = useState<string>();
+  const course = useCourse();
+  const levels = course.data?.levels ?? [];
+  const drills = levels.flatMap((level) => level.drills);
+  const scenario = chosen ?? (drills[0] ? optionOf(drills[0]) : STARTER);
+  const courseDrill = drills.find((each) => optionOf(each) === scenario)?.name;
   return (
     <Job
       title="Train on-call engineers"
@@ -51,12 +52,14 @@ export function TrainOnCall(props: { scenarios: Scenarios }) {
           Take the course
         </Button>
         {courseDrill === undefined ? (
-          <>
-            <StartButton start={{ scenario, drill: true }}>Host a drill</StartButton>
-            <StartButton start={{ scenario, drill: true, solo: true, selfPaced: true }}>
-              Practice solo
-            </StartButton>
-          </>
+          !course.isPending && (
+            <>
+              <StartButton start={{ scenario, drill: true }}>Host a drill</StartButton>
+              <StartButton start={{ scenario, drill: true, solo: true, selfPaced: true }}>
+                Practice solo
+              </StartButton>
+            </>
+          )
         ) : (
           <>
             <HostButton drill={courseDrill}>Host a drill</HostButton>

@@ -1,5 +1,5 @@
 import { ActionIcon, Button, Menu } from "@mantine/core";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { Link } from "wouter";
 import { type ApiResponse, callApi, send } from "../../api/client";
@@ -27,7 +27,8 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
   const isTrainer = data?.seed !== undefined;
   const hasTrainees =
     (isTrainer && data.hosted === true) || tokenFor(`invitation ${id}`) !== undefined;
-  const name = data?.scenario ?? scenario ?? "Drill";
+  const title = useDrillTitle(id, drill && data !== undefined && !isTrainer);
+  const name = data?.scenario ?? scenario ?? title ?? "Drill";
   return (
     <li
       className={styles.sandbox}
@@ -99,6 +100,21 @@ export function SandboxLine(props: { sandbox: Sandbox; nowMillis: number }) {
       )}
     </li>
   );
+}
+
+/** The title of a drill's briefing. Unlike the name of its scenario, it is shown to trainees. */
+function useDrillTitle(id: string, isNeeded: boolean) {
+  return useQuery({
+    queryKey: [id, "title"],
+    queryFn: ({ signal }) =>
+      callApi("/api/sandboxes/{id}/drill", {
+        path: { id },
+        token: tokenFor(`sandbox ${id}`),
+        signal,
+      }),
+    enabled: isNeeded,
+    staleTime: Infinity,
+  }).data?.course?.title;
 }
 
 function State(props: {
