@@ -78,7 +78,7 @@ class GameDayIT {
     assertThat(desk.get("feed"))
         .extracting(each -> each.get("kind").asText() + ":" + each.get("who").asText())
         .containsSubsequence("line:ada", "fault:", "change:bo", "complication:trainer");
-    assertThat(desk.get("feed").findValuesAsText("text")).last().asString().endsWith("[etcd-2]");
+    assertThat(desk.get("feed").findValuesAsText("text")).last().asString().endsWith("(on etcd-2)");
     assertThat(desk.findValuesAsText("online")).containsExactly("true", "true");
     assertThat(day.type(ada, "channel"))
         .contains(

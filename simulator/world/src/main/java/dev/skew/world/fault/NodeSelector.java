@@ -140,6 +140,35 @@ public record NodeSelector(Amount amount, @Nullable String role, @Nullable Strin
   }
 
   /** The selector as one word: {@code 40%}, {@code leader}, {@code 2/role:store/region:eu-west}. */
+  /** For people, such as "the postgres leader". */
+  public String inWords() {
+    return amountInWords(role == null ? "" : role + " ") + (region == null ? "" : " in " + region);
+  }
+
+  private String amountInWords(String kind) {
+    if (amount instanceof Named named) {
+      return String.join(", ", named.names());
+    }
+    if (amount instanceof OfService service) {
+      return "the nodes of " + service.name();
+    }
+    if (amount instanceof Share share) {
+      return "%s of the %snodes".formatted(Quantities.share(share.ratio()), kind);
+    }
+    if (amount instanceof Count count) {
+      return "%d of the %snodes".formatted(count.number(), kind);
+    }
+    return switch ((Group) amount) {
+      case ALL -> "all " + kind + "nodes";
+      case LEADER -> "the " + kind + "leader";
+      case FOLLOWER -> "one " + kind + "follower";
+      case FOLLOWERS -> "the " + kind + "followers";
+      case MINORITY -> "a minority of the " + kind + "nodes";
+      case MAJORITY -> "a majority of the " + kind + "nodes";
+      case REST -> "the other " + kind + "nodes";
+    };
+  }
+
   @Override
   public String toString() {
     return SelectorText.write(this);

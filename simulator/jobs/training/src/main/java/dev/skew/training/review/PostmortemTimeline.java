@@ -84,7 +84,7 @@ record PostmortemTimeline(Review review, Team team) {
               EntryKind.CAUSE,
               "",
               name,
-              List.of(FaultGrammar.inWords(fault.command()))));
+              List.of(FaultGrammar.inWords(fault.command(), List.of()))));
     }
     if (fault.isResolved()) {
       all.add(

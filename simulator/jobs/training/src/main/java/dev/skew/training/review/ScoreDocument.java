@@ -1,7 +1,6 @@
 package dev.skew.training.review;
 
 import dev.skew.kernel.text.Opening;
-import dev.skew.rehearse.drill.DrillOutcome;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.Grade;
 import dev.skew.rehearse.drill.HiddenFault;
@@ -70,7 +69,7 @@ public final class ScoreDocument {
 
   private static List<Block> scorecard(Score score) {
     List<Block> blocks = new ArrayList<>();
-    score.faults().forEach(each -> blocks.add(fault(each, score)));
+    score.faults().forEach(each -> blocks.add(fault(each)));
     blocks.addAll(
         List.of(
             wholeDrill(score),
@@ -82,17 +81,13 @@ public final class ScoreDocument {
     return blocks;
   }
 
-  private static Section fault(Score.FaultScore scored, Score score) {
+  private static Section fault(Score.FaultScore scored) {
     HiddenFault fault = scored.fault();
-    boolean isCourse = score.outcome().flatMap(DrillOutcome::paging).isPresent();
-    String command =
-        isCourse ? FaultGrammar.inWords(fault.command()) : FaultGrammar.describe(fault.command());
-    String nodes = fault.nodes().isEmpty() ? "" : "  [" + String.join(", ", fault.nodes()) + "]";
     List<Table.Row> grades =
         List.of(grade("detection", scored.detection()), grade("resolution", scored.resolution()));
     return Section.of(
         DisplayText.clock(fault.startNanos()) + "  " + fault.what().label(),
-        Items.of(Items.Style.LINES, List.of(command + nodes)),
+        Items.of(Items.Style.LINES, List.of(FaultGrammar.inWords(fault.command(), fault.nodes()))),
         new Table(List.of(), grades).unwrapped());
   }
 

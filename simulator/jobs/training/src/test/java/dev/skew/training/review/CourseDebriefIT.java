@@ -87,7 +87,7 @@ class CourseDebriefIT {
     assertThat(ReviewText.timeline(review))
         .extracting(Review.Event::words)
         .contains(
-            "roll out a version: service orders, version v9.0.0, fail 70%",
+            "release v9.0.0 of orders, which fails 70% of the requests",
             "kubectl rollout undo deploy/orders",
             "escalate application --service orders -e errors");
     assertThat(ReviewJson.of(review)).contains("chaos service release --service orders");
@@ -129,7 +129,7 @@ class CourseDebriefIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, (chaos service dns --name orders)", "4, name orders)"})
+  @CsvSource({"3, (chaos service dns --name orders)", "4, (fail the DNS lookups of orders)"})
   void whatIsStillWrongIsInWords(int model, String ending) throws Exception {
     DrillOutcome outcome =
         outcome(model, "{ at: 1s, fault: chaos service dns --name orders }", "", 5);

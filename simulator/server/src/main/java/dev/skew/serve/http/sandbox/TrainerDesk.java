@@ -15,17 +15,14 @@ import dev.skew.serve.sandbox.StoredCommand;
 import dev.skew.training.room.Participant;
 import dev.skew.training.room.Room;
 import dev.skew.world.fault.Fault;
-import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.host.DamageReport;
-import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** What the trainer of a drill sees. It reveals the faults. Use it on the run's thread only. */
 record TrainerDesk(SandboxRun run, SandboxProtocol.Description sandbox) {
@@ -85,7 +82,7 @@ record TrainerDesk(SandboxRun run, SandboxProtocol.Description sandbox) {
 
   private static void writeCause(JsonObject json, HiddenFault fault) {
     json.put("diagnosis", new Claim("", fault.startNanos(), fault.what(), fault.nodes()).words())
-        .put("text", FaultGrammar.inWords(fault.command()))
+        .put("text", FaultGrammar.inWords(fault.command(), fault.nodes()))
         .putSeconds("startedAt", fault.startNanos());
     if (fault.isResolved()) {
       json.putSeconds("resolvedAt", fault.resolvedNanos());
@@ -122,7 +119,7 @@ record TrainerDesk(SandboxRun run, SandboxProtocol.Description sandbox) {
       if (!(event instanceof FaultEvent.Injected injected) || !isChange(event.command().fault())) {
         continue;
       }
-      String words = inWords(injected);
+      String words = injected.inWords();
       Integer index = commandIndexes.get(event.entry());
       if (index == null) {
         all.add(
@@ -140,17 +137,6 @@ record TrainerDesk(SandboxRun run, SandboxProtocol.Description sandbox) {
 
   private static boolean isChange(Fault fault) {
     return !fault.isRead() && !(fault instanceof DamageReport);
-  }
-
-  /** A command that names no nodes can select all of them, whatever it changes. */
-  private static String inWords(FaultEvent.Injected event) {
-    String words = FaultGrammar.inWords(event.command());
-    if (event.nodes().isEmpty() || event.command().nodes().equals(NodeSelector.ALL)) {
-      return words;
-    }
-    return event.nodes().stream()
-        .map(NodeId::name)
-        .collect(Collectors.joining(", ", words + " [", "]"));
   }
 
   private static Activity ofCommand(StoredCommand command, long atNanos, String words) {

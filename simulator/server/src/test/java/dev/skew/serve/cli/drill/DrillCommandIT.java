@@ -50,7 +50,7 @@ class DrillCommandIT {
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.MET);
     assertThat(result.out())
-        .contains("chaos node pause --nodes etcd-1 --duration 20s  [etcd-1]")
+        .contains("pause nodes (SIGSTOP), for 20s (on etcd-1)")
         .contains(
             "gold    detection   ann submitted \"claim pause etcd-1\" 5s after the fault started")
         .contains("correct    ann: claim pause etcd-1");

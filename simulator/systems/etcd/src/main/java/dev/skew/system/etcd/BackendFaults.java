@@ -99,6 +99,7 @@ final class BackendFaults {
               .make(
                   "overwrite one key with large values until the database is full",
                   args -> new RunawayWriter(args.get(RATE)))
+              .phrase("fill the database by overwriting one key, at {rate} per second")
               .apply(BackendFaults::startWriter)
               .locatedAt(fault -> EtcdSystem.ROLE)
               .byApplication(),
@@ -109,6 +110,9 @@ final class BackendFaults {
               .make(
                   "add clients that watch all keys",
                   args -> new Watchers(args.get(COUNT), args.get(READ_RATE)))
+              .phrase(
+                  "add {count} clients that watch all keys"
+                      + "[ and read {read-rate} events per second]")
               .apply(BackendFaults::startWatchers)
               .byApplication(),
           action("stop-clients", StopClients.class)
@@ -117,6 +121,7 @@ final class BackendFaults {
               .make(
                   "stop runaway writers and added watchers",
                   args -> new StopClients(args.get(CLIENT)))
+              .phrase("stop runaway writers and added watchers[ named {name}]")
               .apply(BackendFaults::stopClients),
           answered(
               action("compact", Compact.class)
@@ -125,7 +130,8 @@ final class BackendFaults {
                   .with(VIA, Compact::via)
                   .make(
                       "discard old revisions (etcdctl compaction)",
-                      args -> new Compact(args.get(REVISION), args.get(VIA))),
+                      args -> new Compact(args.get(REVISION), args.get(VIA)))
+                  .phrase("discard old revisions[ before {revision}][, through {via}]"),
               BackendFaults::compact),
           action("defrag", Defragment.class)
               .onAllNodes()
@@ -133,6 +139,7 @@ final class BackendFaults {
               .make(
                   "shrink database files, blocking one member at a time (etcdctl defrag)",
                   args -> new Defragment(args.get(TIMEOUT)))
+              .phrase("defragment the database[, with a timeout of {timeout}]")
               .apply(active -> defragment(active, EtcdCommands.members(active), new ArrayList<>()))
               .answered(),
           answered(
@@ -140,7 +147,8 @@ final class BackendFaults {
                   .withoutNodes()
                   .make(
                       "clear the NOSPACE alarm (etcdctl alarm disarm)",
-                      args -> new Disarm(args.get(VIA))),
+                      args -> new Disarm(args.get(VIA)))
+                  .phrase("clear the NOSPACE alarm[, through {via}]"),
               (active, via) ->
                   sendRequest(active, via, AdminRequest.Disarm::new, EtcdReason.DISARMED.with())),
           action("configure", Configure.class)
@@ -150,6 +158,9 @@ final class BackendFaults {
               .make(
                   "change the flags that members use from their next start",
                   args -> new Configure(args.get(QUOTA_BYTES), args.get(RETENTION)))
+              .phrase(
+                  "change the flags of etcd[, with a quota of {quota}]"
+                      + "[, with automatic compaction after {auto-compaction}]")
               .apply(BackendFaults::configure)
               .causeIf(
                   change -> change.quotaBytes().isPresent(), List.of("bad-setting", "low-quota")));

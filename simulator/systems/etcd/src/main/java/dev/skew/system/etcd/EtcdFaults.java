@@ -74,6 +74,7 @@ final class EtcdFaults {
               .make(
                   "restart leaders gracefully, transferring leadership (kill -TERM)",
                   args -> new StepDown(args.get(DOWN)))
+              .phrase("restart the leader gracefully[, with {down} of downtime]")
               .select(EtcdFaults::selectLeaders)
               .refuse(EtcdFaults::requireLeaders)
               .apply(EtcdFaults::terminate),
@@ -84,6 +85,9 @@ final class EtcdFaults {
               .make(
                   "keep one partition as the cluster and stop the other members",
                   args -> new Promote(args.get(FORCE)))
+              .phrase(
+                  "keep one partition as the cluster and stop the other members"
+                      + "[{force}, by force]")
               .select(EtcdFaults::select)
               .refuse(
                   active -> repair(active).refusePromotion(active.nodes(), active.fault().force()))

@@ -61,7 +61,9 @@ final class KeyCommands {
                       "write a key that no workload uses (etcdctl put)",
                       args ->
                           new Put(
-                              args.get(VIA), args.get(KEY), args.get(VALUE), args.get(KEY_LEASE))),
+                              args.get(VIA), args.get(KEY), args.get(VALUE), args.get(KEY_LEASE)))
+                  .phrase(
+                      "set the key {key} to {value}[, with the lease {lease}][, through {via}]"),
               KeyCommands::put),
           answered(
               request("del", Delete.class)
@@ -70,7 +72,8 @@ final class KeyCommands {
                   .with(END, Delete::end)
                   .make(
                       "delete keys that no workload uses (etcdctl del)",
-                      args -> new Delete(args.get(VIA), args.get(KEY), args.get(END))),
+                      args -> new Delete(args.get(VIA), args.get(KEY), args.get(END)))
+                  .phrase("delete the key {key}[ and those up to {end}][, through {via}]"),
               KeyCommands::delete),
           answered(
               request("lease-grant", GrantLease.class)
@@ -79,7 +82,8 @@ final class KeyCommands {
                   .with(TTL, GrantLease::ttl)
                   .make(
                       "create a lease (etcdctl lease grant)",
-                      args -> new GrantLease(args.get(VIA), args.get(LEASE), args.get(TTL))),
+                      args -> new GrantLease(args.get(VIA), args.get(LEASE), args.get(TTL)))
+                  .phrase("create the lease {lease} for {ttl}[, through {via}]"),
               KeyCommands::grant),
           answered(
               request("lease-revoke", RevokeLease.class)
@@ -87,7 +91,8 @@ final class KeyCommands {
                   .with(LEASE, RevokeLease::lease)
                   .make(
                       "end a lease and delete its keys (etcdctl lease revoke)",
-                      args -> new RevokeLease(args.get(VIA), args.get(LEASE))),
+                      args -> new RevokeLease(args.get(VIA), args.get(LEASE)))
+                  .phrase("end the lease {lease}[, through {via}]"),
               KeyCommands::revoke),
           answered(
               request("mirror", Mirror.class)
@@ -95,7 +100,8 @@ final class KeyCommands {
                   .with(PREFIX, Mirror::prefix)
                   .make(
                       "copy keys to another cluster, overwriting its values (etcdctl make-mirror)",
-                      args -> new Mirror(args.get(VIA), args.get(PREFIX))),
+                      args -> new Mirror(args.get(VIA), args.get(PREFIX)))
+                  .phrase("copy the keys[ under {prefix}][ from {via}] to another cluster"),
               KeyCommands::mirror));
 
   private KeyCommands() {}

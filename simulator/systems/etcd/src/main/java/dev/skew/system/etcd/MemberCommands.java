@@ -56,28 +56,33 @@ final class MemberCommands {
                   .with(MANUAL, AddMember::isManual)
                   .make(
                       "add a member, which joins once it starts without data (etcdctl member add)",
-                      args -> new AddMember(args.get(VIA), args.get(LEARNER), args.get(MANUAL))),
+                      args -> new AddMember(args.get(VIA), args.get(LEARNER), args.get(MANUAL)))
+                  .phrase(
+                      "add a member[{learner} as a learner][{manual} by hand][, through {via}]"),
               MemberCommands::add),
           answered(
               request("member-promote", PromoteMember.class)
                   .on(MEMBER)
                   .make(
                       "make a learner a voter (etcdctl member promote)",
-                      args -> new PromoteMember(args.get(VIA))),
+                      args -> new PromoteMember(args.get(VIA)))
+                  .phrase("make a learner a voter[, through {via}]"),
               MemberCommands::promote),
           answered(
               request("member-remove", RemoveMember.class)
                   .on(MEMBER)
                   .make(
                       "remove a member from one cluster (etcdctl member remove)",
-                      args -> new RemoveMember(args.get(VIA))),
+                      args -> new RemoveMember(args.get(VIA)))
+                  .phrase("remove a member[, through {via}]"),
               (active, via) -> change(active, via, MembershipChange.Kind.REMOVE)),
           answered(
               request("move-leader", MoveLeader.class)
                   .on(MEMBER)
                   .make(
                       "ask one of several leaders to hand over (etcdctl move-leader)",
-                      args -> new MoveLeader(args.get(VIA))),
+                      args -> new MoveLeader(args.get(VIA)))
+                  .phrase("hand over leadership[, through {via}]"),
               MemberCommands::moveLeader),
           action("failed-call", FailedCall.class)
               .on(MEMBER)
@@ -87,6 +92,7 @@ final class MemberCommands {
               .make(
                   "count a failed call of etcdctl in a member's gRPC metrics",
                   args -> new FailedCall(args.get(METHOD), args.get(CODE), args.get(TOOK)))
+              .phrase("count a {method} call that failed with {code}[ after {took}]")
               .apply(MemberCommands::countFailure));
 
   private MemberCommands() {}

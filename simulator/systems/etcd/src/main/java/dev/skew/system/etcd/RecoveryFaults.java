@@ -86,6 +86,7 @@ final class RecoveryFaults {
               .make(
                   "change the owner of data directories (chown -R)",
                   args -> new EtcdAction.Chown(args.get(OWNER)))
+              .phrase("change the owner of the data directory to {owner}")
               .apply(RecoveryFaults::chown),
           action("snapshot-save", SaveSnapshot.class)
               .onNodes(NodeSelector.ALL, "members to try; the first one that serves is used")
@@ -94,6 +95,7 @@ final class RecoveryFaults {
               .make(
                   "save a member's database (etcdctl snapshot save)",
                   args -> new SaveSnapshot(args.get(FILE), args.get(TIMEOUT)))
+              .phrase("save a snapshot as {file}[, with a timeout of {timeout}]")
               .refuse(RecoveryFaults::refuseSave)
               .apply(RecoveryFaults::save)
               .answered(),
@@ -103,6 +105,7 @@ final class RecoveryFaults {
               .make(
                   "show the revision and size of a snapshot (etcdctl snapshot status)",
                   args -> new SnapshotStatus(args.get(FILE)))
+              .phrase("inspect the snapshot {file}")
               .apply(RecoveryFaults::describe)
               .answered(),
           action("snapshot-delete", EtcdAction.DeleteSnapshot.class)
@@ -111,6 +114,7 @@ final class RecoveryFaults {
               .make(
                   "delete a snapshot and all its copies (rm)",
                   args -> new EtcdAction.DeleteSnapshot(args.get(FILE)))
+              .phrase("delete the snapshot {file}")
               .refuse(active -> refuseMissing(active, active.fault().file()))
               .referringTo(EtcdAction.DeleteSnapshot::file, EtcdReason.NO_SNAPSHOT)
               .apply(active -> etcd(active).recovery().delete(active.fault().file())),
@@ -125,6 +129,9 @@ final class RecoveryFaults {
                   args ->
                       new RestoreSnapshot(
                           args.get(FILE), args.get(MEMBERS), args.get(BUMP), args.get(OFFLINE)))
+              .phrase(
+                  "restore the snapshot {file}[ for the members {members}]"
+                      + "[{offline}, without starting them][, {bump-revision} revisions ahead]")
               .preflight(
                   (fault, nodes, choices) ->
                       refuseMembers(nodes, newMembers(fault, nodes, choices)))
@@ -138,6 +145,9 @@ final class RecoveryFaults {
               .make(
                   "restart a member as the only voter (etcd --force-new-cluster)",
                   args -> new ForceNewCluster(args.get(OFFLINE)))
+              .phrase(
+                  "make a member the only voter of a new cluster"
+                      + "[{offline}, without starting it]")
               .refuse(RecoveryFaults::requireData)
               .apply(RecoveryFaults::force)
               .answered(),
@@ -146,6 +156,7 @@ final class RecoveryFaults {
               .make(
                   "let certificates expire, and close the members' connections at that time",
                   args -> new ExpireCertificate(args.get(DELAY)))
+              .phrase("let the certificate expire[ in {in}]")
               .apply(RecoveryFaults::expire)
               .undo(active -> active.nodes().forEach(node -> restoreCertificate(active, node))),
           action("renew-certificate", RenewCertificate.class)
@@ -154,6 +165,7 @@ final class RecoveryFaults {
               .make(
                   "install new certificates; no restart is needed",
                   args -> new RenewCertificate(args.get(VALIDITY)))
+              .phrase("install a new certificate that is valid for {validity}")
               .apply(RecoveryFaults::renew));
 
   private RecoveryFaults() {}

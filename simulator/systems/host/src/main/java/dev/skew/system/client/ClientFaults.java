@@ -59,6 +59,7 @@ final class ClientFaults {
               .make(
                   "scale the client request rate",
                   args -> new Fault.Workload(args.get(WORKLOAD), args.get(LOAD)))
+              .phrase("multiply the request rate[ of {name}] by {factor}")
               .select(ClientFaults::allServers)
               .validate((fault, scope) -> checkWorkload(fault.name(), scope))
               .reconcile(ClientFaults::scale)
@@ -70,6 +71,7 @@ final class ClientFaults {
               .make(
                   "increase client timeouts",
                   args -> new ClientTimeout(args.get(WORKLOAD), args.get(FACTOR)))
+              .phrase("multiply the client timeouts[ of {name}] by {factor}")
               .select(ClientFaults::allServers)
               .validate((fault, scope) -> checkWorkload(fault.workload(), scope))
               .reconcile(ActiveFault::updateMitigations),
@@ -88,6 +90,7 @@ final class ClientFaults {
               .make(
                   "reject client writes before they reach a server",
                   args -> new FreezeWrites(args.get(OF), args.get(SCOPE)))
+              .phrase("reject[ {scope}] client writes[ to the {of} tier]")
               .naming((freeze, scope) -> freeze.of().role())
               .refuse(active -> refuse(active, active.fault().of(), active.fault().scope()))
               .apply(active -> setGate(active, active.fault().of(), active.fault().scope())),
@@ -96,6 +99,7 @@ final class ClientFaults {
               .atOnce()
               .with(OF, ResumeWrites::of)
               .make("accept client writes again", args -> new ResumeWrites(args.get(OF)))
+              .phrase("accept client writes[ to the {of} tier] again")
               .refuse(active -> refuse(active, active.fault().of(), null))
               .apply(active -> setGate(active, active.fault().of(), null)),
           FaultType.of("", "clear", Fault.Clear.class)
@@ -109,7 +113,8 @@ final class ClientFaults {
               .withoutNodes()
               .atOnce()
               .with(ID, EndFault::id)
-              .make("end one fault by its ID", args -> new EndFault(args.get(ID))));
+              .make("end one fault by its ID", args -> new EndFault(args.get(ID)))
+              .phrase("end the fault {id}"));
 
   private ClientFaults() {}
 

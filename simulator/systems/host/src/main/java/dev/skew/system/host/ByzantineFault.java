@@ -45,6 +45,7 @@ final class ByzantineFault {
           .make(
               "make nodes send false responses to peers (Byzantine fault)",
               args -> new Lie(args.get(PROBABILITY), args.get(BEHAVIORS)))
+          .phrase("send false responses to peers, {probability} of the time[, of the kind {what}]")
           .select(ByzantineFault::select)
           .reconcile(ByzantineFault::reconcile);
 

@@ -36,6 +36,9 @@ final class DamageReports {
                           args.get(CONSEQUENCE),
                           args.get(SIMULATED),
                           !args.get(MINOR))))
+          .phrase(
+              "run {action} on {target}, with the consequence {consequence}"
+                  + "[{simulated}, which is simulated][{minor}, but minor]")
           .apply(active -> active.get(Cluster.class).trace().record(active.fault().damage()));
 
   private DamageReports() {}

@@ -59,6 +59,9 @@ final class Escalations {
           .make(
               "ask another team to fix what the on-call engineer cannot",
               args -> new Escalate(args.get(TEAM), args.get(EVIDENCE), args.get(SERVICE)))
+          .phrase(
+              "ask the {team} team for a repair[ of {service}]"
+                  + "[, with the evidence {evidence}]")
           .refuse(
               active ->
                   active.get(Cluster.class).tickets().all().size() < Tickets.LIMIT

@@ -30,6 +30,7 @@ final class FileWrites {
           .make(
               "replace a configuration file, which the server reads at its next start",
               args -> new WriteFile(args.get(PATH), args.get(TEXT)))
+          .phrase("replace {path}[ with {text}]")
           .refuse(FileWrites::refuse)
           .referringTo(WriteFile::path, HostReason.NO_CONFIG_FILE)
           .apply(

@@ -64,44 +64,57 @@ final class HostFaults {
   static final List<FaultType<?>> ALL =
       List.of(
           startsProcess(
-              FaultType.on(MACHINE, "host", "cpu-hog", CpuHog.class).with(THREADS, CpuHog::threads),
-              process("report-job", ""),
-              "start a process that keeps the CPUs busy",
-              (process, args) -> new CpuHog(process, args.get(THREADS))),
+                  FaultType.on(MACHINE, "host", "cpu-hog", CpuHog.class)
+                      .with(THREADS, CpuHog::threads),
+                  process("report-job", ""),
+                  "start a process that keeps the CPUs busy",
+                  (process, args) -> new CpuHog(process, args.get(THREADS)))
+              .phrase("keep the CPUs busy with the process {process}[, in {threads} threads]"),
           startsProcess(
-              FaultType.on(MACHINE, "host", "io-hog", IoHog.class).with(DEPTH, IoHog::depth),
-              process("backup", ""),
-              "start a process that saturates the disk",
-              (process, args) -> new IoHog(process, args.get(DEPTH))),
+                  FaultType.on(MACHINE, "host", "io-hog", IoHog.class).with(DEPTH, IoHog::depth),
+                  process("backup", ""),
+                  "start a process that saturates the disk",
+                  (process, args) -> new IoHog(process, args.get(DEPTH)))
+              .phrase(
+                  "saturate the disk with the process {process}[, at a queue depth of {depth}]"),
           startsProcess(
-              inBytes("memory-leak", MemoryLeak.class),
-              process("metrics-agent", IN_SERVER),
-              "leak memory until the OOM killer acts",
-              (process, args) ->
-                  new MemoryLeak(process, args.get(BYTE_RATE), args.get(BYTE_LIMIT))),
+                  inBytes("memory-leak", MemoryLeak.class),
+                  process("metrics-agent", IN_SERVER),
+                  "leak memory until the OOM killer acts",
+                  (process, args) ->
+                      new MemoryLeak(process, args.get(BYTE_RATE), args.get(BYTE_LIMIT)))
+              .phrase("leak memory at {rate}[ in the process {process}][, up to {limit}]"),
           startsProcess(
-              inBytes("log-growth", LogGrowth.class),
-              process("audit-agent", ""),
-              "fill the root filesystem with a log file",
-              (process, args) -> new LogGrowth(process, args.get(BYTE_RATE), args.get(BYTE_LIMIT))),
+                  inBytes("log-growth", LogGrowth.class),
+                  process("audit-agent", ""),
+                  "fill the root filesystem with a log file",
+                  (process, args) ->
+                      new LogGrowth(process, args.get(BYTE_RATE), args.get(BYTE_LIMIT)))
+              .phrase(
+                  "fill the root filesystem with a log file[ of {process}] at {rate}"
+                      + "[, up to {limit}]"),
           startsProcess(
-              counted("inode-leak", InodeLeak.class),
-              process("mailer", ""),
-              "use up the inodes of the root filesystem",
-              (process, args) ->
-                  new InodeLeak(process, args.get(COUNT_RATE), args.get(COUNT_LIMIT))),
+                  counted("inode-leak", InodeLeak.class),
+                  process("mailer", ""),
+                  "use up the inodes of the root filesystem",
+                  (process, args) ->
+                      new InodeLeak(process, args.get(COUNT_RATE), args.get(COUNT_LIMIT)))
+              .phrase("use up inodes at {rate}[ in the process {process}][, up to {limit}]"),
           startsProcess(
-              counted("fd-leak", DescriptorLeak.class),
-              process("log-shipper", IN_SERVER),
-              "leak file descriptors",
-              (process, args) ->
-                  new DescriptorLeak(process, args.get(COUNT_RATE), args.get(COUNT_LIMIT))),
+                  counted("fd-leak", DescriptorLeak.class),
+                  process("log-shipper", IN_SERVER),
+                  "leak file descriptors",
+                  (process, args) ->
+                      new DescriptorLeak(process, args.get(COUNT_RATE), args.get(COUNT_LIMIT)))
+              .phrase(
+                  "leak file descriptors at {rate}[ in the process {process}][, up to {limit}]"),
           startsProcess(
-              FaultType.on(MACHINE, "host", "connection-flood", ConnectionFlood.class)
-                  .with(COUNT_RATE, ConnectionFlood::perSecond),
-              process("prober", ""),
-              "fill the connection tracking table",
-              (process, args) -> new ConnectionFlood(process, args.get(COUNT_RATE))));
+                  FaultType.on(MACHINE, "host", "connection-flood", ConnectionFlood.class)
+                      .with(COUNT_RATE, ConnectionFlood::perSecond),
+                  process("prober", ""),
+                  "fill the connection tracking table",
+                  (process, args) -> new ConnectionFlood(process, args.get(COUNT_RATE)))
+              .phrase("fill the connection tracking table at {rate}[ from the process {process}]"));
 
   private HostFaults() {}
 

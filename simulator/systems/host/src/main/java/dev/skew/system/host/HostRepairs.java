@@ -35,7 +35,8 @@ final class HostRepairs {
                   .with(PROCESS, Stop::process)
                   .make(
                       "stop a process other than the server; its files remain",
-                      args -> new Stop(args.get(PROCESS))),
+                      args -> new Stop(args.get(PROCESS)))
+                  .phrase("stop the process {process}"),
               (stop, host) -> process(host, stop.process()).map(each -> () -> host.stop(each)),
               Stop::process,
               HostReason.NO_SUCH_PROCESS),
@@ -45,7 +46,8 @@ final class HostRepairs {
                   .with(PROCESS, Restart::process)
                   .make(
                       "restart a process other than the server; its fault continues",
-                      args -> new Restart(args.get(PROCESS))),
+                      args -> new Restart(args.get(PROCESS)))
+                  .phrase("restart the process {process}"),
               (restart, host) ->
                   process(host, restart.process()).map(each -> () -> host.restart(each)),
               Restart::process,
@@ -56,7 +58,8 @@ final class HostRepairs {
                   .with(PATH, Remove::path)
                   .make(
                       "delete files; an open file keeps its space",
-                      args -> new Remove(args.get(PATH))),
+                      args -> new Remove(args.get(PATH)))
+                  .phrase("delete {path}"),
               (remove, host) -> clearing(host, remove.path(), true),
               Remove::path,
               HostReason.NO_SUCH_FILE),
@@ -64,7 +67,8 @@ final class HostRepairs {
               FaultType.on(MACHINE, "host", "truncate", Truncate.class)
                   .atOnce()
                   .with(PATH, Truncate::path)
-                  .make("empty a log file", args -> new Truncate(args.get(PATH))),
+                  .make("empty a log file", args -> new Truncate(args.get(PATH)))
+                  .phrase("empty {path}"),
               (truncate, host) -> clearing(host, truncate.path(), false),
               Truncate::path,
               HostReason.NO_SUCH_FILE),

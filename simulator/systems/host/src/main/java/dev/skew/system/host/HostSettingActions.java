@@ -36,6 +36,7 @@ final class HostSettingActions {
               .make(
                   "set whether a unit starts at boot, or can start at all",
                   args -> new HostAction.ChangeUnitFile(args.get(UNIT), args.get(CHANGE)))
+              .phrase("{change} the unit[ {unit}]")
               .refuse(active -> UnitActions.refuse(active).or(() -> refuseUnknown(active)))
               .referringTo(HostAction.ChangeUnitFile::unit, HostReason.NO_SUCH_UNIT)
               .apply(active -> active.nodes().forEach(node -> change(active, node))),
@@ -46,6 +47,7 @@ final class HostSettingActions {
               .make(
                   "change a limit of the kernel until the next boot",
                   args -> new HostAction.SetLimit(args.get(LIMIT), args.get(TO)))
+              .phrase("set the kernel's limit on {limit} to {to}")
               .refuse(UnitActions::refuse)
               .apply(active -> active.nodes().forEach(node -> setLimit(active, node))));
 

@@ -43,6 +43,10 @@ final class MonitoringFaults {
                   args ->
                       new FailedScrapes(
                           args.get(JOB), args.get(SERVICE), args.get(ZONE), args.get(OTHER_ZONES)))
+              .phrase("make scrapes fail[ for the job {job}][ for {service}][ in {zone}]")
+              .phraseIf(
+                  "--other-zones",
+                  "make scrapes fail[ for the job {job}][ for {service}] outside {zone}")
               .validate(MonitoringFaults::validate)
               .refuse(MonitoringFaults::refuse)
               .referringTo(
@@ -53,7 +57,8 @@ final class MonitoringFaults {
               .with(SERVER, MonitoringStop::server)
               .make(
                   "stop all replicas of Prometheus or Alertmanager",
-                  args -> new MonitoringStop(args.get(SERVER))));
+                  args -> new MonitoringStop(args.get(SERVER)))
+              .phrase("stop all replicas of {server}"));
 
   private MonitoringFaults() {}
 

@@ -64,6 +64,9 @@ final class NetworkActions {
                           args.get(PROBABILITY),
                           args.get(TARGET),
                           args.get(POSITION)))
+              .phrase(
+                  "add a firewall rule to {target} {chain} packets[ from {source}]"
+                      + "[ to {destination}][, {probability} of the time][, at position {position}]")
               .validate(NetworkActions::checkAddresses)
               .refuse(NetworkActions::refuseFullChain)
               .apply(NetworkActions::add)
@@ -75,6 +78,7 @@ final class NetworkActions {
               .make(
                   "delete a firewall rule",
                   args -> new DeleteRule(args.get(CHAIN), args.get(NUMBER)))
+              .phrase("delete rule {rule} of the firewall's {chain} chain")
               .refuse(NetworkActions::refuseMissingRule)
               .apply(NetworkActions::delete)
               .repairing((action, fault) -> isIn(Cause.FIREWALL, fault)),
@@ -82,6 +86,7 @@ final class NetworkActions {
               .atOnce()
               .with(CHAINS, Flush::chains)
               .make("delete all firewall rules", args -> new Flush(args.get(CHAINS)))
+              .phrase("delete all firewall rules[ of the {chain} chain]")
               .refuse(NodeFaults::refuseClients)
               .apply(NetworkActions::flush)
               .repairing((action, fault) -> isIn(Cause.FIREWALL, fault)),

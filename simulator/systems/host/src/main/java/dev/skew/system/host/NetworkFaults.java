@@ -75,7 +75,10 @@ final class NetworkFaults {
           onLinks(
                   reach(FaultType.on(NETWORK, "network", "partition", Partition.class))
                       .with(CLIENTS, fault -> fault.reach().clients())
-                      .make("partition nodes from their peers", args -> new Partition(reach(args))))
+                      .make("partition nodes from their peers", args -> new Partition(reach(args)))
+                      .phrase(
+                          "cut the network links[ to {peers}][{clients}, also to clients]"
+                              + "[, {direction} only][, in the {cause}]"))
               .causeIf(fault -> fault.cause() == Cause.FIREWALL, List.of("firewall"))
               .causeIf(fault -> fault.cause() == Cause.QDISC, List.of("qdisc"))
               .drillIf(fault -> fault.cause() == Cause.QDISC, List.of("partition", "message-loss"))
@@ -98,6 +101,9 @@ final class NetworkFaults {
                           args.get(CORRELATION),
                           args.get(SPREAD),
                           reach(args)))
+              .phrase(
+                  "delay packets by {latency}[ on the links to {peers}][, with {jitter} of jitter]"
+                      + "[, {direction} only][, in the {cause}]")
               .search(
                   SearchEntry.perRole(
                       "slow links",
@@ -117,6 +123,9 @@ final class NetworkFaults {
                           args.get(CORRELATION),
                           args.get(BURST),
                           reach(args)))
+              .phrase(
+                  "drop {probability} of the packets[ on the links to {peers}][, in bursts of {burst}]"
+                      + "[, {direction} only][, in the {cause}]")
               .causeIf(fault -> fault.cause() == Cause.FIREWALL, List.of("firewall"))
               .causeIf(
                   fault -> fault.cause() == Cause.QDISC && fault.probability() == 1,
@@ -130,32 +139,43 @@ final class NetworkFaults {
                       "--probability 60%",
                       "--probability 90%")),
           impairment(
-              FaultType.on(NETWORK, "network", "duplicate", Duplicate.class)
-                  .with(PROBABILITY, Duplicate::probability)
-                  .with(CORRELATION, Duplicate::correlation),
-              "duplicate packets",
-              args -> new Duplicate(args.get(PROBABILITY), args.get(CORRELATION), reach(args))),
+                  FaultType.on(NETWORK, "network", "duplicate", Duplicate.class)
+                      .with(PROBABILITY, Duplicate::probability)
+                      .with(CORRELATION, Duplicate::correlation),
+                  "duplicate packets",
+                  args -> new Duplicate(args.get(PROBABILITY), args.get(CORRELATION), reach(args)))
+              .phrase(
+                  "duplicate {probability} of the packets[ on the links to {peers}][, {direction} only]"
+                      + "[, in the {cause}]"),
           impairment(
-              FaultType.on(NETWORK, "network", "reorder", Reorder.class)
-                  .with(PROBABILITY, Reorder::probability)
-                  .with(CORRELATION, Reorder::correlation)
-                  .with(GAP, Reorder::gap),
-              "reorder packets",
-              args ->
-                  new Reorder(
-                      args.get(PROBABILITY), args.get(CORRELATION), args.get(GAP), reach(args))),
+                  FaultType.on(NETWORK, "network", "reorder", Reorder.class)
+                      .with(PROBABILITY, Reorder::probability)
+                      .with(CORRELATION, Reorder::correlation)
+                      .with(GAP, Reorder::gap),
+                  "reorder packets",
+                  args ->
+                      new Reorder(
+                          args.get(PROBABILITY), args.get(CORRELATION), args.get(GAP), reach(args)))
+              .phrase(
+                  "reorder {probability} of the packets[ on the links to {peers}][, {direction} only]"
+                      + "[, in the {cause}]"),
           // A packet with a wrong checksum is dropped, so it looks like a loss.
           impairment(
-              FaultType.on(NETWORK, "network", "corrupt", Corrupt.class)
-                  .with(PROBABILITY, Corrupt::probability)
-                  .with(CORRELATION, Corrupt::correlation),
-              "corrupt packets",
-              args -> new Corrupt(args.get(PROBABILITY), args.get(CORRELATION), reach(args))),
+                  FaultType.on(NETWORK, "network", "corrupt", Corrupt.class)
+                      .with(PROBABILITY, Corrupt::probability)
+                      .with(CORRELATION, Corrupt::correlation),
+                  "corrupt packets",
+                  args -> new Corrupt(args.get(PROBABILITY), args.get(CORRELATION), reach(args)))
+              .phrase(
+                  "corrupt {probability} of the packets[ on the links to {peers}][, {direction} only]"
+                      + "[, in the {cause}]"),
           impairment(
                   FaultType.on(NETWORK, "network", "bandwidth", Bandwidth.class)
                       .with(RATE_LIMIT, Bandwidth::bitsPerSecond),
                   "limit link bandwidth",
                   args -> new Bandwidth(args.get(RATE_LIMIT), reach(args)))
+              .phrase(
+                  "limit the links[ to {peers}] to {rate}[, {direction} only][, in the {cause}]")
               .search(
                   SearchEntry.perRole(
                       "narrow links", "--rate 100kbit", "--rate 20kbit", "--rate 2kbit")),

@@ -39,6 +39,7 @@ final class NicFaults {
               .make(
                   "lose frames in both directions, counted as interface errors",
                   args -> new Errors(args.get(PROBABILITY)))
+              .phrase("lose {probability} of the frames at the network interface")
               .refuse(NodeFaults::refuseClients)
               .apply(NicFaults::apply)
               .undo(NicFaults::updateCounting),

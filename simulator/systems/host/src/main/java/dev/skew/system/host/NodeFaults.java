@@ -54,6 +54,9 @@ final class NodeFaults {
               .make(
                   "crash nodes; they restart when the fault ends",
                   args -> new Crash(args.get(CRASH_KIND)))
+              .phrase("cut the power")
+              .phraseIf("--kind kill", "kill the server process")
+              .phraseIf("--kind torn", "cut the power in the middle of a write")
               .refuse(NodeFaults::refuseClients)
               .apply(NodeFaults::crash)
               .undo(NodeFaults::restartAfterFault)
@@ -63,6 +66,7 @@ final class NodeFaults {
               .atOnce()
               .with(DOWN, Restart::down)
               .make("restart nodes", args -> new Restart(args.get(DOWN)))
+              .phrase("restart the machine, with {down} of downtime")
               .refuse(NodeFaults::refuseClients)
               .apply(NodeFaults::restart)
               .undo(NodeFaults::restartAfterFault),
@@ -75,6 +79,7 @@ final class NodeFaults {
           FaultType.of("node", "slow", Slow.class)
               .with(SLOWDOWN, Slow::factor)
               .make("slow down CPUs", args -> new Slow(args.get(SLOWDOWN)))
+              .phrase("make the CPUs {factor} times slower")
               .refuse(NodeFaults::refuseClients)
               .reconcile(NodeFaults::slow)
               .search(
@@ -90,6 +95,9 @@ final class NodeFaults {
               .make(
                   "inject a disk fault",
                   args -> new Disk(args.get(FAILURE_MODE), args.get(SYNC_LATENCY)))
+              .phrase("make the disk {fault}")
+              .phraseIf("--fault slow", "slow down each sync of the disk by {latency}")
+              .phraseIf("--fault full", "fill the disk")
               .refuse(active -> refuseClients(active).or(() -> refuseDiskless(active)))
               .reconcile(active -> disk(active, active.nodes()))
               .causeIf(disk -> disk.trouble() == NodeFault.DiskTrouble.FULL, List.of("disk-full"))

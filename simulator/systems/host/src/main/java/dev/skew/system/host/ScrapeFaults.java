@@ -36,6 +36,10 @@ final class ScrapeFaults {
           .make(
               "remove targets from service discovery, so that their series disappear",
               args -> new LostTelemetry(args.get(JOB), args.get(NODE), args.get(KEEP_TARGETS)))
+          .phrase("drop the scrape targets[ of the job {job}][ on {node}]")
+          .phraseIf(
+              "--keep-targets",
+              "drop the series of the scrape targets[ of the job {job}][ on {node}]")
           .validate(ScrapeFaults::validate)
           .refuse(ScrapeFaults::refuse)
           .referringTo(fault -> fault.job() + "/" + fault.node(), HostReason.NO_SCRAPE_TARGETS)

@@ -52,6 +52,7 @@ final class TimeFaults {
           FaultType.on(CLOCK, "time", "drift", Drift.class)
               .with(DRIFT, Drift::ppm)
               .make("make clocks run fast or slow", args -> new Drift(args.get(DRIFT)))
+              .phrase("make the clock drift by {rate}")
               .reconcile(TimeFaults::drift)
               .search(
                   SearchEntry.perRole(
@@ -66,6 +67,7 @@ final class TimeFaults {
               .make(
                   "step clocks; with --duration, step them back afterward",
                   args -> new Jump(args.get(STEP)))
+              .phrase("step the clock by {by}")
               .apply(active -> jump(active, active.fault().by()))
               .undo(active -> jump(active, active.fault().by().negated()))
               .search(SearchEntry.perRole("clock jump", "--by +1s", "--by +5m", "--by -5m")),
@@ -73,6 +75,7 @@ final class TimeFaults {
               .atOnce()
               .with(LEAP_MODE, Leap::mode)
               .make("insert a leap second", args -> new Leap(args.get(LEAP_MODE)))
+              .phrase("insert a leap second[, in {mode} mode]")
               .apply(TimeFaults::leap),
           FaultType.on(CLOCK, "time", "ntp", Ntp.class)
               .with(NTP_STATE, Ntp::state)
@@ -81,6 +84,10 @@ final class TimeFaults {
               .make(
                   "control the NTP daemon",
                   args -> new Ntp(args.get(NTP_STATE), args.get(NTP_ERROR), args.get(NTP_SOURCE)))
+              .phraseIf("--state off", "stop the NTP daemon")
+              .phraseIf("--state on", "start the NTP daemon")
+              .phraseIf("--state sync", "step the clock to the time of its NTP server[ {source}]")
+              .phraseIf("--state wrong", "follow a time server that is off by {error}")
               .atOnceIf(fault -> fault.state() == NtpState.SYNC)
               .refuse(TimeFaults::refuseSilentSource)
               .apply(TimeFaults::ntp)

@@ -54,6 +54,7 @@ final class TimeSourceFaults {
           .make(
               "make an NTP server wrong or unreachable for all nodes",
               args -> new TimeSourceFault(args.get(NAME), args.get(STATE), args.get(ERROR)))
+          .phrase("make the time server {name} {state}[ by {error}]")
           .select((fault, selector, choices) -> serversUsing(fault.name(), choices.scope()))
           .validate(
               (fault, scope) ->
@@ -71,6 +72,9 @@ final class TimeSourceFaults {
           .make(
               "make nodes poll another NTP server",
               args -> new AddSource(args.get(NAME), args.get(TEMPORARY), args.get(NO_BURST)))
+          .phrase(
+              "start polling the time server {name}[{temporary}, until the next restart]"
+                  + "[{no-burst}, without a burst]")
           .select((action, selector, choices) -> withClients(selector, choices))
           .refuse(TimeSourceFaults::refuseAdd)
           .apply(
@@ -85,6 +89,7 @@ final class TimeSourceFaults {
           .make(
               "make nodes stop polling an NTP server",
               args -> new RemoveSource(args.get(NAME), args.get(TEMPORARY)))
+          .phrase("stop polling the time server {name}[{temporary}, until the next restart]")
           .select((action, selector, choices) -> withClients(selector, choices))
           .refuse(TimeSourceFaults::refuseRemove)
           .referringTo(
@@ -109,6 +114,7 @@ final class TimeSourceFaults {
           .make(
               "set the NTP servers that the daemon uses after its next restart",
               args -> new TimeAct.Configure(args.get(SERVERS)))
+          .phrase("configure the time servers {servers}")
           .refuse(TimeSourceFaults::refuseConfigure)
           .apply(TimeSourceFaults::configure);
 

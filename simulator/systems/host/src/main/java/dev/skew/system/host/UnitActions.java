@@ -53,6 +53,7 @@ final class UnitActions {
               .atOnce()
               .with(SIGNAL, UnitAct.Kill::signal)
               .make("send a signal to the server", args -> new UnitAct.Kill(args.get(SIGNAL)))
+              .phrase("send the signal {signal} to the server")
               .refuse(active -> refuse(active).or(() -> refuseStopped(active)))
               .apply(active -> active.nodes().forEach(node -> signal(active, node))),
           FaultType.of("unit", "reset-failed", UnitAct.ResetFailed.class)

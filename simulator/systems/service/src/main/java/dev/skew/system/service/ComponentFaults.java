@@ -135,6 +135,7 @@ final class ComponentFaults {
         .make(
             "leak connections from the pools of a service",
             args -> new PoolLeak(args.get(SERVICE), args.get(DEPENDENCY), args.get(SHARE)))
+        .phrase("make {service} leak {share} of its connections[ to {dependency}]")
         .validate(
             (leak, scope) ->
                 ServiceScope.validate(
@@ -162,7 +163,8 @@ final class ComponentFaults {
             "a cache",
             verb("flush", Flush.class)
                 .atOnce()
-                .make("empty a shared cache", args -> new Flush(args.get(SERVICE))))
+                .make("empty a shared cache", args -> new Flush(args.get(SERVICE)))
+                .phrase("empty the cache named {service}"))
         .apply(active -> intervene(active, ServiceInput.Action.FLUSH_CACHE));
   }
 
@@ -173,7 +175,8 @@ final class ComponentFaults {
             verb("poison", Poison.class)
                 .make(
                     "publish a message that no consumer can process",
-                    args -> new Poison(args.get(SERVICE))))
+                    args -> new Poison(args.get(SERVICE)))
+                .phrase("publish a message to {service} that no consumer can process"))
         .apply(active -> active.get(ServiceDeployment.class).poison().publish(active))
         .byApplication();
   }
@@ -185,6 +188,7 @@ final class ComponentFaults {
         .make(
             "dead-letter the failing messages that block a queue",
             args -> new Skip(args.get(SERVICE), args.get(PARTITION)))
+        .phrase("dead-letter the messages that block {service}[ in partition {partition}]")
         .locatedAt(Skip::service)
         .validate((skip, scope) -> ServiceScope.validate(scope, each -> checkPartition(skip, each)))
         .apply(
@@ -206,6 +210,7 @@ final class ComponentFaults {
         .make(
             "make running instances keep writing to the current primary after a failover",
             args -> new StaleAddress(args.get(SERVICE), args.get(STORE)))
+        .phrase("make {service} keep its address[ of {dependency}] after a failover")
         .validate(
             (stale, scope) ->
                 ServiceScope.validate(
@@ -220,6 +225,7 @@ final class ComponentFaults {
         .with(NAME, Dns::name)
         .with(FAILURE, Dns::as)
         .make("fail the lookups of a name", args -> new Dns(args.get(NAME), args.get(FAILURE)))
+        .phrase("fail the DNS lookups of {name}[ with a {as}]")
         .validate(
             (dns, scope) ->
                 ServiceScope.validate(
@@ -244,7 +250,8 @@ final class ComponentFaults {
                 .with(EXPIRES_IN, Certificate::expiresIn)
                 .make(
                     "replace the certificate of an ingress",
-                    args -> new Certificate(args.get(SERVICE), args.get(EXPIRES_IN))))
+                    args -> new Certificate(args.get(SERVICE), args.get(EXPIRES_IN)))
+                .phrase("give {service} a certificate that expires in {expires-in}"))
         .apply(ComponentFaults::replaceCertificate)
         .byApplication();
   }
@@ -257,7 +264,8 @@ final class ComponentFaults {
                 .with(LIMIT, RateLimit::perSecond)
                 .make(
                     "change the rate limit of an external service",
-                    args -> new RateLimit(args.get(SERVICE), args.get(LIMIT))))
+                    args -> new RateLimit(args.get(SERVICE), args.get(LIMIT)))
+                .phrase("set the rate limit of {service} to {to}"))
         .apply(
             active ->
                 GraphChange.ofConditions(

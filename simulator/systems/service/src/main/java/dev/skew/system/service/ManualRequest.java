@@ -53,6 +53,9 @@ record ManualRequest(String to, String from, String endpoint, Duration timeout) 
               args ->
                   new ManualRequest(
                       args.get(TO), args.get(FROM), args.get(ENDPOINT), args.get(TIMEOUT)))
+          .phrase(
+              "send a request to {instance}[ for {endpoint}][ from {source}]"
+                  + "[, with a timeout of {timeout}]")
           .validate((request, scope) -> ServiceScope.validate(scope, services -> Optional.empty()))
           .apply(active -> active.get(ServiceDeployment.class).applications().client().send(active))
           .answered();

@@ -26,6 +26,7 @@ record MemoryFill(String service, double share) implements Fault {
           .make(
               "fill the heap of a service, or the memory of a cache or a queue",
               args -> new MemoryFill(args.get(ServiceFaults.SERVICE), args.get(TO)))
+          .phrase("fill the memory of {service} to {to}")
           .validate((fill, scope) -> ServiceScope.validate(scope, fill::check))
           .locatedAt(MemoryFill::service)
           .apply(MemoryFill::apply)

@@ -113,6 +113,19 @@ final class RolloutFaults {
           "",
           "withdraw only the changes of this variable");
 
+  /** The end of the phrase of a release or a variable. */
+  private static final String FLAWS_IN_WORDS =
+      "[, on {canary} of its instances]"
+          + "[, which makes it {slow} times slower]"
+          + "[, which fails {fail} of the requests][ with status {status}]"
+          + "[, which leaks {leak-memory} with each request]"
+          + "[, which leaks {leak-connections} of the connections]"
+          + "[, which fills the heap in {exhaust-heap}]"
+          + "[, which makes each call {calls} times]"
+          + "[, which blocks the event loop for {block}][ every {block-every}]"
+          + "[, which has a wrong {wrong}]"
+          + "[, at {endpoint}][, in calls to {dependency}]";
+
   static final List<FaultType<?>> ALL =
       List.of(
           change("release", Release.class, verb -> verb.with(VERSION, Release::version))
@@ -121,6 +134,7 @@ final class RolloutFaults {
                   args ->
                       new Release(
                           args.get(SERVICE), args.get(VERSION), Flaws.read(args), args.get(CANARY)))
+              .phrase("release {version} of {service}" + FLAWS_IN_WORDS)
               .validate(RolloutFaults::validate)
               .locatedAt(Release::service)
               .apply(RolloutFaults::release)
@@ -131,6 +145,7 @@ final class RolloutFaults {
                   Configure.class,
                   verb -> verb.with(SET, each -> each.variable() + "=" + each.value()))
               .make("roll out a variable", RolloutFaults::readConfigure)
+              .phrase("set {set} in {service}" + FLAWS_IN_WORDS)
               .validate(RolloutFaults::validate)
               .locatedAt(Configure::service)
               .apply(RolloutFaults::configure)
@@ -151,6 +166,9 @@ final class RolloutFaults {
                           args.get(LAST),
                           args.get(RELEASES),
                           args.get(VARIABLE)))
+              .phrase(
+                  "roll back the changes of {service}[ to the variable {variable}]"
+                      + "[{releases}, only releases][, only the last {last}]")
               .validate(
                   (rollback, scope) ->
                       ServiceScope.validate(scope, each -> each.checkOwned(rollback.service())))

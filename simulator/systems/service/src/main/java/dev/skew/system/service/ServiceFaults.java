@@ -110,7 +110,8 @@ final class ServiceFaults {
                       .with(FACTOR, Slow::factor)
                       .make(
                           "slow down a service",
-                          args -> new Slow(args.get(SERVICE), args.get(FACTOR))))
+                          args -> new Slow(args.get(SERVICE), args.get(FACTOR)))
+                      .phrase("make {service} {factor} times slower"))
               .search(
                   SearchEntry.at(
                       "slow service",
@@ -132,7 +133,9 @@ final class ServiceFaults {
                                   args.get(SERVICE),
                                   args.get(FAILURE_RATIO),
                                   args.get(FAILURE_KIND),
-                                  args.get(ServiceFlags.STATUS))))
+                                  args.get(ServiceFlags.STATUS)))
+                      .phrase(
+                          "fail {share} of the requests to {service}[ as {as}][, with status {status}]"))
               .search(
                   SearchEntry.at(
                       "failing service",
@@ -147,21 +150,24 @@ final class ServiceFaults {
                   .with(EXTRA_RATE, Overload::perSecond)
                   .make(
                       "add external load to a service",
-                      args -> new Overload(args.get(SERVICE), args.get(EXTRA_RATE)))),
+                      args -> new Overload(args.get(SERVICE), args.get(EXTRA_RATE)))
+                  .phrase("send {service} an extra load of {rate}")),
           graphChange(
               verb("breaker", Breaker.class)
                   .with(BREAKER_STATE, Breaker::state)
                   .with(ANY_EDGE, Breaker::edge)
                   .make(
                       "set the state of circuit breakers",
-                      args -> new Breaker(args.get(ANY_EDGE), args.get(BREAKER_STATE)))),
+                      args -> new Breaker(args.get(ANY_EDGE), args.get(BREAKER_STATE)))
+                  .phrase("set the circuit breakers[ of the call {edge}] to {state}")),
           graphChange(
               verb("retries", Retries.class)
                   .with(RETRY_COUNT, Retries::count)
                   .with(ANY_EDGE, Retries::edge)
                   .make(
                       "set the number of retries",
-                      args -> new Retries(args.get(ANY_EDGE), args.get(RETRY_COUNT)))),
+                      args -> new Retries(args.get(ANY_EDGE), args.get(RETRY_COUNT)))
+                  .phrase("set the retries[ of the call {edge}] to {count}")),
           graphChange(
               verb("budget", Budget.class)
                   .with(RETRY_RATIO, Budget::share)
@@ -171,7 +177,9 @@ final class ServiceFaults {
                       "set a retry budget",
                       args ->
                           new Budget(
-                              args.get(ANY_EDGE), args.get(RETRY_RATIO), args.get(RETRY_MINIMUM)))),
+                              args.get(ANY_EDGE), args.get(RETRY_RATIO), args.get(RETRY_MINIMUM)))
+                  .phrase(
+                      "set the retry budget[ of the call {edge}] to {share}[, and at least {min}]")),
           graphChange(
               verb("timeout", Timeout.class)
                   .with(TIMEOUT, Timeout::to)
@@ -180,27 +188,33 @@ final class ServiceFaults {
                   .make(
                       "set call timeouts",
                       args ->
-                          new Timeout(args.get(ANY_EDGE), args.get(TIMEOUT), args.get(UNLIMITED)))),
+                          new Timeout(args.get(ANY_EDGE), args.get(TIMEOUT), args.get(UNLIMITED)))
+                  .phrase("set the timeout[ of the call {edge}] to {to}[{force}, by force]")),
           graphChange(
               verb("patience", Patience.class)
                   .with(TIMEOUT_FACTOR, Patience::factor)
                   .with(ANY_EDGE, Patience::edge)
                   .make(
                       "multiply call timeouts by a factor",
-                      args -> new Patience(args.get(ANY_EDGE), args.get(TIMEOUT_FACTOR)))),
+                      args -> new Patience(args.get(ANY_EDGE), args.get(TIMEOUT_FACTOR)))
+                  .phrase("multiply the timeout[ of the call {edge}] by {factor}")),
           graphChange(
               verb("timeout-budget", TimeoutBudget.class)
                   .with(MARGIN, TimeoutBudget::margin)
                   .with(ANY_EDGE, TimeoutBudget::edge)
                   .make(
                       "set timeouts to the sum of downstream timeouts plus a margin",
-                      args -> new TimeoutBudget(args.get(ANY_EDGE), args.get(MARGIN)))),
+                      args -> new TimeoutBudget(args.get(ANY_EDGE), args.get(MARGIN)))
+                  .phrase(
+                      "set the timeout"
+                          + "[ of the call {edge}] to the sum of those downstream plus {margin}")),
           graphChange(
               verb("deadlines", Deadlines.class)
                   .with(SWITCH, Deadlines::state)
                   .make(
                       "propagate deadlines so that services drop expired requests",
-                      args -> new Deadlines(args.get(SWITCH)))),
+                      args -> new Deadlines(args.get(SWITCH)))
+                  .phrase("turn the propagation of deadlines {state}")),
           graphChange(
               verb("shed", Shed.class)
                   .with(POLICY, Shed::by)
@@ -208,12 +222,14 @@ final class ServiceFaults {
                   .with(ANY_SERVICE, Shed::service)
                   .make(
                       "configure load shedding",
-                      args -> new Shed(args.get(ANY_SERVICE), args.get(POLICY), args.get(LIMIT)))),
+                      args -> new Shed(args.get(ANY_SERVICE), args.get(POLICY), args.get(LIMIT)))
+                  .phrase("shed load[ in {service}] by the policy {by}[, with a limit of {limit}]")
+                  .phraseIf("--by none", "turn off load shedding[ in {service}]")),
           graphChange(
               verb("admit", Admit.class)
                   .with(ADMITTED, Admit::share)
-                  .make(
-                      "admit only a fixed subset of users", args -> new Admit(args.get(ADMITTED)))),
+                  .make("admit only a fixed subset of users", args -> new Admit(args.get(ADMITTED)))
+                  .phrase("admit {share} of the users")),
           graphChange(
               verb("cache", Cache.class)
                   .with(CACHE_MODE, Cache::mode)
@@ -222,14 +238,18 @@ final class ServiceFaults {
                   .make(
                       "configure read caches, such as to serve stale entries",
                       args ->
-                          new Cache(args.get(ANY_EDGE), args.get(CACHE_MODE), args.get(ON_ERROR)))),
+                          new Cache(args.get(ANY_EDGE), args.get(CACHE_MODE), args.get(ON_ERROR)))
+                  .phrase(
+                      "set the read cache[ of the call {edge}] to {mode}"
+                          + "[, and {on-error} entries after an error]")),
           graphChange(
               verb("idempotency", Idempotency.class)
                   .with(SWITCH, Idempotency::state)
                   .with(ANY_SERVICE, Idempotency::service)
                   .make(
                       "deduplicate retried writes",
-                      args -> new Idempotency(args.get(ANY_SERVICE), args.get(SWITCH)))));
+                      args -> new Idempotency(args.get(ANY_SERVICE), args.get(SWITCH)))
+                  .phrase("turn the deduplication of retried writes {state}[ in {service}]")));
 
   private ServiceFaults() {}
 

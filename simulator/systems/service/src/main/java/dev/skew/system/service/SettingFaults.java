@@ -84,6 +84,9 @@ final class SettingFaults {
               .make(
                   "set the size of a connection pool",
                   args -> new PoolSize(args.get(EDGE), args.get(SIZE), args.get(WAIT)))
+              .phrase(
+                  "set the connection pool[ of the call {edge}] to {size} connections"
+                      + "[ and a wait of {wait}]")
               .validate((pool, scope) -> check("", pool.edge(), scope))
               .locatedAt(SettingFaults::ownerOf)
               .rolledOutAs(SettingFaults::asRollouts)
@@ -97,6 +100,8 @@ final class SettingFaults {
               .make(
                   "restore the configured value of a setting",
                   args -> new Reset(args.get(SETTING), args.get(ANY_SERVICE), args.get(ANY_EDGE)))
+              .phrase(
+                  "restore the configured {setting} setting[ of {service}][ of the call {edge}]")
               .validate((reset, scope) -> check(reset.service(), reset.edge(), scope))
               .naming((reset, scope) -> serviceOf(reset.edge() + reset.service()))
               .apply(

@@ -43,6 +43,7 @@ record SingleFailure(String service, String endpoint) implements Fault {
           .make(
               "fail the next request, job run or probe of a service's first instance",
               args -> new SingleFailure(args.get(SERVICE), args.get(ENDPOINT)))
+          .phrase("make {service} fail once[ at {endpoint}]")
           .validate((failure, scope) -> ServiceScope.validate(scope, failure::check))
           .locatedAt(SingleFailure::service)
           .apply(SingleFailure::apply);

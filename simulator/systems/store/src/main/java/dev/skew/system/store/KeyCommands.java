@@ -46,21 +46,23 @@ final class KeyCommands {
                       "write a key that no workload uses (INSERT in cqlsh)",
                       args ->
                           new Put(
-                              args.get(KEY),
-                              args.get(VALUE),
-                              args.get(LEVEL),
-                              args.get(TIMESTAMP)))),
+                              args.get(KEY), args.get(VALUE), args.get(LEVEL), args.get(TIMESTAMP)))
+                  .phrase(
+                      "write {value} to the key {key} at consistency {consistency}[, with the timestamp {timestamp}]")),
           answered(
               request("del", Delete.class)
                   .with(TIMESTAMP, Delete::timestampMicros)
                   .make(
                       "delete a key that no workload uses (DELETE in cqlsh)",
-                      args -> new Delete(args.get(KEY), args.get(LEVEL), args.get(TIMESTAMP)))),
+                      args -> new Delete(args.get(KEY), args.get(LEVEL), args.get(TIMESTAMP)))
+                  .phrase(
+                      "delete the key {key} at consistency {consistency}[, with the timestamp {timestamp}]")),
           answered(
               request("get", Get.class)
                   .make(
                       "read a key (SELECT in cqlsh); it is no action in a drill",
-                      args -> new Get(args.get(KEY), args.get(LEVEL)))));
+                      args -> new Get(args.get(KEY), args.get(LEVEL)))
+                  .phrase("read the key {key} at consistency {consistency}")));
 
   private KeyCommands() {}
 

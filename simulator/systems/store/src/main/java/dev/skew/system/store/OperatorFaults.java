@@ -57,6 +57,7 @@ final class OperatorFaults {
               .make(
                   "set the throughput of compaction, in place of any throttle",
                   args -> new SetThroughput(args.get(THROUGHPUT)))
+              .phrase("set the throughput of compaction to {throughput} per second")
               .validate(StorageFaults::requireEngine)
               .apply(OperatorFaults::setThroughput),
           command("handoff", Handoff.class)
@@ -64,6 +65,8 @@ final class OperatorFaults {
               .make(
                   "turn hinted handoff on or off until the next restart",
                   args -> new Handoff(!args.get(OFF)))
+              .phrase("turn hinted handoff on")
+              .phraseIf("--off", "turn hinted handoff off")
               .refuse(StorageFaults::requireUp)
               .apply(
                   active -> sendOrder(active, new StoreOrder.Handoff(active.fault().isEnabled()))),
@@ -73,6 +76,8 @@ final class OperatorFaults {
               .make(
                   "set a coordinator timeout until the next restart",
                   args -> new SetTimeout(args.get(WRITE), args.get(TO)))
+              .phrase("set the read timeout of the coordinator to {to}")
+              .phraseIf("--write", "set the write timeout of the coordinator to {to}")
               .refuse(StorageFaults::requireUp)
               .apply(
                   active ->

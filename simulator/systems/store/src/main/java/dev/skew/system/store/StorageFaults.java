@@ -63,6 +63,7 @@ final class StorageFaults {
               .make(
                   "limit the throughput of compaction, so that SSTables accumulate",
                   args -> new ThrottleCompaction(args.get(THROUGHPUT)))
+              .phrase("throttle compaction to {throughput} per second")
               .validate(StorageFaults::requireEngine)
               .reconcile(StorageFaults::updateCompaction),
           FaultType.of("store", "disable-compaction", DisableCompaction.class)
@@ -94,6 +95,7 @@ final class StorageFaults {
               .make(
                   "merge all SSTables and purge expired tombstones",
                   args -> new Compact(args.get(KEYSPACE)))
+              .phrase("merge all SSTables[ of {keyspace}]")
               .validate(
                   (compact, scope) ->
                       requireEngine(compact, scope)
@@ -109,6 +111,7 @@ final class StorageFaults {
               .make(
                   "synchronize the token ranges of nodes with their other replicas",
                   args -> new Repair(args.get(KEYSPACE), args.get(PRIMARY)))
+              .phrase("repair the[{primary-range} primary] token ranges[ of {keyspace}]")
               .validate((repair, scope) -> checkKeyspace(repair.keyspace(), scope))
               .refuse(StorageFaults::requireUp)
               .apply(

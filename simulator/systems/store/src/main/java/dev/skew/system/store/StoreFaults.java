@@ -52,6 +52,8 @@ final class StoreFaults {
               .make(
                   "quarantine a store node by majority vote, so that peers ignore it",
                   args -> new QuarantineAct(args.get(LIFT), args.get(FORCE)))
+              .phrase("quarantine a store node[{force} by force]")
+              .phraseIf("--lift", "lift the quarantine of a store node[{force} by force]")
               .select(StoreFaults::selectQuarantined)
               .refuse(StoreFaults::refuseVote)
               .apply(active -> vote(active, active.fault(), active::answer))
@@ -66,6 +68,7 @@ final class StoreFaults {
               .make(
                   "resolve conflicts by merging siblings",
                   args -> new Merge(args.get(KEYSPACE), args.get(KEY_FLAG), args.get(KEEP)))
+              .phrase("merge the siblings[ of the key {key}][ in {keyspace}][, keeping {keep}]")
               .validate(
                   (merge, scope) ->
                       Refusal.ifUnknown(
@@ -79,6 +82,7 @@ final class StoreFaults {
               .make(
                   "increase the time that coordinators wait for replicas",
                   args -> new StoreTimeout(args.get(FACTOR)))
+              .phrase("multiply the timeouts of coordinators by {factor}")
               .select((fault, selector, choices) -> choices.of(selector))
               .preflight((fault, nodes, choices) -> requireStore(choices.scope()))
               .reconcile(ActiveFault::updateMitigations));

@@ -1,5 +1,6 @@
 package dev.skew.world.fault.grammar;
 
+import dev.skew.kernel.text.Listing;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
@@ -13,6 +14,8 @@ import dev.skew.world.fault.spi.Verb;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FaultGrammar {
   private static final int MAX_DESCRIPTION = 200;
+  private static final int MAX_NODES = 5;
 
   private FaultGrammar() {}
 
@@ -86,18 +90,39 @@ public final class FaultGrammar {
   public static String inWords(FaultCommand command) {
     Fault fault = command.fault();
     String summary = fault.summary();
-    return (summary.isEmpty() ? shortened(FaultTypes.of(fault).verb().inWords(fault)) : summary)
+    return (summary.isEmpty() ? shortened(FaultTypes.of(fault).inWords(fault)) : summary)
         + command.duration().map(each -> ", for " + Quantities.duration(each)).orElse("");
   }
 
-  /** The same for a recorded line; any other text is returned as it is. */
+  /** The same with the nodes that it selected. */
+  public static String inWords(FaultCommand command, List<String> nodes) {
+    return located(command, Listing.of(nodes, MAX_NODES));
+  }
+
+  /** The same for a recorded line, with its selectors; any other text is returned as it is. */
   public static String inWords(String line) {
+    return inWords(line, command -> located(command, command.nodes().inWords()));
+  }
+
+  /** The same for a recorded line that selected these nodes. */
+  public static String inWords(String line, List<String> nodes) {
+    return inWords(line, command -> inWords(command, nodes));
+  }
+
+  private static String inWords(String line, Function<FaultCommand, String> words) {
     try {
-      return String.join(
-          "; ", parse(line).steps().stream().map(step -> inWords(step.command())).toList());
+      return parse(line).steps().stream()
+          .map(step -> words.apply(step.command()))
+          .collect(Collectors.joining("; "));
     } catch (FaultSyntaxException e) {
       return line;
     }
+  }
+
+  /** A command that names no nodes can select all of them, whatever it changes. */
+  private static String located(FaultCommand command, String nodes) {
+    boolean isLocated = !nodes.isEmpty() && !command.nodes().equals(NodeSelector.ALL);
+    return inWords(command) + (isLocated ? " (on " + nodes + ")" : "");
   }
 
   private static String shortened(String line) {

@@ -28,6 +28,11 @@ public sealed interface FaultEvent extends TraceEvent {
     return FaultGrammar.describe(command());
   }
 
+  /** What the command does and where, for people who do not know the grammar. */
+  default String inWords() {
+    return FaultGrammar.inWords(command());
+  }
+
   /** A fault started on the selected nodes. */
   record Injected(String entry, FaultCommand command, List<NodeId> nodes) implements FaultEvent {
 
@@ -38,6 +43,11 @@ public sealed interface FaultEvent extends TraceEvent {
     @Override
     public String kind() {
       return "fault-injected";
+    }
+
+    @Override
+    public String inWords() {
+      return FaultGrammar.inWords(command, nodes.stream().map(NodeId::name).toList());
     }
 
     @Override
@@ -56,6 +66,11 @@ public sealed interface FaultEvent extends TraceEvent {
     @Override
     public String kind() {
       return "fault-cleared";
+    }
+
+    @Override
+    public String inWords() {
+      return FaultGrammar.inWords(command, nodes.stream().map(NodeId::name).toList());
     }
 
     @Override

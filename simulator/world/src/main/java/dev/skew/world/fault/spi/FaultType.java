@@ -29,6 +29,7 @@ public final class FaultType<F extends Fault> {
 
   private final Verb<F> verb;
   private final Diagnoses<F> diagnoses;
+  private final Phrases<F> phrases;
   private final Layer layer;
   private final boolean isServerSetup;
   private final List<SearchEntry> searchEntries = new ArrayList<>();
@@ -86,6 +87,7 @@ public final class FaultType<F extends Fault> {
   FaultType(Verb<F> verb, Layer layer, boolean isServerSetup) {
     this.verb = verb;
     this.diagnoses = new Diagnoses<>(verb);
+    this.phrases = new Phrases<>(verb);
     this.layer = layer;
     this.isServerSetup = isServerSetup;
     this.selection =
@@ -112,6 +114,22 @@ public final class FaultType<F extends Fault> {
   public static <F extends Fault> Verb.Builder<F> on(
       Layer layer, String group, String name, Class<F> type) {
     return new Verb.Builder<>(group, name, type, layer, false);
+  }
+
+  /**
+   * Says what a fault does, for people who do not know the command. In the template, {@code {flag}}
+   * is the value of a flag, and a part in square brackets is left out if a flag in it has its
+   * default. Without a phrase, the summary is used.
+   */
+  public FaultType<F> phrase(String template) {
+    phrases.set(template);
+    return this;
+  }
+
+  /** The same for the faults with one setting, such as {@code --state off}. */
+  public FaultType<F> phraseIf(String setting, String template) {
+    phrases.add(setting, template);
+    return this;
   }
 
   /** Replaces the default, which selects among all servers. */
@@ -279,6 +297,15 @@ public final class FaultType<F extends Fault> {
 
   public Verb<F> verb() {
     return verb;
+  }
+
+  public boolean hasPhrase() {
+    return !phrases.isEmpty();
+  }
+
+  /** What a fault does, without its nodes. */
+  public String inWords(Fault fault) {
+    return phrases.of(verb.type().cast(fault));
   }
 
   public List<SearchEntry> searchEntries() {

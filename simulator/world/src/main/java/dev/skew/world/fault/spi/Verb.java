@@ -6,7 +6,6 @@ import dev.skew.world.fault.NodeSelector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.function.Function;
 
 /**
@@ -82,14 +81,22 @@ public record Verb<F extends Fault>(
   /** A flag and the accessor of its value in a fault. */
   public record Binding<F, T>(Flag<T> flag, Function<F, T> get) {
 
+    boolean isDefault(F fault) {
+      return get.apply(fault).equals(flag.fallback());
+    }
+
+    /** As written in a command; empty for a switch. */
+    String valueOf(F fault) {
+      return flag.isSwitch() ? "" : flag.write().apply(get.apply(fault));
+    }
+
     void write(F fault, StringBuilder line) {
-      T value = get.apply(fault);
-      if (value.equals(flag.fallback())) {
+      if (isDefault(fault)) {
         return;
       }
       line.append(" --").append(flag.name());
       if (!flag.isSwitch()) {
-        line.append(' ').append(flag.write().apply(value));
+        line.append(' ').append(valueOf(fault));
       }
     }
   }
@@ -112,19 +119,6 @@ public record Verb<F extends Fault>(
         .filter(String.class::isInstance)
         .map(String.class::cast)
         .toList();
-  }
-
-  /** Its summary, and the flags that differ from their defaults, without the dashes. */
-  public String inWords(Fault fault) {
-    StringJoiner text = new StringJoiner(", ", summary + ": ", "").setEmptyValue(summary);
-    for (Binding<F, ?> binding : bindings) {
-      StringBuilder flag = new StringBuilder();
-      binding.write(type.cast(fault), flag);
-      if (!flag.isEmpty()) {
-        text.add(flag.substring(" --".length()));
-      }
-    }
-    return text.toString();
   }
 
   /** Declares the syntax of a fault. */

@@ -166,6 +166,31 @@ public final class KubeFaults {
         .make(
             "make a mistake in the manifests of a workload",
             args -> new Break(KubeActions.object(args), args.get(MISTAKE), args.get(AMOUNT)))
+        .phraseIf("--with wrong-image", "give {object} an image that does not exist")
+        .phraseIf("--with crashing-image", "give {object} an image that crashes")
+        .phraseIf(
+            "--with leaking-image",
+            "give {object} an image that leaks memory[, {amount} at a time]")
+        .phraseIf("--with busy-image", "give {object} an image that needs[ {amount}] more CPU")
+        .phraseIf("--with heavy-image", "give {object} an image that needs[ {amount}] more memory")
+        .phraseIf("--with hanging-image", "give {object} an image that never finishes")
+        .phraseIf(
+            "--with missing-key", "make {object} read a configuration key that does not exist")
+        .phraseIf("--with readiness-probe", "give {object} a wrong readiness probe")
+        .phraseIf("--with liveness-probe", "give {object} a wrong liveness probe")
+        .phraseIf("--with memory-limit", "lower the memory limit of {object}[ to {amount}]")
+        .phraseIf("--with cpu-limit", "lower the CPU limit of {object}[ to {amount}]")
+        .phraseIf("--with memory-request", "raise the memory request of {object}[ to {amount}]")
+        .phraseIf("--with cpu-request", "raise the CPU request of {object}[ to {amount}]")
+        .phraseIf("--with quota", "set a quota[ of {amount} pods] that leaves no room for {object}")
+        .phraseIf(
+            "--with stray-copy",
+            "use up the pod quota with a stray copy of {object}[ that has {amount} pods]")
+        .phraseIf(
+            "--with wrong-selector", "give the Service of {object} a selector that matches no pod")
+        .phraseIf("--with stale-secret", "rotate a secret of {object} without restarting its pods")
+        .phraseIf("--with suspension", "suspend {object}")
+        .phraseIf("--with deletion", "delete {object}")
         .validate(
             (fault, scope) ->
                 validate(fault, scope, workload -> lacks(fault.mistake(), workload, scope)))
@@ -195,6 +220,7 @@ public final class KubeFaults {
             "fill the volume of a workload's first pod",
             args ->
                 new Fill(KubeActions.object(args), args.get(INODES), args.get(TO), args.get(OVER)))
+        .phrase("fill the[{inodes} inodes of the] volume of {object}[ to {to}][ over {over}]")
         .validate((fault, scope) -> validate(fault, scope, KubeFaults::lacksVolume))
         .refuse(VolumeFilling::refusal)
         .apply(VolumeFilling::start)
@@ -210,6 +236,13 @@ public final class KubeFaults {
             "kill the container of one pod of a workload after each start",
             args ->
                 new Kill(KubeActions.object(args), args.get(AFTER), args.get(OOM), args.get(ONCE)))
+        .phrase(
+            "kill a container of {object}[{oom} for lack of memory]"
+                + "[ {after} after its start], again and again")
+        .phraseIf(
+            "--once",
+            "kill a container of {object} once[{oom}, for lack of memory]"
+                + "[, {after} after its start]")
         .validate((fault, scope) -> validate(fault, scope, workload -> Optional.empty()))
         .apply(ContainerKilling::start)
         .locatedAt(fault -> fault.object().name());
@@ -224,6 +257,7 @@ public final class KubeFaults {
         .make(
             "add the image of an idle program to the registry",
             args -> new Publish(args.get(IMAGE), args.get(MEMORY)))
+        .phrase("publish the image {image}[, which holds {memory} of memory]")
         .validate((fault, scope) -> lacksCluster(scope))
         .apply(active -> active.fault().addTo(active.get(KubernetesCluster.class).registry()));
   }

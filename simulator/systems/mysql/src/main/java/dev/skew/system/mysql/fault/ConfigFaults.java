@@ -48,6 +48,7 @@ public final class ConfigFaults {
           .make(
               "change a variable (SET GLOBAL, SET PERSIST)",
               args -> new SetGlobal(args.get(VARIABLE), args.get(VALUE), args.get(SCOPE)))
+          .phrase("set {variable} to {value}[, with the scope {scope}]")
           .select(ServerFaults::select)
           .refuse(refusal((set, view) -> refuseSet(set.variable(), view)))
           .apply(
@@ -64,6 +65,7 @@ public final class ConfigFaults {
               .make(
                   "remove persisted variables (RESET PERSIST)",
                   args -> new ResetPersist(args.get(RESET_VARIABLE)))
+              .phrase("remove the persisted variables[ named {variable}]")
               .select(ServerFaults::select)
               .refuse(refusal(ConfigFaults::refuseReset))
               .apply(send(ConfigFaults::resetCommand)),
@@ -73,6 +75,8 @@ public final class ConfigFaults {
               .make(
                   "install a plugin for semisynchronous replication (INSTALL PLUGIN)",
                   args -> new InstallPlugin(args.get(PLUGIN), !args.get(OFF)))
+              .phrase("install the plugin {plugin}")
+              .phraseIf("--off", "uninstall the plugin {plugin}")
               .select(ServerFaults::select)
               .refuse(refusal(ConfigFaults::refuseInstall))
               .apply(

@@ -93,6 +93,9 @@ public final class DataFaults {
                           args.get(ERRANT_KEY),
                           args.get(VALUE),
                           !args.get(NO_BINLOG)))
+              .phrase(
+                  "{op} the row[ {key}] directly on a replica[, with the value {value}]"
+                      + "[{no-binlog}, without logging it]")
               .select(MysqlFaults::select)
               .refuse(
                   active -> MysqlFaults.refuse(active, node -> refuseErrant(active.fault(), node)))
@@ -110,6 +113,9 @@ public final class DataFaults {
                           args.get(KEY),
                           args.get(VALUE),
                           !args.get(NO_BINLOG)))
+              .phrase(
+                  "{op} the row[ {key}] as the administrator[, with the value {value}]"
+                      + "[{no-binlog}, without logging it]")
               .select(ServerFaults::select)
               .refuse(DataFaults::refuseIfReadOnly)
               .apply(execute(Write::statement)),
@@ -122,6 +128,13 @@ public final class DataFaults {
                   args ->
                       new DeleteHeartbeat(
                           args.get(SERVER_ID), args.get(OTHERS), !args.get(NO_BINLOG)))
+              .phrase(
+                  "delete the heartbeat row[ of the server {server-id}]"
+                      + "[{no-binlog}, without logging it]")
+              .phraseIf(
+                  "--others",
+                  "delete the heartbeat rows of all other servers[ than {server-id}]"
+                      + "[{no-binlog}, without logging it]")
               .select(ServerFaults::select)
               .refuse(DataFaults::refuseIfReadOnly)
               .apply(execute(DeleteHeartbeat::statement)),
@@ -130,6 +143,7 @@ public final class DataFaults {
               .make(
                   "commit an empty transaction, so that a GTID is skipped (gtid_next)",
                   args -> new CommitEmpty(args.get(GTID)))
+              .phrase("skip the transaction {gtid}")
               .select(ServerFaults::select)
               .validate((empty, scope) -> SourceFaults.checkServer(empty.gtid().server(), scope))
               .refuse(ServerFaults::refuseIfDown)
@@ -139,6 +153,9 @@ public final class DataFaults {
               .make(
                   "start an instant ALTER TABLE, which waits for open transactions",
                   args -> new AlterTable(args.get(LOCK_WAIT)))
+              .phrase(
+                  "start an ALTER TABLE that waits for open transactions"
+                      + "[, for at most {lock-wait-timeout}]")
               .select(ServerFaults::select)
               .refuse(DataFaults::refuseIfReadOnly)
               .apply(execute(alter -> new AdminStatement.AlterTable(alter.lockWait().toNanos()))));

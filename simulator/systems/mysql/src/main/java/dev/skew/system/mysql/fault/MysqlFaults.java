@@ -85,6 +85,7 @@ public final class MysqlFaults {
               .on(REPLICAS)
               .with(LATENCY, Throttle::latency)
               .make("delay replication (SOURCE_DELAY)", args -> new Throttle(args.get(LATENCY)))
+              .phrase("delay replication by {latency}")
               .select(MysqlFaults::select)
               .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
               .reconcile(MysqlFaults::throttle)
@@ -100,6 +101,9 @@ public final class MysqlFaults {
               .on(SERVERS)
               .with(THREAD, Stop::threads)
               .make("stop replication threads", args -> new Stop(args.get(THREAD)))
+              .phrase("stop the replication threads")
+              .phraseIf("--thread io", "stop the receiver thread of replication")
+              .phraseIf("--thread sql", "stop the applier thread of replication")
               .select(MysqlFaults::select)
               .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
               .apply(
@@ -119,12 +123,16 @@ public final class MysqlFaults {
           action("start", Start.class, SERVERS)
               .with(THREAD, Start::threads)
               .make("start replication threads", args -> new Start(args.get(THREAD)))
+              .phrase("start the replication threads")
+              .phraseIf("--thread io", "start the receiver thread of replication")
+              .phraseIf("--thread sql", "start the applier thread of replication")
               .select(MysqlFaults::select)
               .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
               .apply(MysqlFaults::start),
           action("promote", Promote.class, CANDIDATE)
               .with(FORCE, Promote::force)
               .make("promote a replica to primary", args -> new Promote(args.get(FORCE)))
+              .phrase("promote a replica to primary[{force} by force]")
               .select(MysqlFaults::select)
               .refuse(
                   active ->
@@ -139,6 +147,7 @@ public final class MysqlFaults {
               .make(
                   "change the replication source of servers",
                   args -> new Follow(args.get(SOURCE), args.get(FOLLOW_FORCE)))
+              .phrase("replicate from {source}[{force}, by force]")
               .select(MysqlFaults::select)
               .preflight(
                   (follow, nodes, choices) ->
@@ -156,6 +165,8 @@ public final class MysqlFaults {
               .make(
                   "fence servers by making them read-only (SET PERSIST super_read_only)",
                   args -> new ReadOnly(!args.get(OFF)))
+              .phrase("make the server read-only")
+              .phraseIf("--off", "make the server writable")
               .select(MysqlFaults::select)
               .refuse(ServerFaults::refuseIfDown)
               .apply(active -> sendCommand(active, new ReplicaOrder.ReadOnly(active.fault().on()))),
@@ -169,6 +180,7 @@ public final class MysqlFaults {
               .make(
                   "add a server as a replica of the primary",
                   args -> new AddReplica(args.get(RECOVERY)))
+              .phrase("add a replica[, with {recovery} recovery]")
               .select(MysqlFaults::select)
               .refuse(
                   active ->

@@ -91,6 +91,7 @@ public final class ServerFaults {
               .make(
                   "start a client that opens connections and never closes them",
                   args -> new ConnectionLeak(args.get(RATE)))
+              .phrase("leak connections to MySQL at {rate}")
               .select(ServerFaults::select)
               .refuse(active -> refuse(active, ServerFaults::refuseLeak))
               .reconcile(ServerFaults::updateLeak)
@@ -100,6 +101,7 @@ public final class ServerFaults {
               .make(
                   "leave a transaction open that holds row locks",
                   args -> new LongTransaction(args.get(ROWS)))
+              .phrase("leave a transaction open that locks {rows} of the rows")
               .select(ServerFaults::select)
               .refuse(
                   active -> refuse(active, (node, view) -> refuseTransaction(active, node, view)))
@@ -116,6 +118,8 @@ public final class ServerFaults {
               .make(
                   "kill a connection, or all connections of a user (KILL)",
                   args -> new Kill(args.get(ID), args.get(KILLED_USER), args.get(QUERY)))
+              .phrase("kill the connection[ {id}][ of {user}]")
+              .phraseIf("--query", "kill the statement of the connection[ {id}][ of {user}]")
               .select(ServerFaults::select)
               .validate(
                   (kill, scope) ->
@@ -128,6 +132,8 @@ public final class ServerFaults {
               .make(
                   "refuse new connections of a user (ALTER USER ... ACCOUNT LOCK)",
                   args -> new LockAccount(args.get(USER), !args.get(OFF)))
+              .phrase("lock the account {user}")
+              .phraseIf("--off", "unlock the account {user}")
               .select(ServerFaults::select)
               .validate((lock, scope) -> checkUser(lock.user()))
               .refuse(ServerFaults::refuseIfDown)
@@ -147,6 +153,7 @@ public final class ServerFaults {
               .make(
                   "delete old binary log files (PURGE BINARY LOGS)",
                   args -> new PurgeBinlogs(args.get(TO), args.get(OLDER_THAN)))
+              .phrase("delete the binary logs[ before {to}][ that are older than {older-than}]")
               .select(ServerFaults::select)
               .refuse(refusal(ServerFaults::refusePurge))
               .apply(send(ServerFaults::purgeCommand)));

@@ -83,6 +83,7 @@ public final class SourceFaults {
               .make(
                   "set the source and options of a stopped replica (CHANGE REPLICATION SOURCE TO)",
                   args -> new ChangeSource(args.get(SOURCE), ChannelOptions.of(args)))
+              .phrase("change the replication source[ to {source}][, as the user {user}]")
               .select(ServerFaults::select)
               .validate(
                   (change, scope) ->
@@ -96,6 +97,7 @@ public final class SourceFaults {
               .make(
                   "set SOURCE_DELAY, in place of any replication throttle",
                   args -> new ChangeDelay(args.get(DELAY)))
+              .phrase("set the replication delay to {to}")
               .select(ServerFaults::select)
               .refuse(active -> refuseIf(active, ReplicaStatus::sqlRunning, SQL_RUNNING))
               .apply(SourceFaults::changeDelay),
@@ -104,6 +106,7 @@ public final class SourceFaults {
               .make(
                   "delete the relay log of a stopped replica (RESET REPLICA)",
                   args -> new ResetReplica(args.get(RESET_ALL)))
+              .phrase("delete the relay log[{all} and the replication settings]")
               .select(ServerFaults::select)
               .refuse(active -> refuseIf(active, SourceFaults::isRunning, RUNNING))
               .apply(SourceFaults::reset),
@@ -118,6 +121,7 @@ public final class SourceFaults {
               .make(
                   "set clone_valid_donor_list until the server restarts",
                   args -> new AllowDonors(args.get(DONORS)))
+              .phrase("allow cloning from {donors}")
               .select(ServerFaults::select)
               .validate(
                   (allow, scope) ->
@@ -129,6 +133,7 @@ public final class SourceFaults {
               .make(
                   "replace the data with a copy of another server, and restart (CLONE INSTANCE)",
                   args -> new CloneInstance(args.get(DONOR)))
+              .phrase("replace the data with a clone of {donor}")
               .select(ServerFaults::select)
               .validate((clone, scope) -> checkServer(clone.donor(), scope))
               .refuse(active -> refuse(active, (node, view) -> refuseClone(active, node, view)))

@@ -88,7 +88,8 @@ public final class JobFaults {
                   .with(RATE, ConnectionLeak::perSecond)
                   .make(
                       "start a client that opens connections and never closes them",
-                      args -> new ConnectionLeak(args.get(RATE))),
+                      args -> new ConnectionLeak(args.get(RATE)))
+                  .phrase("leak connections to PostgreSQL at {rate}"),
               false,
               (fault, client) -> new Jobs.Leak(client, fault.perSecond())),
           job(
@@ -96,7 +97,8 @@ public final class JobFaults {
                       .with(ROWS, IdleTransaction::rowShare)
                       .make(
                           "leave a transaction open, which holds back vacuum",
-                          args -> new IdleTransaction(args.get(ROWS))),
+                          args -> new IdleTransaction(args.get(ROWS)))
+                      .phrase("leave a transaction open[ that has updated {rows} of the rows]"),
                   false,
                   (fault, client) -> new Jobs.IdleTransaction(client, fault.rowShare()))
               .search(searchOnPrimary("idle transaction", "--rows 10%", "--rows 100%")),
@@ -105,7 +107,8 @@ public final class JobFaults {
                   .with(LOCK_TIME, Migration::takes)
                   .make(
                       "rewrite the table under an exclusive lock",
-                      args -> new Migration(args.get(LOCK_TIME))),
+                      args -> new Migration(args.get(LOCK_TIME)))
+                  .phrase("rewrite the table under an exclusive lock, which takes {takes}"),
               true,
               (fault, client) -> new Jobs.Migration(client, fault.takes().toNanos(), false)),
           job(
@@ -118,7 +121,8 @@ public final class JobFaults {
           job(
               fault("slow-query", SlowQuery.class)
                   .with(COUNT, SlowQuery::count)
-                  .make("run reports that do not end", args -> new SlowQuery(args.get(COUNT))),
+                  .make("run reports that do not end", args -> new SlowQuery(args.get(COUNT)))
+                  .phrase("run reports that do not end, {count} at a time"),
               false,
               (fault, client) -> new Jobs.SlowQuery(client, fault.count())),
           job(
@@ -126,7 +130,8 @@ public final class JobFaults {
                   .with(DEADLOCK_RATE, Deadlocks::perSecond)
                   .make(
                       "start a batch job whose sessions deadlock",
-                      args -> new Deadlocks(args.get(DEADLOCK_RATE))),
+                      args -> new Deadlocks(args.get(DEADLOCK_RATE)))
+                  .phrase("start a batch job whose sessions deadlock at {rate}"),
               true,
               (fault, client) -> new Jobs.Deadlocks(client, fault.perSecond())),
           job(
@@ -135,7 +140,10 @@ public final class JobFaults {
                   .with(TRANSACTIONS, BulkLoad::perSecond)
                   .make(
                       "start a batch job that updates rows",
-                      args -> new BulkLoad(args.get(WAL), args.get(TRANSACTIONS))),
+                      args -> new BulkLoad(args.get(WAL), args.get(TRANSACTIONS)))
+                  .phrase(
+                      "start a batch job that writes {wal} of WAL per second"
+                          + "[, in transactions at {transactions}]"),
               true,
               (fault, client) -> new Jobs.BulkLoad(client, fault.walBytes(), fault.perSecond())));
 

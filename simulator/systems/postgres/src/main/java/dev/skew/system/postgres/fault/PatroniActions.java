@@ -63,7 +63,8 @@ final class PatroniActions {
                       .with(CANDIDATE, Switchover::candidate)
                       .make(
                           "move the leader key from a healthy leader to a standby",
-                          args -> new Switchover(args.get(CANDIDATE))),
+                          args -> new Switchover(args.get(CANDIDATE)))
+                      .phrase("switch over to a standby[, namely {candidate}]"),
                   (action, api, response) ->
                       api.handOver(HandoverRequest.switchover(action.candidate()), response))
               .validate((action, scope) -> checkMember(action.candidate(), scope)),
@@ -72,7 +73,8 @@ final class PatroniActions {
                       .with(REQUIRED_CANDIDATE, Failover::candidate)
                       .make(
                           "promote a member, whatever its lag if there is no leader",
-                          args -> new Failover(args.get(REQUIRED_CANDIDATE))),
+                          args -> new Failover(args.get(REQUIRED_CANDIDATE)))
+                      .phrase("fail over to a standby[, namely {candidate}]"),
                   (action, api, response) ->
                       api.handOver(HandoverRequest.failover(action.candidate()), response))
               .validate((action, scope) -> checkMember(action.candidate(), scope)),
@@ -81,7 +83,8 @@ final class PatroniActions {
                   .with(SET, EditConfig::changes)
                   .make(
                       "change the configuration of all members",
-                      args -> new EditConfig(args.get(SET))),
+                      args -> new EditConfig(args.get(SET)))
+                  .phrase("set {set} in the configuration of Patroni"),
               (action, api, response) -> api.editConfig(action.changes(), response)),
           toEachMember(
               FaultType.of(GROUP, "restart", Restart.class)

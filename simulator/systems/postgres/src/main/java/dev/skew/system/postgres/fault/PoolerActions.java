@@ -45,7 +45,8 @@ final class PoolerActions {
                   .with(VALUE, SetPooler::value)
                   .make(
                       "change a setting until the next restart",
-                      args -> new SetPooler(args.get(NAME), args.get(VALUE))),
+                      args -> new SetPooler(args.get(NAME), args.get(VALUE)))
+                  .phrase("set {name} to {value} in PgBouncer"),
               (action, pooler) -> pooler.set(action.name(), action.value())));
 
   private PoolerActions() {}

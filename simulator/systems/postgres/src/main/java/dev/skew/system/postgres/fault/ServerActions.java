@@ -21,6 +21,7 @@ final class ServerActions {
               .make(
                   "stop PostgreSQL, but not Patroni, which may start it again",
                   args -> new PostgresAction.Stop(args.get(IMMEDIATE)))
+              .phrase("stop PostgreSQL[{immediate} at once], but not Patroni")
               .select(PostgresCommands::select)
               .refuse(ServerActions::refuse)
               .answered()

@@ -101,7 +101,8 @@ final class SqlActions {
                   .with(PIDS, action -> action.sessions().pids())
                   .with(USER, action -> action.sessions().user())
                   .make(
-                      "end sessions (pg_terminate_backend)", args -> new Terminate(sessions(args))),
+                      "end sessions (pg_terminate_backend)", args -> new Terminate(sessions(args)))
+                  .phrase("end the sessions[ {pids}][ of {user}]"),
               (action, server) -> signal(server, action.sessions(), true)),
           immediate(
               action("cancel", Cancel.class)
@@ -109,7 +110,8 @@ final class SqlActions {
                   .with(USER, action -> action.sessions().user())
                   .make(
                       "cancel the statements of sessions (pg_cancel_backend)",
-                      args -> new Cancel(sessions(args))),
+                      args -> new Cancel(sessions(args)))
+                  .phrase("cancel the statements of the sessions[ {pids}][ of {user}]"),
               (action, server) -> signal(server, action.sessions(), false)),
           statement(
               action("limit-role", LimitRole.class)
@@ -119,7 +121,10 @@ final class SqlActions {
                   .make(
                       "set the login attributes of a role (ALTER ROLE)",
                       args ->
-                          new LimitRole(args.get(ROLE), args.get(CONNECTIONS), args.get(NO_LOGIN))),
+                          new LimitRole(args.get(ROLE), args.get(CONNECTIONS), args.get(NO_LOGIN)))
+                  .phrase(
+                      "change the login of the role {name}"
+                          + "[, with a limit of {connections} connections][{no-login}, and forbid it]"),
               (action, server, done) ->
                   server
                       .administration()
@@ -133,7 +138,8 @@ final class SqlActions {
                   .with(VALUE, AlterSystem::value)
                   .make(
                       "set a parameter for the next reload (ALTER SYSTEM)",
-                      args -> new AlterSystem(args.get(PARAMETER), args.get(VALUE))),
+                      args -> new AlterSystem(args.get(PARAMETER), args.get(VALUE)))
+                  .phrase("set {name} to {value} for the next reload"),
               (action, server) ->
                   server.data().alter(action.parameter(), action.value().orElse(null))),
           always(
@@ -149,13 +155,15 @@ final class SqlActions {
                   .with(LOGICAL, CreateSlot::isLogical)
                   .make(
                       "create a replication slot",
-                      args -> new CreateSlot(args.get(SLOT), args.get(LOGICAL))),
+                      args -> new CreateSlot(args.get(SLOT), args.get(LOGICAL)))
+                  .phrase("create the[{logical} logical] replication slot {name}"),
               (action, server) ->
                   server.administration().createSlot(action.name(), action.isLogical())),
           immediate(
               action("drop-slot", DropSlot.class)
                   .with(SLOT, DropSlot::name)
                   .make("drop an inactive replication slot", args -> new DropSlot(args.get(SLOT)))
+                  .phrase("drop the replication slot {name}")
                   .referringTo(
                       DropSlot::name,
                       (action, reason, cluster) ->
@@ -182,7 +190,8 @@ final class SqlActions {
                   .with(FULL, VacuumTable::isFull)
                   .make(
                       "remove dead rows and freeze the others",
-                      args -> new VacuumTable(args.get(FULL))),
+                      args -> new VacuumTable(args.get(FULL)))
+                  .phrase("vacuum the table[{full} and rewrite it]"),
               (action, server, done) -> server.administration().vacuum(action.isFull(), done)),
           statement(
               action("analyze", Analyze.class)
@@ -194,6 +203,7 @@ final class SqlActions {
                   .make(
                       "commit or roll back a prepared transaction",
                       args -> new FinishPrepared(args.get(GID)))
+                  .phrase("finish the prepared transaction {name}")
                   .referringTo(
                       FinishPrepared::gid,
                       (action, reason, cluster) ->

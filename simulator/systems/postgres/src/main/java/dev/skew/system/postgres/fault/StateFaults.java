@@ -89,6 +89,7 @@ public final class StateFaults {
               .make(
                   "make the application's statements scan the table, until ANALYZE",
                   args -> new BadPlan(args.get(SCAN_TIME)))
+              .phrase("make the application's statements scan the table, which takes {takes} each")
               .validate(PostgresCommands::needsHosts)
               .locatedAt(fault -> PostgresSettings.ROLE)
               .reconcile(StateFaults::updatePlan),
@@ -98,6 +99,7 @@ public final class StateFaults {
               .make(
                   "make writes violate a constraint",
                   args -> new FailingStatements(args.get(SHARE)))
+              .phrase("make {share} of the writes violate a constraint")
               .validate(PostgresCommands::needsHosts)
               .locatedAt(fault -> PostgresSettings.ROLE)
               .reconcile(
@@ -121,6 +123,7 @@ public final class StateFaults {
               .make(
                   "create a logical slot that has no consumer",
                   args -> new AbandonedSlot(args.get(SLOT)))
+              .phrase("create the logical slot {name}, which has no consumer")
               .select(PostgresCommands::select)
               .refuse(
                   active ->
@@ -137,6 +140,7 @@ public final class StateFaults {
               .make(
                   "leave a transaction prepared, which keeps rows from being frozen",
                   args -> new PreparedTransaction(args.get(AGE)))
+              .phrase("leave a transaction prepared[ that is {age} transactions old]")
               .select(PostgresCommands::select)
               .refuse(active -> PostgresCommands.refuse(active, StateFaults::refusePrepare))
               .apply(StateFaults::prepare)
