@@ -93,7 +93,7 @@ drill:
     Four faults overlapped: mixed store versions, a store node that returned wrong values, a
     minority partition and clocks five minutes ahead. Each has its own signal, so check versions,
     quarantines, leaders and clock offsets separately. The partition healed, NTP stepped the clocks,
-    and the peers quarantined the lying node. From model 5, the mixed versions need a rollback.
+    and the peers quarantined the lying node. The mixed versions need a rollback.
   hints:
     - fault: partition
       where: "check the leader of each member: etcdctl endpoint status --cluster -w table"

@@ -25,7 +25,7 @@ test("a branch is compared with the baseline", async ({ open }) => {
 
   await compareWithHeal(page);
 
-  await page.getByText("Branch: with network heal").waitFor();
+  await page.getByText("Branch: with “chaos network heal”").waitFor();
 });
 
 soakTest("a branch comparison shows its progress", async ({ open }) => {
@@ -37,7 +37,7 @@ soakTest("a branch comparison shows its progress", async ({ open }) => {
   const status = page.getByRole("status").filter({ hasText: "Running the baseline" });
   await status.getByText(/: [1-9]\d* %/).waitFor();
   await screenshot(page, "timeline-comparing");
-  await page.getByText("Branch: with network heal").waitFor();
+  await page.getByText("Branch: with “chaos network heal”").waitFor();
   await screenshot(page, "timeline-compared");
   expect(await status.count()).toBe(0);
 });

@@ -12,6 +12,8 @@ export interface LogEvent {
   readonly component: string;
   readonly kind: string;
   readonly message: string;
+  /** An operator action in words, where the message quotes its command. */
+  readonly text?: string;
   readonly fields: Readonly<Record<string, unknown>>;
 }
 
@@ -21,6 +23,8 @@ export interface FaultEvent {
   readonly id: string;
   readonly at: number;
   readonly kind: string;
+  /** What its command does and where, in words. */
+  readonly text: string;
   readonly fields: Readonly<Record<string, unknown>>;
 }
 

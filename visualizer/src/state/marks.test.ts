@@ -1,13 +1,5 @@
 import { expect, it } from "vitest";
-import {
-  type Alerts,
-  type Mark,
-  marksAt,
-  marksOf,
-  adjacentMark,
-  type Run,
-  shortCommand,
-} from "./marks";
+import { type Alerts, type Mark, marksAt, marksOf, adjacentMark, type Run } from "./marks";
 
 const run: Run = {
   virtualSeconds: 400,
@@ -17,15 +9,27 @@ const run: Run = {
   phases: [],
   landmarks: [
     { at: 88, node: "etcd-2", kind: "role-changed", message: "became leader in term 3" },
-    { at: 200, node: "operator", kind: "operator-act", message: "chaos network heal" },
+    {
+      at: 200,
+      node: "operator",
+      kind: "operator-act",
+      message: "chaos network heal",
+      text: "sudo iptables -F",
+    },
   ],
   acts: [
     {
       at: 170,
       command: "chaos node restart --nodes store-1",
       description: "chaos node restart --nodes store-1",
+      text: "ssh store-1 sudo reboot",
     },
-    { at: 200, command: "chaos network heal", description: "chaos network heal" },
+    {
+      at: 200,
+      command: "chaos network heal",
+      description: "chaos network heal",
+      text: "sudo iptables -F",
+    },
   ],
   said: [{ at: 150, who: "ada", claim: "partition etcd-0" }],
 };
@@ -62,7 +66,8 @@ const alerts: Alerts = {
 const fault = {
   entry: "cut",
   command: "chaos network partition",
-  nodes: ["a", "b", "c", "d", "e", "f"],
+  text: "cut the network links (on a, b)",
+  nodes: ["a", "b"],
   from: 86,
   to: null,
 };
@@ -71,14 +76,14 @@ const texts = (marks: readonly Mark[]) => marks.map((mark) => mark.text);
 
 it("lists marks in time order and omits alerts that never fired", () => {
   expect(texts(marksOf(run, alerts, [fault]))).toEqual([
-    "network partition on a, b, c, d and 2 more",
+    "cut the network links (on a, b)",
     "etcd-2 became leader in term 3",
     "NoLeader: no leader",
     "ada acknowledged NoLeader",
     'ada silenced severity="page"',
     "ada diagnosed: partition etcd-0",
-    "node restart --nodes store-1",
-    "chaos network heal",
+    "ssh store-1 sudo reboot",
+    "sudo iptables -F",
   ]);
 });
 
@@ -92,10 +97,7 @@ it("finds the marks that start near a time and those in progress", () => {
   const { started, ongoing } = marksAt(marksOf(run, alerts, [fault]), 141, 2);
 
   expect(texts(started)).toEqual(["ada acknowledged NoLeader"]);
-  expect(texts(ongoing)).toEqual([
-    "network partition on a, b, c, d and 2 more",
-    "NoLeader: no leader",
-  ]);
+  expect(texts(ongoing)).toEqual(["cut the network links (on a, b)", "NoLeader: no leader"]);
 });
 
 it("finds the next and previous mark", () => {
@@ -103,18 +105,4 @@ it("finds the next and previous mark", () => {
   expect(adjacentMark(marks, 130, true)?.at).toBe(140);
   expect(adjacentMark(marks, 130, false)?.at).toBe(88);
   expect(adjacentMark(marks, 200, true)).toBeUndefined();
-});
-
-it.each([
-  ["chaos time ntp --state on && chaos clear", "time ntp --state on && clear"],
-  [
-    `chaos kube patch --object deployment/cart --patch '{"spec": {"replicas": 2}}'`,
-    "kube patch --object deployment/cart",
-  ],
-  [
-    `chaos kube apply --manifest '{"kind": "Deployment", "metadata": {"name": "cart"}}' --nodes a`,
-    "kube apply deployment/cart --nodes a",
-  ],
-])("shortens %s", (command, short) => {
-  expect(shortCommand(command)).toBe(short);
 });

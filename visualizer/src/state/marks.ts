@@ -38,13 +38,13 @@ export function marksOf(run: Run, alerts: Alerts, faults: readonly Fault[]): rea
       })),
     ...run.acts
       .filter(({ at }) => !run.landmarks.some((line) => line.node === AUDIT && line.at === at))
-      .map(({ at, description }) => pointMark("act", at, shortCommand(description))),
+      .map(({ at, text }) => pointMark("act", at, text)),
     ...run.landmarks
       .filter(({ kind }) => !kind.endsWith("-ended"))
-      .map(({ at, node, message }) =>
-        node === AUDIT
-          ? pointMark("act", at, message)
-          : pointMark("election", at, `${node} ${message}`),
+      .map((line) =>
+        line.node === AUDIT
+          ? pointMark("act", line.at, messageOf(line))
+          : pointMark("election", line.at, `${line.node} ${line.message}`),
       ),
     ...run.said.map(({ at, who, claim }) =>
       pointMark(
@@ -59,19 +59,9 @@ export function marksOf(run: Run, alerts: Alerts, faults: readonly Fault[]): rea
 /** The log source of operator actions. */
 const AUDIT = "operator";
 
-/** A command without its `chaos` prefixes and JSON documents. A manifest becomes its object's name. */
-export function shortCommand(command: string): string {
-  return command
-    .replace(/(^|&& )chaos /g, "$1")
-    .replace(/ --([\w-]+) '[{[].*?[\]}]'(?= --| &&|$)/gs, (json, option) => {
-      const [, kind, name] = /"kind": "(\w+)".*?"name": "([^"]+)"/s.exec(json) ?? [];
-      return option === "manifest" && kind ? ` ${kind.toLowerCase()}/${name}` : "";
-    });
-}
-
-/** The text of a log line. The audit log quotes commands. */
-export function messageOf(line: { node: string; message: string }): string {
-  return line.node === AUDIT ? shortCommand(line.message) : line.message;
+/** The text of a log line. The message of an operator action quotes an internal command. */
+export function messageOf(line: { message: string; text?: string }): string {
+  return line.text ?? line.message;
 }
 
 const pointMark = (kind: MarkKind, at: Seconds, text: string): Mark => ({
@@ -81,9 +71,7 @@ const pointMark = (kind: MarkKind, at: Seconds, text: string): Mark => ({
   text,
 });
 
-function markOfFault({ command, nodes, from, to, routine }: Fault): Mark {
-  const where = nodes.length === 0 ? "" : ` on ${listNames(nodes)}`;
-  const text = shortCommand(command) + where;
+function markOfFault({ text, from, to, routine }: Fault): Mark {
   return routine
     ? pointMark("act", from, `${text} (harmless)`)
     : { kind: "fault", at: from, until: to, text };

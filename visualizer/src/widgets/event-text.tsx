@@ -1,5 +1,5 @@
 import type { SandboxEvent } from "../api/event-stream";
-import { listNames, messageOf } from "../state/marks";
+import { messageOf } from "../state/marks";
 import { Severity, severityOfLog } from "./severity";
 import styles from "./event-text.module.css";
 
@@ -28,16 +28,11 @@ export function EventText(props: { event: SandboxEvent }) {
 }
 
 function faultText(event: Extract<SandboxEvent, { type: "fault" }>): string {
-  const { command, nodes, reason } = event.fields;
+  const reason = event.fields["reason"];
   const prefix = {
     "fault-injected": "",
     "fault-cleared": "ended: ",
     "fault-refused": "rejected: ",
   }[event.kind];
-  const parts = [text(command) || event.kind, listNames(text(nodes).split(",")), text(reason)];
-  return (prefix ?? "") + parts.filter(Boolean).join(" · ");
-}
-
-function text(value: unknown): string {
-  return typeof value === "string" ? value : "";
+  return (prefix ?? "") + event.text + (typeof reason === "string" ? ` · ${reason}` : "");
 }

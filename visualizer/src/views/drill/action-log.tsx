@@ -16,7 +16,7 @@ export function ActionLog() {
           <li key={action.id} className={action.until === undefined ? undefined : "dim"}>
             <time>{stopwatch(action.at, 0)}</time>
             <span>
-              <b>{action.command}</b> {action.nodes}
+              {action.text}
               {outcome(action)}
             </span>
           </li>

@@ -2,7 +2,14 @@ import { expect, it } from "vitest";
 import { actionsOf } from "./actions";
 
 const fault = (at: number, kind: string, fields: Readonly<Record<string, string>>) => ({
-  event: { type: "fault" as const, id: String(at), at, kind, fields },
+  event: {
+    type: "fault" as const,
+    id: String(at),
+    at,
+    kind,
+    text: `${fields["entry"] ?? ""} in words`,
+    fields,
+  },
   count: 1,
   until: at,
 });
@@ -17,8 +24,8 @@ it("lists actions with their end times, newest first", () => {
   ]);
 
   expect(actions).toMatchObject([
-    { command: "time jump --by +5m", nodes: "c", at: 20, until: undefined },
-    { command: "network partition", nodes: "a, b", at: 10, until: 30 },
+    { text: "jump in words", at: 20, until: undefined },
+    { text: "cut in words", at: 10, until: 30 },
   ]);
 });
 

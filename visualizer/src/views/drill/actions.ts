@@ -4,8 +4,7 @@ import type { Seconds } from "../../base/time";
 /** A fault or operator action, by the scenario, the trainer or the on-call engineer. */
 export interface Action {
   readonly id: string;
-  readonly command: string;
-  readonly nodes: string;
+  readonly text: string;
   readonly at: Seconds;
   /** Undefined while ongoing, or if it has no end. */
   readonly until: Seconds | undefined;
@@ -32,8 +31,7 @@ export function actionsOf(eventGroups: readonly EventGroup[]): readonly Action[]
       actions.unshift({
         id: event.id,
         entry,
-        command: text(event.fields["command"]).replace(/^chaos /, ""),
-        nodes: text(event.fields["nodes"]).replaceAll(",", ", "),
+        text: event.text,
         at: event.at,
         until: undefined,
         refused: event.kind === "fault-refused" ? text(event.fields["reason"]) : undefined,

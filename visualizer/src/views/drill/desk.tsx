@@ -4,7 +4,6 @@ import type { Problem } from "../../api/problem";
 import { plural } from "../../base/plural";
 import { duration, stopwatch } from "../../base/time";
 import { PEOPLE_POLL_MILLIS } from "../../state/channel";
-import { shortCommand } from "../../state/marks";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { ErrorMessage } from "../../widgets/error-message";
 import { FaultInjector } from "../../widgets/fault-injector";
@@ -115,7 +114,7 @@ function Cause({ desk }: Part) {
           <b>{diagnosis}</b> from {stopwatch(startedAt, 0)},{" "}
           {resolvedAt === undefined ? "unresolved" : `resolved at ${stopwatch(resolvedAt, 0)}`}
           <br />
-          <span className="dim">{shortCommand(text)}</span>
+          <span className="dim">{text}</span>
         </p>
       ))}
       {desk.explanation.length > 0 && (
@@ -164,7 +163,7 @@ function Feed({ desk }: Part) {
                 {KINDS[kind]}
               </span>
               <span className={kind === "routine" ? "dim" : undefined}>
-                <b>{who}</b> {kind === "line" ? <code>{text}</code> : shortCommand(text)}
+                <b>{who}</b> {kind === "line" ? <code>{text}</code> : text}
               </span>
             </li>
           ))}

@@ -38,7 +38,7 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
               value={pagedBy ? time(timeToPage) : "no alert paged"}
             />
           )}
-          <Figure name="Time to mitigate" value={time(timeToMitigate)} />
+          {timeToMitigate !== 0 && <Figure name="Time to mitigate" value={time(timeToMitigate)} />}
           <Figure name="Time to resolve" value={time(timeToResolve)} />
           <Figure name="Harm done" value={harm ? harmText(harm) : "not scored"} />
         </dl>

@@ -180,12 +180,13 @@ function Checklist(props: {
   );
 }
 
-/** The icon and screen reader label of each state. */
-const ICONS: Readonly<Record<Step["state"], { icon: string; label: string }>> = {
-  done: { icon: "✓", label: "done" },
+/** The icon and label of each state. A check that is done can have found a fault, so it has no tick. */
+const ICONS: Readonly<Record<Step["state"] | "skipped", { icon: string; label: string }>> = {
+  done: { icon: "●", label: "done" },
+  skipped: { icon: "–", label: "skipped" },
   begun: { icon: "~", label: "applied, not yet verified" },
   next: { icon: "▸", label: "next" },
-  open: { icon: "", label: "to do" },
+  open: { icon: "○", label: "to do" },
   "not-needed": { icon: "–", label: "not needed" },
 };
 
@@ -198,12 +199,12 @@ function Line(props: {
 }) {
   const { step } = props;
   const linked = linkedRunbook(step);
-  const { icon } = ICONS[step.state];
-  const label =
-    linked && step.state === "begun" ? `continues in ${linked}` : ICONS[step.state].label;
+  const state = step.skipped ? "skipped" : step.state;
+  const { icon } = ICONS[state];
+  const label = linked && state === "begun" ? `continues in ${linked}` : ICONS[state].label;
   const needsValues = prefilled(step.run).placeholder > 0;
-  const runLabel = needsValues ? "Fill in and run…" : "Run";
-  const isOpen = step.state === "next" || step.state === "begun" || step.state === "open";
+  const repeatLabel = state === "done" ? "Run again" : "Run";
+  const runLabel = needsValues ? "Fill in and run…" : repeatLabel;
   return (
     <li className={styles[step.state]}>
       <span aria-hidden className={styles.sign}>
@@ -215,12 +216,23 @@ function Line(props: {
           {step.do}
         </b>
         <span className="sr-only">, {label}</span>
-        {step.since !== undefined && <time className="dim"> {stopwatch(step.since, 0)}</time>}
+        {state === "skipped" && (
+          <span aria-hidden className="dim">
+            {" "}
+            skipped
+          </span>
+        )}
+        {state !== "skipped" && step.since !== undefined && (
+          <span className="dim">
+            {state === "done" && <span aria-hidden> done</span>} at{" "}
+            <time>{stopwatch(step.since, 0)}</time>
+          </span>
+        )}
         {step.state === "begun" && <p className="dim">{label}</p>}
         {step.problem && <p role="alert">{step.problem}</p>}
         {/* The note of a check says what to do about its result, so it outlasts the check. */}
         {step.why && step.state !== "not-needed" && <p className="dim">{withTerms(step.why)}</p>}
-        {isOpen && (
+        {step.state !== "not-needed" && (
           <>
             {step.run && !linked && (
               <button
@@ -249,7 +261,9 @@ function Line(props: {
                   {linked ? `Open ${linked}` : runLabel}
                 </Button>
               )}
-              {!step.ticksItself && <MarkDone runbook={props.runbook} step={step.number} />}
+              {!step.ticksItself && step.state !== "done" && (
+                <MarkDone runbook={props.runbook} step={step.number} />
+              )}
             </div>
           </>
         )}

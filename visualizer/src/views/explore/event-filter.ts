@@ -38,8 +38,8 @@ function levelOf(level: string): number {
 function textOf(event: SandboxEvent): string {
   const parts =
     event.type === "log"
-      ? [event.node, event.component, event.kind, event.message]
-      : [event.kind, ...Object.values(event.fields)];
+      ? [event.node, event.component, event.kind, event.message, event.text]
+      : [event.kind, event.text, ...Object.values(event.fields)];
   return parts.join(" ").toLowerCase();
 }
 

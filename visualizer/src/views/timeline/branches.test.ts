@@ -1,8 +1,18 @@
 import { expect, it } from "vitest";
 import { forkOf, titleOf } from "./branches";
 
-const crash = { name: "first-crash", at: 30.0005, command: "chaos node crash --nodes a" };
-const typed = { name: "command-0", at: 90, command: "chaos network heal" };
+const crash = {
+  name: "first-crash",
+  at: 30.0005,
+  command: "chaos node crash --nodes a",
+  text: "cut the power (on a)",
+};
+const typed = {
+  name: "command-0",
+  at: 90,
+  command: "chaos network heal",
+  text: "sudo iptables -F",
+};
 
 it("forks before the first difference", () => {
   const fork = forkOf({ command: "chaos clear", at: 60, without: [typed, crash] });
@@ -24,7 +34,7 @@ it("forks at the selected time if nothing is removed", () => {
 
 it("names a branch by its changes", () => {
   expect(titleOf({ command: "chaos clear", at: 60, without: [crash, typed] })).toBe(
-    "without first-crash, without network heal, with clear",
+    "without “cut the power (on a)”, without “sudo iptables -F”, with “chaos clear”",
   );
   expect(titleOf({ command: "", at: 60, without: [] })).toBe("no changes");
 });

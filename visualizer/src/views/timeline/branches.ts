@@ -3,7 +3,6 @@ import { type ApiResponse, callApi, type ApiRequest } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { saveToken } from "../../api/tokens";
 import type { Seconds } from "../../base/time";
-import { shortCommand } from "../../state/marks";
 import { useSandbox } from "../../state/sandbox";
 
 export type Action = ApiResponse<"/api/sandboxes/{id}/forks">["acts"][number];
@@ -36,11 +35,8 @@ export function forkOf({
 export function titleOf({ command, without }: BranchChanges): string {
   return (
     [
-      ...without.map(
-        (action) =>
-          `without ${/^command-\d+$/.test(action.name) ? shortCommand(action.command) : action.name}`,
-      ),
-      ...(command === "" ? [] : [`with ${shortCommand(command)}`]),
+      ...without.map((action) => `without “${action.text ?? action.command}”`),
+      ...(command === "" ? [] : [`with “${command}”`]),
     ].join(", ") || "no changes"
   );
 }

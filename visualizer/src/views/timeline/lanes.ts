@@ -6,7 +6,6 @@ import {
   listNames,
   type Mark,
   marksOf,
-  shortCommand,
   type Run,
   severityOfAlert,
 } from "../../state/marks";
@@ -45,12 +44,8 @@ export function lanesOf(run: Run, alerts: Alerts, faults: readonly Fault[]): rea
   ].filter((lane) => lane.items.length > 0);
 }
 
-function faultItem({ command, nodes, from, to }: Fault): Item {
-  return {
-    text: `${shortCommand(command).replace(/ --.*/, "")}${nodes.length > 0 ? `: ${listNames(nodes)}` : ""}`,
-    detail: command,
-    segments: [{ from, to, style: "fault" }],
-  };
+function faultItem({ text, from, to }: Fault): Item {
+  return { text, detail: text, segments: [{ from, to, style: "fault" }] };
 }
 
 /**

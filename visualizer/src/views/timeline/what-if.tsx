@@ -5,7 +5,6 @@ import { Link } from "wouter";
 import { callApi } from "../../api/client";
 import { stopwatch } from "../../base/time";
 import { useSelectedTime } from "../../state/selected-time";
-import { shortCommand } from "../../state/marks";
 import { useLive } from "../../state/queries";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { ErrorMessage } from "../../widgets/error-message";
@@ -46,13 +45,8 @@ export function WhatIf() {
       >
         <Checkbox.Group label="Remove faults or actions" value={[...removed]} onChange={setRemoved}>
           <div className={styles.acts}>
-            {data?.acts.map(({ name, at: when, command: line }) => (
-              <Checkbox
-                key={name}
-                size="xs"
-                value={name}
-                label={`${stopwatch(when, 0)} ${shortCommand(line)}`}
-              />
+            {data?.acts.map(({ name, at: when, command: line, text = line }) => (
+              <Checkbox key={name} size="xs" value={name} label={`${stopwatch(when, 0)} ${text}`} />
             ))}
             {data?.acts.length === 0 && (
               <p className="dim">This run has no faults or operator actions.</p>

@@ -581,7 +581,8 @@ paths:
       description: |
         Server-sent events from the start of the run. `log` is a log line of a node, service or tool.
         `fault` (trainer only) reports injected and cleared faults. `gap` means that older events were
-        dropped. To resume a stream, send the last `id` received.
+        dropped. To resume a stream, send the last `id` received. Faults and operator actions also have
+        a `text`, which says in words what their command does.
       security: [{ trainer: [] }, { onCall: [] }]
       parameters:
         - name: Last-Event-ID
@@ -921,6 +922,7 @@ paths:
                         component: { type: string }
                         kind: { type: string }
                         message: { type: string }
+                        text: { type: string, description: "For an operator action: the line that a trainee typed, or else the action in words." }
                         fields: { type: object, additionalProperties: true }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
@@ -1079,11 +1081,12 @@ paths:
                     type: array
                     items:
                       type: object
-                      required: [entry, command, nodes, from, to]
+                      required: [entry, command, text, nodes, from, to]
                       properties:
                         id: { type: string, description: "The `id` of its command or timeline entry, by which it can be ended." }
                         entry: { type: string, description: "Its name in the trace: that of the timeline entry, or `command-0` for the first command." }
                         command: { type: string }
+                        text: { type: string, description: "The fault and its nodes, in words." }
                         routine: { type: boolean, description: "In a drill, a harmless change that needs no diagnosis." }
                         nodes: { type: array, items: { type: string } }
                         from: { $ref: "#/components/schemas/Seconds" }
@@ -7303,6 +7306,7 @@ components:
         name: { type: string, description: Name to use in a fork's `without` list. }
         at: { $ref: "#/components/schemas/Seconds" }
         command: { type: string }
+        text: { type: string, description: "In the list of actions: the line that a trainee typed, or else the action in words." }
     ForkOrder:
       type: object
       properties:
@@ -7356,6 +7360,7 @@ components:
           enum: [done, begun, next, open, not-needed]
           description: "`begun` means that the action was taken but its effect is not yet visible."
         ticksItself: { type: boolean }
+        skipped: { type: boolean, description: Set for an inspection that is `done` only because a later action was taken. }
         since: { $ref: "#/components/schemas/Seconds" }
         problem: { type: string, description: Reason the step's completion cannot be checked. }
     ScoringOrder:
@@ -8337,16 +8342,18 @@ components:
               node: { type: string, description: "Node name, or `operator` for operator tools." }
               kind: { type: string, examples: [role-changed, operator-act] }
               message: { type: string }
+              text: { type: string, description: "For an operator action: the line that a trainee typed, or else the action in words." }
         acts:
           type: array
           description: Operator actions.
           items:
             type: object
-            required: [at, command, description]
+            required: [at, command, description, text]
             properties:
               at: { $ref: "#/components/schemas/Seconds" }
               command: { type: string }
               description: { type: string, description: "The command for people, without data such as a manifest." }
+              text: { type: string, description: "The line that a trainee typed, or else the action in words." }
         said:
           type: array
           description: Diagnoses and hint requests.

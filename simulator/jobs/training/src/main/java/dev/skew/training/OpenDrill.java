@@ -1,9 +1,12 @@
 package dev.skew.training;
 
 import dev.skew.rehearse.drill.DrillSession;
+import dev.skew.rehearse.drill.StakeholderMessage;
+import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.training.progress.Notice;
 import dev.skew.training.progress.NoticeWatch;
+import dev.skew.training.progress.WaitReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,6 +48,15 @@ public final class OpenDrill implements AutoCloseable {
         Comparator.comparingLong(Notice::atNanos)
             .thenComparing(each -> each.kind() != Notice.Kind.PAGE));
     return unseen;
+  }
+
+  /** The result of a wait that no notice ended. The messages in it are not announced again. */
+  public ShellAnswer waitedSince(long sinceNanos) {
+    List<StakeholderMessage> messages = session.messages();
+    if (messages.stream().skip(takenMessages).allMatch(each -> each.atNanos() > sinceNanos)) {
+      takenMessages = messages.size();
+    }
+    return new WaitReport(sinceNanos, alerts(), messages).withoutNotice();
   }
 
   private List<Notice> takeMessages() {

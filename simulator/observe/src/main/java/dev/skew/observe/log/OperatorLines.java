@@ -15,6 +15,10 @@ import java.util.stream.Collectors;
  */
 public final class OperatorLines {
 
+  private static final String STARTED = "operator-act";
+  private static final String REFUSED = "operator-act-refused";
+  private static final String ENDED = "operator-act-ended";
+
   private OperatorLines() {}
 
   /**
@@ -29,6 +33,19 @@ public final class OperatorLines {
       this(kind, command, command, nodes);
     }
 
+    /** Whether the message of its line starts with the description. */
+    public boolean isQuotedInMessage() {
+      return kind.equals(STARTED) || kind.equals(REFUSED) || isEnd();
+    }
+
+    public boolean isEnd() {
+      return kind.equals(ENDED);
+    }
+
+    public List<String> nodeNames() {
+      return nodes.isEmpty() ? List.of() : List.of(nodes.split(", "));
+    }
+
     @Override
     public void describe(TraceFields fields) {
       fields.put("command", description).put("nodes", nodes);
@@ -41,18 +58,18 @@ public final class OperatorLines {
       return Optional.empty();
     }
     if (event instanceof FaultEvent.Injected injected) {
-      return auditLine(event, Level.INFO, "operator-act", event.description(), injected.nodes());
+      return auditLine(event, Level.INFO, STARTED, event.description(), injected.nodes());
     }
     if (event instanceof FaultEvent.Refused refused) {
       String message = event.description() + ": " + refused.reason();
-      return auditLine(event, Level.ERROR, "operator-act-refused", message, List.of());
+      return auditLine(event, Level.ERROR, REFUSED, message, List.of());
     }
     if (event instanceof FaultEvent.Answered answered) {
       Level level = answered.done() ? Level.INFO : Level.ERROR;
       return auditLine(event, level, "operator-act-answered", answered.answer(), List.of());
     }
     return event instanceof FaultEvent.Cleared cleared
-        ? auditLine(event, Level.INFO, "operator-act-ended", event.description(), cleared.nodes())
+        ? auditLine(event, Level.INFO, ENDED, event.description(), cleared.nodes())
         : Optional.empty();
   }
 

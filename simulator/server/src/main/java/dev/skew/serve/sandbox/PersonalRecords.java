@@ -109,15 +109,20 @@ record PersonalRecords(String name, SandboxState state) {
         state.plan(),
         state.pace(),
         state.moves(),
-        state.commands().stream()
-            .map(it -> new StoredCommand(it.id(), it.command(), it.byTrainer(), hide(it.by())))
-            .toList(),
+        state.commands().stream().map(this::anonymized).toList(),
         state.canceled(),
         state.reachedNanos(),
         anonymized(state.handling()),
         state.checkpoints(),
         score == null ? null : anonymized(score),
         state.damage());
+  }
+
+  /** The typed line can contain a message, so it is erased too. */
+  private StoredCommand anonymized(StoredCommand command) {
+    return command.by().equals(name)
+        ? new StoredCommand(command.id(), command.command(), command.byTrainer(), Attempt.DELETED)
+        : command;
   }
 
   private ResponderActivity anonymized(ResponderActivity activity) {

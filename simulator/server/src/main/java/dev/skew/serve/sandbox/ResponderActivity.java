@@ -81,13 +81,15 @@ public record ResponderActivity(
   public record Line(long atNanos, String who, String text) {
 
     public static Line of(long atNanos, String who, String typed) {
+      return new Line(atNanos, who, shortened(typed));
+    }
+
+    /** A line as it is stored. */
+    public static String shortened(String typed) {
       String text = typed.strip();
-      return new Line(
-          atNanos,
-          who,
-          text.codePointCount(0, text.length()) <= MAX_LINE_LENGTH
-              ? text
-              : text.substring(0, text.offsetByCodePoints(0, MAX_LINE_LENGTH)) + "…");
+      return text.codePointCount(0, text.length()) <= MAX_LINE_LENGTH
+          ? text
+          : text.substring(0, text.offsetByCodePoints(0, MAX_LINE_LENGTH)) + "…";
     }
   }
 

@@ -86,7 +86,12 @@ record RunControl(RunLoader loader, SandboxEffects effects, ActorSystem<?> syste
     }
     SandboxEvent.CommandGiven given =
         new SandboxEvent.CommandGiven(
-            command.id(), atNanos, command.line(), command.byTrainer(), command.by());
+            command.id(),
+            atNanos,
+            command.line(),
+            command.byTrainer(),
+            command.by(),
+            command.typed());
     SandboxEvent event =
         atNanos > held.atNanos() ? new SandboxEvent.CommandScheduled(given) : given;
     RunProtocol.Execute execute = new RunProtocol.Execute(given.toCommand(), command.replyTo());

@@ -29,13 +29,24 @@ sealed interface SandboxEvent extends Stored {
    * @param id the idempotency key, unique in the sandbox
    * @param byTrainer whether the trainer issued it, as opposed to a responder
    * @param by the person who issued it; null or empty if unknown
+   * @param typed see {@link StoredCommand}; may be null
    */
-  record CommandGiven(String id, long atNanos, String line, boolean byTrainer, @Nullable String by)
+  record CommandGiven(
+      String id,
+      long atNanos,
+      String line,
+      boolean byTrainer,
+      @Nullable String by,
+      @Nullable String typed)
       implements SandboxEvent {
 
     StoredCommand toCommand() {
       return new StoredCommand(
-          id, new TimedCommand(atNanos, line), byTrainer, Objects.requireNonNullElse(by, ""));
+          id,
+          new TimedCommand(atNanos, line),
+          byTrainer,
+          Objects.requireNonNullElse(by, ""),
+          Objects.requireNonNullElse(typed, ""));
     }
   }
 

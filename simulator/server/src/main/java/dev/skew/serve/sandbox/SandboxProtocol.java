@@ -71,6 +71,7 @@ public final class SandboxProtocol {
    * @param byTrainer whether its faults count as hidden faults of the drill
    * @param isOnCall whether the caller has the on-call role, whose commands are limited
    * @param by the person who issues it; empty if unknown
+   * @param typed the shell line of a trainee that issues it; otherwise empty
    * @param atNanos when to execute it; empty for the current time
    */
   public record Execute(
@@ -79,6 +80,7 @@ public final class SandboxProtocol {
       boolean byTrainer,
       boolean isOnCall,
       String by,
+      String typed,
       OptionalLong atNanos,
       ActorRef<StatusReply<CommandResult>> replyTo)
       implements CommandChange {
@@ -91,7 +93,7 @@ public final class SandboxProtocol {
         boolean isOnCall,
         String by,
         ActorRef<StatusReply<CommandResult>> replyTo) {
-      this(id, line, byTrainer, isOnCall, by, OptionalLong.empty(), replyTo);
+      this(id, line, byTrainer, isOnCall, by, "", OptionalLong.empty(), replyTo);
     }
   }
 

@@ -126,6 +126,11 @@ public final class ShellSessionState {
     isPauseReported = false;
   }
 
+  /** The line that is running. */
+  public String line() {
+    return line;
+  }
+
   /** The line that has just ended; empty if an earlier call has returned it. */
   public String takeLine() {
     String taken = line;

@@ -95,10 +95,13 @@ final class StorageLimits {
     List<Integer> sizes =
         Stream.concat(state.commands().stream(), state.canceled().stream())
             .filter(each -> isLesson || SandboxState.isByResponder(each))
-            .map(each -> each.id().length() + each.command().line().length())
+            .map(
+                each -> each.id().length() + each.command().line().length() + each.typed().length())
             .toList();
     return COMMANDS.refusal(
-        sizes, command.id().length() + command.line().length(), Integer::longValue);
+        sizes,
+        command.id().length() + command.line().length() + command.typed().length(),
+        Integer::longValue);
   }
 
   static @Nullable SandboxException refusal(ClockMove move) {

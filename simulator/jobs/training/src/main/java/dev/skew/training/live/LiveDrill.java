@@ -52,7 +52,7 @@ final class LiveDrill implements Session, AutoCloseable {
 
   private Turn skipToEnd() {
     session.onStopped();
-    return skipUntil(() -> false, Long.MAX_VALUE);
+    return skipUntil(() -> false, Long.MAX_VALUE, session.nowNanos());
   }
 
   void setInteractive(boolean isInteractive) {
@@ -71,15 +71,16 @@ final class LiveDrill implements Session, AutoCloseable {
     int known = drill.allNotices().size();
     return skipUntil(
         () -> drill.allNotices().size() > known,
-        session.nowNanos() + DrillTool.maxWait(known).toNanos());
+        session.nowNanos() + DrillTool.maxWait(known).toNanos(),
+        session.nowNanos());
   }
 
-  private Turn skipUntil(BooleanSupplier condition, long limitNanos) {
+  private Turn skipUntil(BooleanSupplier condition, long limitNanos, long sinceNanos) {
     boolean hasNotice = session.isFinished() || condition.getAsBoolean();
     isSkipping = !hasNotice && session.nowNanos() < limitNanos;
     return isSkipping
-        ? new Turn.Sleep(DrillTool.WAIT_STEP, () -> skipUntil(condition, limitNanos))
-        : Turn.done(DrillTool.waited(hasNotice));
+        ? new Turn.Sleep(DrillTool.WAIT_STEP, () -> skipUntil(condition, limitNanos, sinceNanos))
+        : Turn.done(hasNotice ? ShellAnswer.NOTHING : drill.waitedSince(sinceNanos));
   }
 
   @Override

@@ -21,13 +21,6 @@ public enum DrillTool implements Keyword {
   /** The maximum time by which {@code wait} overshoots the notice that ends it. */
   public static final Duration WAIT_STEP = Duration.ofSeconds(2);
 
-  /** It is the same in every state, so that it does not tell whether a claim is right. */
-  private static final String NOTHING_NEW =
-      """
-      wait: nothing new so far
-      The drill ends one minute after full recovery if the exact cause and place have been claimed,
-      and otherwise up to ten minutes after it. finish skips to the end.""";
-
   private final String description;
 
   DrillTool(String description) {
@@ -70,10 +63,5 @@ public enum DrillTool implements Keyword {
    */
   public static Duration maxWait(int knownNotices) {
     return Duration.ofMinutes(knownNotices == 0 ? 10 : 3);
-  }
-
-  /** The result of {@code wait}. */
-  public static ShellAnswer waited(boolean hasNotices) {
-    return hasNotices ? ShellAnswer.NOTHING : ShellAnswer.failure(1, NOTHING_NEW);
   }
 }

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.training.DrillRequest;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Notice;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -45,16 +48,36 @@ class LiveDrillIT {
       drill.run("wait", output -> {}, () -> false);
       long pageNanos = drill.poll().get(0).atNanos();
 
-      int exitCode = drill.run("wait", output -> {}, () -> false);
+      StringBuilder screen = new StringBuilder();
+      int exitCode = drill.run("wait", append(screen), () -> false);
 
       assertThat(exitCode).isOne();
-      assertThat(drill.poll())
+      assertThat(screen)
+          .contains(
+              "[%s] Support wrote: Are customers affected"
+                  .formatted(DisplayText.shortClock(pageNanos + 2 * SimTime.MINUTE)));
+      assertThat(drill.poll()).isEmpty();
+    }
+  }
+
+  @Test
+  void aMessageOutsideAWaitIsAnnouncedOnce() {
+    AtomicLong wallNanos = new AtomicLong();
+    try (LiveDrill drill = new LiveDrill(REQUEST, "ada", Briefing.SURPRISE, wallNanos::get)) {
+      drill.run("wait", output -> {}, () -> false);
+      List<Notice> notices = new ArrayList<>();
+
+      for (int second = 0; second < 130; second++) {
+        wallNanos.addAndGet(SimTime.SECOND);
+        notices.addAll(drill.poll());
+      }
+
+      assertThat(notices)
+          .filteredOn(each -> each.kind() == Notice.Kind.MESSAGE)
           .singleElement()
-          .returns(pageNanos + 2 * SimTime.MINUTE, Notice::atNanos)
           .extracting(Notice::line)
           .asString()
           .contains("MESSAGE Support: Are customers affected");
-      assertThat(drill.poll()).isEmpty();
     }
   }
 
@@ -67,8 +90,8 @@ class LiveDrillIT {
 
       drill.run("wait", append(screen), () -> false);
 
-      assertThat(screen).contains("nothing new so far");
-      assertThat(drill.poll()).extracting(Notice::kind).containsExactly(Notice.Kind.MESSAGE);
+      assertThat(screen).contains("no new page or reply", "started firing", "Support wrote");
+      assertThat(drill.poll()).isEmpty();
     }
   }
 

@@ -138,7 +138,7 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
         call.id(),
         replyTo ->
             new SandboxProtocol.Execute(
-                id, line, call.isTrainer(), !call.isTrainer(), call.name(), atNanos, replyTo));
+                id, line, call.isTrainer(), !call.isTrainer(), call.name(), "", atNanos, replyTo));
   }
 
   private static HttpResponse response(String id, CommandResult result) {

@@ -1,6 +1,7 @@
 package dev.skew.serve.http.sandbox;
 
 import dev.skew.rehearse.drill.ClaimReader;
+import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.drill.DrillSession;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
@@ -16,6 +17,7 @@ import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.ShellWait;
 import dev.skew.training.progress.DrillTool;
+import dev.skew.training.progress.WaitReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -108,7 +110,7 @@ record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String w
    *
    * @param knownNotices how many notices the responder has seen
    */
-  static ShellWait skip(
+  ShellWait skip(
       Turn.Request request, SandboxRun run, ResponderActivity activity, int knownNotices) {
     if (request.call().tool().equals(DrillTool.FINISH.label())) {
       long canceledBefore = activity.room().canceledFinishes();
@@ -122,15 +124,29 @@ record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String w
               w -> request.then().apply(isCanceled.test(w) ? canceled : ShellAnswer.NOTHING))
           .skipping(now -> Long.MAX_VALUE);
     }
+    long sinceNanos = run.nowNanos();
+    Predicate<SandboxRun> hasNotice = w -> w.notices(activity).size() > knownNotices;
     return new ShellWait(
-            run.nowNanos() + DrillTool.maxWait(knownNotices).toNanos(),
-            w -> w.notices(activity).size() > knownNotices,
+            sinceNanos + DrillTool.maxWait(knownNotices).toNanos(),
+            hasNotice,
             w ->
                 request
                     .then()
                     .apply(
-                        DrillTool.waited(w.isOver() || w.notices(activity).size() > knownNotices)))
+                        w.isOver() || hasNotice.test(w)
+                            ? ShellAnswer.NOTHING
+                            : waitedSince(sinceNanos, w)))
         .skipping(now -> now + DrillTool.WAIT_STEP.toNanos());
+  }
+
+  private ShellAnswer waitedSince(long sinceNanos, SandboxRun run) {
+    ResponderActivity activity = run.shells().activity();
+    DrillLog log = SandboxDrill.logOf(run, call.sandbox().plan(), activity);
+    return new WaitReport(
+            sinceNanos,
+            run.alerts(activity, run.nowNanos()),
+            run.drill().stakeholders(log, run.nowNanos()).sent())
+        .withoutNotice();
   }
 
   CompletionStage<ShellAnswer> execute(Turn.Request request, boolean isInteractive) {

@@ -1,5 +1,6 @@
 package dev.skew.serve.http.sandbox;
 
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.AlertingConfig;
@@ -18,6 +19,7 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Quotas;
+import dev.skew.serve.sandbox.ActionTexts;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.Pace;
@@ -106,22 +108,21 @@ public final class ForkEndpoints {
 
   /** Lists the past and scheduled actions that a branch can omit. */
   private CompletionStage<HttpResponse> listActions(Call call) {
-    return sandboxes
-        .query(call.id(), SandboxRun::plannedRequest)
-        .thenApply(
-            request ->
-                Bodies.json(
-                    json -> {
-                      json.putObjects(
-                          "acts",
-                          ScheduledAction.from(0, untilEnd(request, call.sandbox().plan())),
-                          (out, action) ->
-                              out.put("name", action.name())
-                                  .putSeconds("at", action.atNanos())
-                                  .put("command", action.line()));
-                      ComparisonProgress progress = comparisons.get(call.id());
-                      json.put("compared", progress == null ? null : progress.fraction());
-                    }));
+    return sandboxes.query(call.id(), run -> Bodies.json(json -> writeActions(json, run, call)));
+  }
+
+  private void writeActions(JsonObject json, SandboxRun run, Call call) {
+    ActionTexts texts = ActionTexts.of(run, call.sandbox().commands());
+    json.putObjects(
+        "acts",
+        ScheduledAction.from(0, untilEnd(run.plannedRequest(), call.sandbox().plan())),
+        (out, action) ->
+            out.put("name", action.name())
+                .putSeconds("at", action.atNanos())
+                .put("command", action.line())
+                .put("text", texts.of(action.atNanos(), action.line())));
+    ComparisonProgress progress = comparisons.get(call.id());
+    json.put("compared", progress == null ? null : progress.fraction());
   }
 
   /** The inputs and current time of the sandbox being forked. */

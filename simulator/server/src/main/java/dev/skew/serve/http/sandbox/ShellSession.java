@@ -26,6 +26,7 @@ import dev.skew.serve.sandbox.StoredShells;
 import dev.skew.training.progress.Notice;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -273,8 +274,7 @@ final class ShellSession {
           ? tools
               .beforeSkip(request)
               .thenCompose(
-                  noted ->
-                      inspect(run -> DrillTools.skip(request, run, activity, knownNotices(run))))
+                  noted -> inspect(run -> tools.skip(request, run, activity, knownNotices(run))))
               .thenCompose(this::await)
           : tools
               .execute(request, isInteractive)
@@ -373,7 +373,16 @@ final class ShellSession {
                 isInjection,
                 !call.isTrainer(),
                 call.name(),
+                typedByTrainee(),
+                OptionalLong.empty(),
                 replyTo));
+  }
+
+  /** Trainees see these lines, and one of the trainer can also inject a fault. */
+  private String typedByTrainee() {
+    return call.sandbox().plan().isDrill() && !call.isTrainer() && session != null
+        ? ResponderActivity.Line.shortened(session.line())
+        : "";
   }
 
   /** Each skip is journaled, so they double in length, from 10 ms up to a second. */

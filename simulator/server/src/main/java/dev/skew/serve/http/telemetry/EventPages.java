@@ -4,6 +4,7 @@ import dev.skew.kernel.TraceJson;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.log.LogRecord;
+import dev.skew.serve.sandbox.ActionTexts;
 import dev.skew.serve.sandbox.EventFeed;
 import dev.skew.serve.sandbox.EventFeed.Batch;
 import dev.skew.serve.sandbox.EventFeed.Entry;
@@ -85,11 +86,13 @@ final class EventPages {
 
   private static String json(Entry entry) {
     return new String(
-        JsonText.utf8(JsonObject.of(entry, EventPages::write)), StandardCharsets.UTF_8);
+        JsonText.utf8(
+            JsonObject.of(entry, (json, each) -> write(json, each, ActionTexts.IN_WORDS))),
+        StandardCharsets.UTF_8);
   }
 
   /** Writes the fields of a log line or a fault. */
-  static void write(JsonObject json, Entry entry) {
+  static void write(JsonObject json, Entry entry, ActionTexts actions) {
     json.putSeconds("at", entry.atNanos());
     LogRecord record = entry.line();
     if (record != null) {
@@ -100,8 +103,10 @@ final class EventPages {
           .put("kind", record.line().kind())
           .put("message", record.line().message())
           .putRaw("fields", record.line().fields());
+      json.putIfPresent("text", actions.of(entry.atNanos(), record.line()));
     } else if (entry.fault() != null) {
       json.put("kind", entry.fault().kind())
+          .put("text", entry.fault().inWords())
           .putRaw("fields", new TraceJson().fieldsOf(entry.fault()).toString());
     }
   }

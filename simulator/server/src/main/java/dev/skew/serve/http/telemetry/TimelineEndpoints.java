@@ -16,6 +16,7 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.sandbox.ActionTexts;
 import dev.skew.serve.sandbox.ClaimOrHint;
 import dev.skew.serve.sandbox.EventFeed.Entry;
 import dev.skew.serve.sandbox.EventFeed.Position;
@@ -56,11 +57,13 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
 
   private static void write(JsonObject json, SandboxRun run, Call call) {
     Description sandbox = call.sandbox();
+    ActionTexts actions = ActionTexts.of(run, sandbox.commands());
     json.putSeconds("virtualSeconds", run.nowNanos());
     counts(json, run.chronicle(), run.nowNanos());
     json.putObjects("phases", phases(run, call), TimelineEndpoints::phase)
-        .putObjects("landmarks", run.chronicle().landmarks(), TimelineEndpoints::landmark)
-        .putObjects("acts", sandbox.actions(), TimelineEndpoints::writeAction)
+        .putObjects(
+            "landmarks", run.chronicle().landmarks(), (out, each) -> landmark(out, each, actions))
+        .putObjects("acts", sandbox.actions(), (out, each) -> writeAction(out, each, actions))
         .putObjects("said", sandbox.activity().sayings(), TimelineEndpoints::writeClaimOrHint);
   }
 
@@ -85,18 +88,20 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
     span(json, phase.fromNanos(), phase.toNanos());
   }
 
-  private static void landmark(JsonObject json, Landmark landmark) {
+  private static void landmark(JsonObject json, Landmark landmark, ActionTexts actions) {
     LogLine line = landmark.line().line();
     json.putSeconds("at", landmark.atNanos())
         .put("node", landmark.line().node())
         .put("kind", line.kind())
         .put("message", line.message());
+    json.putIfPresent("text", actions.of(landmark.atNanos(), line));
   }
 
-  private static void writeAction(JsonObject json, TimedCommand action) {
+  private static void writeAction(JsonObject json, TimedCommand action, ActionTexts actions) {
     json.putSeconds("at", action.atNanos())
         .put("command", action.line())
-        .put("description", FaultGrammar.describe(action.line()));
+        .put("description", FaultGrammar.describe(action.line()))
+        .put("text", actions.of(action.atNanos(), action.line()));
   }
 
   private static void writeClaimOrHint(JsonObject json, ClaimOrHint each) {
@@ -133,11 +138,13 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
   }
 
   private static void fault(JsonObject json, FaultPeriod fault, SandboxRun run, boolean isDrill) {
+    List<String> nodes = fault.nodes().stream().map(NodeId::name).toList();
     json.put("id", run.commands().idOf(fault.entry()))
         .put("entry", fault.entry())
         .put("command", fault.command())
+        .put("text", FaultGrammar.inWords(fault.command(), nodes))
         .put("routine", isDrill && run.drill().isRoutine(fault.entry()))
-        .put("nodes", fault.nodes().stream().map(NodeId::name));
+        .put("nodes", nodes);
     span(json, fault.fromNanos(), fault.toNanos());
   }
 
@@ -157,13 +164,14 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
         run ->
             Bodies.json(
                 json -> {
+                  ActionTexts actions = ActionTexts.of(run, call.sandbox().commands());
                   json.putSeconds("virtualSeconds", run.nowNanos());
                   json.putObjects(
                       "lines",
                       lines(run, at.orElse(run.nowNanos()), minLevel, call.parameter("component")),
                       (out, line) -> {
                         out.put("id", line.position().toString());
-                        EventPages.write(out, line);
+                        EventPages.write(out, line, actions);
                       });
                 }));
   }

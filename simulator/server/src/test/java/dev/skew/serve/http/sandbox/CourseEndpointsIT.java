@@ -163,6 +163,39 @@ class CourseEndpointsIT {
   }
 
   @Test
+  void aTraineeReadsSentencesAndTheirOwnCommandsAlsoAfterARestart(@TempDir Path directory) {
+    String restart = "ssh store-2 sudo systemctl restart ntp";
+    JsonNode started;
+    try (RunningServer first = open(directory, "")) {
+      DrillClient drill =
+          DrillClient.start(
+              first, Map.of("drill", "future-timestamps", "seed", 945544567, "step", "15s"));
+      started = drill.started();
+
+      assertThat(drill.shell("wait").at("/notices/0/text").asText())
+          .startsWith("ClockSkewHigh: Clock on a host is off by");
+      drill.shell("sleep 44");
+      drill.shell(restart);
+      assertThat(drill.shell("wait").get("err").asText())
+          .containsSubsequence(
+              "ClockSkewHigh (page) stopped firing", "ClockSkewHigh (page) fired again")
+          .contains("Support wrote: Are customers affected")
+          .doesNotContain("nothing new");
+    }
+
+    try (RunningServer second = open(directory, "")) {
+      DrillClient drill = new DrillClient(second, started);
+      JsonNode timeline = drill.get("/timeline");
+
+      assertThat(timeline.get("acts").findValuesAsText("text")).containsOnly(restart);
+      assertThat(timeline.get("landmarks").findValuesAsText("text")).contains(restart);
+      assertThat(drill.get("/log?at=" + timeline.at("/acts/0/at")).findValuesAsText("text"))
+          .contains(restart)
+          .noneMatch(text -> text.contains("chaos"));
+    }
+  }
+
+  @Test
   void aTeamsDrillReopensWithoutItsCourse(@TempDir Path directory) {
     String settings = "http.token = " + SERVER_TOKEN;
     String id;

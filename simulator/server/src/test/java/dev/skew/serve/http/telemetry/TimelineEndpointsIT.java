@@ -64,6 +64,17 @@ class TimelineEndpointsIT {
   }
 
   @Test
+  void anActionIsShownAsTypedAndAFaultInWords() {
+    assertThat(get("/timeline", drill.onCall()).at("/acts/0/text").asText())
+        .isEqualTo("kubectl delete pod store-1");
+    assertThat(get("/faults", drill.trainer()).at("/faults/0/text").asText())
+        .startsWith("delay packets by 73ms");
+    assertThat(get("/forks", drill.trainer()).get("acts").findValuesAsText("text"))
+        .contains("kubectl delete pod store-1")
+        .noneMatch(text -> text.contains("chaos"));
+  }
+
+  @Test
   void bothRolesReadTheLogAroundATime() {
     JsonNode lines = get("/log?at=20&level=debug", drill.onCall()).get("lines");
 
