@@ -28,7 +28,7 @@ import java.util.function.LongFunction;
 public final class OperatorConsole implements Endpoint {
 
   /** {@code --command-timeout} of etcdctl. */
-  private static final long COMMAND_TIMEOUT_NANOS = 5 * SimTime.SECOND;
+  public static final long COMMAND_TIMEOUT_NANOS = 5 * SimTime.SECOND;
 
   private static final Reason DEADLINE = Reason.verbatim("context deadline exceeded");
   private static final Reason CLOSING =
@@ -41,6 +41,7 @@ public final class OperatorConsole implements Endpoint {
   private final VirtualNetwork network;
   private final NodeId self;
   private final TreeMap<Long, PendingRequest> pending = new TreeMap<>();
+  private final Map<String, String> lastWrittenKeys = new TreeMap<>();
   private boolean attached;
   private long lastRequestId;
 
@@ -100,6 +101,16 @@ public final class OperatorConsole implements Endpoint {
     long timer = queue.schedule(deadlineNanos, unused -> giveUp(id, DEADLINE), null);
     pending.put(id, new PendingRequest(member, timer, then));
     network.send(self, member, Channel.CLIENT_REQUEST, request.apply(id));
+  }
+
+  /** Notes that an operator writes a key of a system, so that the cluster view can follow it. */
+  public void onKeyWritten(String role, String key) {
+    lastWrittenKeys.put(role, key);
+  }
+
+  /** Empty if no operator has written to the system. */
+  public String lastWrittenKey(String role) {
+    return lastWrittenKeys.getOrDefault(role, "");
   }
 
   private void attach(NodeId member) {

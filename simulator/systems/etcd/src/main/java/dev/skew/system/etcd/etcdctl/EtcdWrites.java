@@ -35,7 +35,7 @@ record EtcdWrites(EtcdClient client) {
     long lease = EtcdLeases.id(client.args().value("--lease", "0"));
     client.rejectTable();
     ChaosLine command = chaos(new EtcdAction.Put("", storable(key), storable(value), lease));
-    return client.withQuorum(
+    return client.withProposer(
         (member, leader) -> {
           List<Map.Entry<String, KeyValue>> before = previous(matching(leader, KeyRange.of(key)));
           return client.send(member, command, () -> putResult(member, key, before));
