@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { duration } from "../../base/time";
 import type { Machine } from "../../state/cluster-map";
 import styles from "./group.module.css";
-import { logColumns } from "./log-columns";
+import { logColumns, writeIndexes } from "./log-columns";
 import {
   hasProcess,
   hasWrongClock,
@@ -10,12 +10,14 @@ import {
   timeOfDay,
 } from "../../widgets/cluster-picture/node-text";
 
+const DELETION = "deleted";
+
 /** One fact about each node of a group. */
 export interface Column {
   readonly name: string;
   readonly heading?: ReactNode;
   /** Takes the spare width. */
-  readonly isWide?: boolean;
+  readonly isWide?: boolean | undefined;
   readonly cell: (node: Machine) => ReactNode;
 }
 
@@ -37,11 +39,11 @@ function stateColumns(members: readonly Machine[]): Column[] {
   if (members.some((node) => node.voter)) {
     return voterColumns(members);
   }
-  if (members.some((node) => node.copy)) {
-    return copyColumns(members);
-  }
   if (members.some((node) => node.transactions)) {
     return transactionColumns(members);
+  }
+  if (members.some((node) => node.copy)) {
+    return copyColumns(members);
   }
   const consensus: Column[] = [
     { name: "Known leader", cell: (node) => node.consensus && (node.consensus.leader ?? "none") },
@@ -54,13 +56,13 @@ function stateColumns(members: readonly Machine[]): Column[] {
 }
 
 function voterColumns(members: readonly Machine[]): Column[] {
-  const indexes = logColumns(members);
+  const slots = logSlots(members);
   const heading = (
     <>
       Log: terms, filled if committed
       <span className={styles.log}>
-        {indexes.map((index, i) => (
-          <span key={index} data-gap={followsGap(indexes, i)} title={`Entry ${index}`}>
+        {slots.map(({ index, followsGap, hasWrite }) => (
+          <span key={index} data-gap={followsGap} data-write={hasWrite} title={`Entry ${index}`}>
             {index < 10_000 ? index : `…${String(index).slice(-2)}`}
           </span>
         ))}
@@ -70,12 +72,26 @@ function voterColumns(members: readonly Machine[]): Column[] {
   return [
     { name: "Election timer", cell: (node) => <Timer node={node} /> },
     { name: "Voted for", cell: (node) => <Vote node={node} /> },
-    { name: "Log", heading, isWide: true, cell: (node) => <Log node={node} indexes={indexes} /> },
+    ...valueColumns(members),
+    { name: "Log", heading, isWide: true, cell: (node) => <Log node={node} slots={slots} /> },
   ];
 }
 
-function followsGap(indexes: readonly number[], i: number): boolean {
-  return (indexes[i] ?? 0) - (indexes[i - 1] ?? Infinity) > 1;
+/** One index of the logs, which has the same place and width in every row. */
+interface LogSlot {
+  readonly index: number;
+  readonly followsGap: boolean;
+  /** Whether some member has a write of the shown key there. */
+  readonly hasWrite: boolean;
+}
+
+function logSlots(members: readonly Machine[]): LogSlot[] {
+  const writes = writeIndexes(members);
+  return logColumns(members).map((index, i, indexes) => ({
+    index,
+    followsGap: index - (indexes[i - 1] ?? Infinity) > 1,
+    hasWrite: writes.has(index),
+  }));
 }
 
 function Timer(props: { node: Machine }) {
@@ -110,27 +126,33 @@ function Vote(props: { node: Machine }) {
   );
 }
 
-function Log(props: { node: Machine; indexes: readonly number[] }) {
+function Log(props: { node: Machine; slots: readonly LogSlot[] }) {
   const { voter, consensus } = props.node;
   if (!voter || !consensus) {
     return null;
   }
-  const label = `Log up to entry ${voter.lastIndex}, committed up to ${consensus.commitIndex}`;
+  const label = [
+    `Log up to entry ${voter.lastIndex}, committed up to ${consensus.commitIndex}`,
+    ...(voter.writes ?? []).map(({ index, value }) => `entry ${index}: ${value ?? DELETION}`),
+  ].join("; ");
   return (
     <span className={styles.log} role="img" aria-label={label} title={label}>
-      {props.indexes.map((index, i) => {
+      {props.slots.map(({ index, followsGap, hasWrite }) => {
         const range = voter.terms.find(
           (each) => each.firstIndex <= index && index <= each.lastIndex,
         );
+        const write = voter.writes?.find((each) => each.index === index);
         const held = index <= consensus.commitIndex ? "committed" : "pending";
         return (
           <span
             key={index}
             data-entry={index > voter.lastIndex ? "absent" : held}
-            data-gap={followsGap(props.indexes, i)}
+            data-gap={followsGap}
+            data-write={hasWrite}
             data-commit={index === consensus.commitIndex}
           >
             {range?.term}
+            {write && <b> {write.value ?? DELETION}</b>}
           </span>
         );
       })}
@@ -138,14 +160,19 @@ function Log(props: { node: Machine; indexes: readonly number[] }) {
   );
 }
 
+/** The column for the shown key; none if the server shows no key. */
+function valueColumns(members: readonly Machine[], isWide?: true): Column[] {
+  const key = members.find((node) => node.copy)?.copy?.key;
+  if (key === undefined) {
+    return [];
+  }
+  const name = key === "" ? "Value" : `Value of ${key}`;
+  return [{ name, isWide, cell: (node) => <Values node={node} /> }];
+}
+
 function copyColumns(members: readonly Machine[]): Column[] {
-  const key = members.find((node) => node.copy)?.copy?.key ?? "";
   return [
-    {
-      name: key === "" ? "Value" : `Value of ${key}`,
-      isWide: true,
-      cell: (node) => <Values node={node} />,
-    },
+    ...valueColumns(members, true),
     {
       name: "Timestamp",
       cell: ({ copy }) => copy?.stamp !== undefined && timeOfDay(Date.parse(copy.stamp)),
@@ -155,16 +182,23 @@ function copyColumns(members: readonly Machine[]): Column[] {
 
 function Values(props: { node: Machine }) {
   const { copy } = props.node;
-  if (copy?.values.length === 0) {
-    return <span className="dim">{copy.stamp === undefined ? "no copy" : "deleted"}</span>;
+  if (!copy) {
+    return null;
   }
+  const pending = copy.pending?.join(", ");
   return (
     <span className={styles.values}>
-      {[...new Set(copy?.values)].map((value) => (
+      {copy.values.length === 0 && (
+        <span className="dim">{copy.stamp === undefined ? "no copy" : DELETION}</span>
+      )}
+      {[...new Set(copy.values)].map((value) => (
         <code key={value} title={value}>
           {value}
         </code>
       ))}
+      {pending !== undefined && (
+        <small title={`In its log, but not committed: ${pending}`}>{pending} not committed</small>
+      )}
     </span>
   );
 }
@@ -185,6 +219,7 @@ function transactionColumns(members: readonly Machine[]): Column[] {
     );
   return [
     { name: "Source", cell: ({ transactions }) => transactions && (transactions.source ?? "none") },
+    ...valueColumns(members),
     { name: "Transactions", isWide: true, cell: progress },
   ];
 }

@@ -12,3 +12,9 @@ it("keeps the commit point of a member that is far behind", () => {
 it("starts at the first entry", () => {
   expect(logColumns([member(0, 2)])).toEqual([1, 2]);
 });
+
+it("keeps an old entry that writes the shown key", () => {
+  const writer = { ...member(500, 500), voter: { lastIndex: 500, writes: [{ index: 12 }] } };
+
+  expect(logColumns([writer as Machine])).toEqual([12, 495, 496, 497, 498, 499, 500]);
+});

@@ -2,7 +2,10 @@ import type { Machine } from "../../state/cluster-map";
 
 const COLUMNS = 7;
 
-/** The log indexes to draw: every member's commit point and last entry, then those before them. */
+/**
+ * The log indexes to draw: the writes of the shown key, and every member's commit point and last
+ * entry; then those before the latter.
+ */
 export function logColumns(members: readonly Machine[]): number[] {
   const marks = members
     .flatMap(({ voter, consensus }) =>
@@ -10,7 +13,7 @@ export function logColumns(members: readonly Machine[]): number[] {
     )
     .filter((index) => index > 0)
     .sort((a, b) => b - a);
-  const columns = new Set(marks);
+  const columns = new Set([...marks, ...writeIndexes(members)]);
   for (let back = 1; back < COLUMNS; back++) {
     for (const mark of marks) {
       if (columns.size < COLUMNS && mark > back) {
@@ -19,4 +22,9 @@ export function logColumns(members: readonly Machine[]): number[] {
     }
   }
   return [...columns].sort((a, b) => a - b);
+}
+
+/** The indexes at which some member's log writes the shown key. */
+export function writeIndexes(members: readonly Machine[]): Set<number> {
+  return new Set(members.flatMap(({ voter }) => voter?.writes?.map(({ index }) => index) ?? []));
 }

@@ -630,7 +630,7 @@ paths:
           description: Gives a trainer `links` and `commands` and, at the current time, each node's `voter`, `copy` or `transactions`.
           schema: { type: boolean }
         - { name: picture, in: query, description: Adds `picture`., schema: { type: boolean } }
-        - { name: key, in: query, description: "The key in each node's `copy` (default: the first key).", schema: { type: string } }
+        - { name: key, in: query, description: "The key in each node's `copy` (default: the key that an operator last wrote, or the store's first key).", schema: { type: string } }
       responses:
         "200":
           description: Nodes in topology order.
@@ -8147,17 +8147,27 @@ components:
                   term: { type: integer }
                   firstIndex: { type: integer }
                   lastIndex: { type: integer }
+            writes:
+              type: array
+              description: The latest entries of its log that write the key of `copy`, oldest first; absent if there are none.
+              items:
+                type: object
+                required: [index]
+                properties:
+                  index: { type: integer }
+                  value: { type: string, description: Absent for a deletion. }
         copy:
           type: object
-          description: A store node's version of one key.
+          description: A server's version of one key. Outside the store, it is absent until a key is chosen or written.
           required: [key, values]
           properties:
             key: { type: string }
             values: { type: array, items: { type: string }, description: Several for siblings; none if the key is absent or deleted. }
-            stamp: { type: string, description: The date of the last change by its writer's clock; absent if the key is. }
+            stamp: { type: string, description: The date of the last change by its writer's clock; absent if the key is and outside the store. }
+            pending: { type: array, items: { type: string }, description: The latest values in an etcd member's log that it does not know to be committed; absent if there are none. }
         transactions:
           type: object
-          description: The numbers of transactions on a MySQL server.
+          description: The numbers of transactions on a MySQL or PostgreSQL server.
           required: [received, applied]
           properties:
             source: { type: string }

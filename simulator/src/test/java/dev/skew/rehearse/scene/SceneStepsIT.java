@@ -69,6 +69,15 @@ class SceneStepsIT {
         - { name: orders, target: replicas, open: { rate: 5/s }, mix: { write: 1 } }
       """;
 
+  private static final String POSTGRES =
+      """
+      name: standbys
+      duration: 12s
+      topology: { nodes: [{ role: postgres, count: 3 }, { role: client }] }
+      workloads:
+        - { name: orders, target: postgres, open: { rate: 5/s }, mix: { write: 1 } }
+      """;
+
   private static final long FAULT_NANOS = 5 * SimTime.SECOND;
   private static final long CUT_NANOS = 4 * SimTime.SECOND;
 
@@ -306,6 +315,30 @@ class SceneStepsIT {
     assertThat(facts.after("mysql", FAULT_NANOS, Follow.AUTO))
         .anyMatch(
             each -> each.sentence().startsWith("mysql-1 now has no source, and accepts writes"));
+  }
+
+  @Test
+  void aStandbyReceivesEachTransactionBeforeItReplaysIt() throws ScenarioException {
+    Facts facts = new Facts(POSTGRES, 1);
+
+    List<SceneStep> steps = facts.after("postgres", 8 * SimTime.SECOND, Follow.WRITES);
+
+    SceneStep receipt =
+        steps.stream()
+            .filter(each -> each.sentence().contains(" receives "))
+            .findFirst()
+            .orElseThrow();
+    Internals.Transactions standby =
+        internals(receipt, receipt.node(), Internals.Transactions.class);
+    Internals.Transactions primary =
+        internals(receipt, standby.source().orElseThrow(), Internals.Transactions.class);
+    assertThat(receipt.sender()).isEqualTo(standby.source());
+    assertThat(primary.source()).isEmpty();
+    assertThat(primary.applied()).isEqualTo(primary.received());
+    assertThat(standby.received())
+        .isGreaterThan(standby.applied())
+        .isLessThanOrEqualTo(primary.applied());
+    assertThat(steps).anyMatch(each -> each.sentence().startsWith(receipt.node() + " replays "));
   }
 
   @Test

@@ -85,6 +85,11 @@ public final class Premises {
     return clocks.nanosOn(node, cluster.queue().nowNanos());
   }
 
+  /** The key of a system that an operator has last written; empty if there is none. */
+  public String lastWrittenKey(String role) {
+    return cluster.console().lastWrittenKey(role);
+  }
+
   /** Whether packets pass between two machines in both directions. */
   public boolean isLinked(NodeId one, NodeId other) {
     return one.equals(other) || cluster.isLinked(one, other);

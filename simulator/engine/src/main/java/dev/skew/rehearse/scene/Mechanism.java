@@ -52,11 +52,11 @@ public interface Mechanism {
   /**
    * The current state of a server.
    *
-   * @param key the key to show, in a system that keeps versions by key
+   * @param key the key to show; empty for none
    */
   Internals inspect(NodeProcess process, String key, long nowNanos);
 
-  /** The key to show if none is chosen. */
+  /** The key to show if the user has neither chosen nor written one. */
   default Optional<String> firstKey(NodeProcess process) {
     return Optional.empty();
   }

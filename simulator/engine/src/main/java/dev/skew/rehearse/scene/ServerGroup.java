@@ -12,9 +12,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
-/** The servers of one system whose mechanism can be shown. */
-public record ServerGroup(String role, Mechanism mechanism, List<Machine> machines) {
+/**
+ * The servers of one system whose mechanism can be shown.
+ *
+ * @param lastWrittenKey gives the key that an operator has last written, or the empty key
+ */
+public record ServerGroup(
+    String role, Mechanism mechanism, List<Machine> machines, Supplier<String> lastWrittenKey) {
 
   /** More servers do not fit in the view with their internals. */
   public static final int MAX_SERVERS = 12;
@@ -26,9 +32,11 @@ public record ServerGroup(String role, Mechanism mechanism, List<Machine> machin
       List<Machine> machines =
           premises.machines().stream().filter(each -> each.role().equals(source.name())).toList();
       if (!machines.isEmpty() && machines.size() <= MAX_SERVERS) {
+        Supplier<String> lastWrittenKey = () -> premises.lastWrittenKey(source.name());
         source
             .mechanism()
-            .ifPresent(each -> groups.add(new ServerGroup(source.name(), each, machines)));
+            .ifPresent(
+                each -> groups.add(new ServerGroup(source.name(), each, machines, lastWrittenKey)));
       }
     }
     return groups;
@@ -37,7 +45,7 @@ public record ServerGroup(String role, Mechanism mechanism, List<Machine> machin
   /**
    * The current internals of the servers that have a process.
    *
-   * @param key empty for the first key that one of them has
+   * @param key empty for the key that an operator has last written, or else the system's default
    */
   public Map<NodeId, Internals> inspect(String key, long nowNanos) {
     Map<NodeId, NodeProcess> processes = new TreeMap<>();
@@ -46,13 +54,14 @@ public record ServerGroup(String role, Mechanism mechanism, List<Machine> machin
           .filter(mechanism::canRead)
           .ifPresent(each -> processes.put(machine.id(), each));
     }
+    String chosen = key.isEmpty() ? lastWrittenKey.get() : key;
     String shown =
-        key.isEmpty()
+        chosen.isEmpty()
             ? processes.values().stream()
                 .flatMap(each -> mechanism.firstKey(each).stream())
                 .findFirst()
                 .orElse("")
-            : key;
+            : chosen;
     Map<NodeId, Internals> internals = new TreeMap<>();
     processes.forEach(
         (node, process) -> internals.put(node, mechanism.inspect(process, shown, nowNanos)));

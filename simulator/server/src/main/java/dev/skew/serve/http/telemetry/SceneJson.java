@@ -114,16 +114,23 @@ final class SceneJson {
   private static void writeInternals(JsonObject json, @Nullable Internals internals) {
     if (internals instanceof Internals.Voter voter) {
       writeVoter(json.putObject("voter"), voter);
-    } else if (internals instanceof Internals.KeyCopy copy) {
-      json.putObject("copy")
-          .put("key", copy.key())
-          .put("values", copy.values())
-          .putIfPresent("stamp", copy.stamp().map(Instant::toString));
     } else if (internals instanceof Internals.Transactions log) {
       json.putObject("transactions")
           .putIfPresent("source", log.source().map(NodeId::name))
           .put("received", log.received())
           .put("applied", log.applied());
+    }
+    if (internals != null) {
+      internals.copy().ifPresent(copy -> writeCopy(json.putObject("copy"), copy));
+    }
+  }
+
+  private static void writeCopy(JsonObject json, Internals.KeyCopy copy) {
+    json.put("key", copy.key())
+        .put("values", copy.values())
+        .putIfPresent("stamp", copy.stamp().map(Instant::toString));
+    if (!copy.pending().isEmpty()) {
+      json.put("pending", copy.pending());
     }
   }
 
@@ -145,5 +152,11 @@ final class SceneJson {
                 out.put("term", range.term())
                     .put("firstIndex", range.firstIndex())
                     .put("lastIndex", range.lastIndex()));
+    if (!voter.writes().isEmpty()) {
+      json.putObjects(
+          "writes",
+          voter.writes(),
+          (out, write) -> out.put("index", write.index()).putIfPresent("value", write.value()));
+    }
   }
 }

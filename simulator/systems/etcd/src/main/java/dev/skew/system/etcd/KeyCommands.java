@@ -150,7 +150,12 @@ final class KeyCommands {
         .prefixIn(range)
         .ifPresentOrElse(
             prefix -> active.answer(false, EtcdReason.WORKLOAD_KEY.with(prefix)),
-            () -> sendRequest(active, via, request, OK));
+            () -> {
+              if (range.end().isEmpty()) {
+                console(active).onKeyWritten(EtcdSystem.ROLE, range.from());
+              }
+              sendRequest(active, via, request, OK);
+            });
   }
 
   /** The values are those of earlier writes, so the checkers recognize them. */

@@ -37,12 +37,16 @@ final class RaftMechanism implements Mechanism {
   public Internals inspect(NodeProcess process, String key, long nowNanos) {
     EtcdServer server = (EtcdServer) process;
     RaftState state = server.state();
+    Optional<LoggedKey> shown =
+        key.isEmpty() ? Optional.empty() : Optional.of(LoggedKey.of(server, key));
     return new Internals.Voter(
         timer(state, server.counters().tickNanos()),
         Optional.ofNullable(state.vote()),
         state.grantedVotes(),
         terms(state.log()),
-        state.lastIndex());
+        state.lastIndex(),
+        shown.map(LoggedKey::copy),
+        shown.map(LoggedKey::writes).orElse(List.of()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.skew.system.mysql;
 
+import dev.skew.rehearse.scene.Internals.KeyCopy;
 import dev.skew.rehearse.scene.Internals.Transactions;
 import dev.skew.rehearse.scene.Mechanism;
 import dev.skew.system.mysql.server.MysqlServer;
@@ -29,12 +30,14 @@ final class BinlogMechanism implements Mechanism {
 
   @Override
   public Transactions inspect(NodeProcess process, String key, long nowNanos) {
-    ReplicaStatus status = ((MysqlServer) process).node().status(nowNanos);
+    MysqlNode server = ((MysqlServer) process).node();
+    ReplicaStatus status = server.status(nowNanos);
     long applied = status.executed().countOutside(GtidSet.EMPTY);
     return new Transactions(
         Optional.ofNullable(status.source()),
         applied + status.retrieved().countOutside(status.executed()),
-        applied);
+        applied,
+        KeyCopy.ofRow(key, server.rows()));
   }
 
   @Override

@@ -13,6 +13,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scene.KeyChart;
+import dev.skew.rehearse.scene.Mechanism;
 import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.simulation.Cluster;
@@ -219,6 +220,11 @@ public final class PostgresSystem
         .postgres()
         .map(each -> each.isInRecovery() ? "standby" : "primary")
         .orElse("");
+  }
+
+  @Override
+  public Optional<Mechanism> mechanism() {
+    return Optional.of(new WalMechanism());
   }
 
   @Override

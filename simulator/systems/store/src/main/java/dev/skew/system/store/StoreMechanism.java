@@ -45,7 +45,8 @@ final class StoreMechanism implements Mechanism {
     return new Internals.KeyCopy(
         key,
         row.map(Row::values).orElse(List.of()),
-        row.map(each -> Instant.EPOCH.plusNanos(each.changedAtNanos())));
+        row.map(each -> Instant.EPOCH.plusNanos(each.changedAtNanos())),
+        List.of());
   }
 
   @Override

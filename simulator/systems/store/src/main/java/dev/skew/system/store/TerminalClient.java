@@ -71,6 +71,9 @@ final class TerminalClient {
   }
 
   void send(NodeId coordinator, KeyAction action, Answer answer) {
+    if (action instanceof KeyAction.Write) {
+      cluster.console().onKeyWritten(StoreSystem.ROLE, action.key());
+    }
     PendingRequest pending = new PendingRequest(coordinator, action, answer);
     cluster.console().send(coordinator, pending::begin, TIMEOUT_NANOS, pending::complete);
   }

@@ -28,6 +28,29 @@ public final class EtcdEntries {
         : Optional.ofNullable(operationOf(payload)).filter(Operation::isWrite);
   }
 
+  /** The value that a log entry proposes for a key, if any. */
+  public static Optional<String> valueOf(Payload payload, String key) {
+    Operation operation = operationOf(payload);
+    if (operation instanceof Operation.Put put && put.key().equals(key)) {
+      return Optional.of(put.value());
+    } else if (operation instanceof Operation.CompareAndSet swap && swap.key().equals(key)) {
+      return Optional.of(swap.value());
+    } else if (operation instanceof Operation.Transaction transaction) {
+      return transaction.puts().stream()
+          .filter(put -> put.key().equals(key))
+          .map(Operation.Put::value)
+          .reduce((earlier, later) -> later);
+    }
+    return Optional.empty();
+  }
+
+  /** Whether a log entry deletes a key by name or by range. */
+  public static boolean deletes(Payload payload, String key) {
+    return payload instanceof EtcdCommand.DeleteRange range
+        ? range.range().contains(key)
+        : operationOf(payload) instanceof Operation.Delete delete && delete.key().equals(key);
+  }
+
   /** A message without the cluster and member IDs that may surround it. */
   public static WireMessage unwrap(WireMessage message) {
     return message instanceof ClusterMessage addressed ? addressed.message() : message;

@@ -118,7 +118,7 @@ public final class DataFaults {
                       + "[{no-binlog}, without logging it]")
               .select(ServerFaults::select)
               .refuse(DataFaults::refuseIfReadOnly)
-              .apply(execute(Write::statement)),
+              .apply(DataFaults::write),
           action("delete-heartbeat", DeleteHeartbeat.class)
               .with(SERVER_ID, DeleteHeartbeat::serverId)
               .with(OTHERS, DeleteHeartbeat::isOthers)
@@ -185,6 +185,14 @@ public final class DataFaults {
   private static Optional<Reason> refuseIfReadOnly(ActiveFault<?> active) {
     return refuse(
         active, (node, view) -> errorIf(view.isSuperReadOnly(), SourceFaults.SUPER_READ_ONLY));
+  }
+
+  private static void write(ActiveFault<Write> active) {
+    active
+        .get(Cluster.class)
+        .console()
+        .onKeyWritten(active.get(MysqlDeployment.class).system().name(), active.fault().key());
+    execute(Write::statement).accept(active);
   }
 
   private static <F extends Fault> Consumer<ActiveFault<F>> execute(
