@@ -16,7 +16,7 @@ const WEEK: Record<string, (string | number | null)[]> = {
   "How a cluster elects a leader": ["etcd-0", 1, null, "etcd-2", 1, null],
   "Quorum writes under a partition": [null, 2, null, null, null, "2", "blue"],
   "Replication lag and failover": [1, null, 2, "mysql-2", 0],
-  "A clock that loses a write": [2, null, "store-2", 0, 1],
+  "A clock that loses a write": [null, 2, null, "A", 1, 0, 1],
   "Lossy links, timeouts and a retry storm": [1, "p99", 2, null, "database", null],
 };
 

@@ -1,57 +1,98 @@
 lesson: clocks
 title: A clock that loses a write
-summary: Set one clock five minutes ahead, and watch confirmed writes vanish without an error.
+summary: Write A, write B on a machine whose clock is behind, and read back A.
 system: one-key.yaml
 drill: future-timestamps
 
 steps:
-  - title: Predict
+  - title: Write A
     view: cluster
     text: |
-      This store has no leader. Any of its three nodes takes a write, stamps it with its own clock, and
-      copies it to the others. Each replica keeps the version with the highest timestamp. The rule is
-      called *last write wins*.
+      This store works like Cassandra. It has no leader: any of its three nodes takes a write, and copies
+      it to the others. Every write has a timestamp, and each replica keeps the value with the highest one.
+      The rule is called *last write wins*.
 
-      Suppose that the clock of store-2 is five minutes ahead. A user saves a profile through store-2,
-      and a moment later corrects it through store-0.
-    ask: What happens to the correction?
-    choices:
-      - { wrong: 'It wins, because it came last.', why: The nodes cannot know what came last. They only compare timestamps. }
-      - { wrong: It is rejected with an error., why: 'A write with an older timestamp looks like one that was delayed, which is no error.' }
-      - { right: 'It is confirmed, and then ignored.', why: Its timestamp is almost five minutes lower than that of the first write. }
-
-  - title: Set a clock ahead
-    view: cluster
-    text: |
-      A program called NTP keeps each clock correct. Stop it on store-2, and move the clock:
+      Save the value `A` in the profile of Alice, through store-0:
 
       ```sh
-      ssh store-2 "sudo systemctl stop ntp && sudo date -s '+5 minutes'"
+      cqlsh store-0 -e "INSERT INTO profiles.data (key, value) VALUES ('alice', 'A');"
       ```
+    run: |
+      cqlsh store-0 -e "INSERT INTO profiles.data (key, value) VALUES ('alice', 'A');"
+    explain: '`cqlsh` is the client of Cassandra. It talks to the node that you name, and prints nothing if a write succeeds.'
+    done: { did: chaos store put --value A }
+    then: All three replicas now have `A`, with the same timestamp.
 
-      Users keep changing one profile. Type `wait` to let them.
-    run: ssh store-2 "sudo systemctl stop ntp && sudo date -s '+5 minutes'"
+  - title: Set a clock back
+    view: cluster
+    text: |
+      A program called NTP keeps each clock correct. Stop it on store-2, move the clock, and type `wait`:
+
+      ```sh
+      ssh store-2 "sudo systemctl stop ntp && sudo date -s '-10 minutes'"
+      ```
+    run: ssh store-2 "sudo systemctl stop ntp && sudo date -s '-10 minutes'"
     explain: '`date -s` sets the clock. A restored virtual machine or a wrong time server can do the same by accident.'
     done:
       did: chaos time jump
-      promql: (node_time_seconds{instance=~"store-2.*"} offset 15s) - time() > 200
+      promql: time() - (node_time_seconds{instance=~"store-2.*"} offset 15s) > 400
+    ask: Next, a program on store-2 changes the profile to B. What happens to that write?
+    choices:
+      - { wrong: 'It wins, because it came last.', why: The nodes cannot know what came last. They only compare timestamps. }
+      - { wrong: It is rejected with an error., why: 'A write with an older timestamp looks like one that was delayed, which is no error.' }
+      - { right: 'It is confirmed, and then ignored.', why: 'Its timestamp is lower than that of A, so it looks older.' }
 
-  - title: Find the lost writes
+  - title: Write B
     view: cluster
     text: |
-      In the browser, press **Next message** a few times to see what the replicas do with a write.
-
-      List the latest writes. `time` is when each really happened, and `timestamp` is what its node believed:
+      Try it. This time, run `cqlsh` on store-2 itself:
 
       ```sh
-      sql 'SELECT node_id, time, timestamp FROM write_log ORDER BY time DESC LIMIT 8'
+      echo "INSERT INTO profiles.data (key, value) VALUES ('alice', 'B');" | ssh store-2 cqlsh
       ```
-    run: sql 'SELECT node_id, time, timestamp FROM write_log ORDER BY time DESC LIMIT 8'
-    explain: The newest write is at the top. The one that survives is the one with the highest `timestamp`.
-    done: { typed: write_log }
-    ask: Through which node must a write go in order to survive?
-    answer: store-2
-    then: Every later write through the other two nodes was confirmed and lost. No request failed, so no chart of errors moved.
+    run: |
+      echo "INSERT INTO profiles.data (key, value) VALUES ('alice', 'B');" | ssh store-2 cqlsh
+    explain: '`ssh` starts `cqlsh` on store-2, where it reads the statement from the pipe and talks to the local node.'
+    done: { did: chaos store put --value B, typed: ssh store-2 }
+    then: There is no error, so the write was confirmed. In the browser, press **Previous message** a few times to see what the replicas did with it.
+
+  - title: Read it back
+    view: cluster
+    text: |
+      Ask all three replicas for the value and its timestamp:
+
+      ```sh
+      cqlsh store-1 -e "CONSISTENCY ALL; SELECT value, WRITETIME(value) FROM profiles.data WHERE key = 'alice';"
+      ```
+    run: |
+      cqlsh store-1 -e "CONSISTENCY ALL; SELECT value, WRITETIME(value) FROM profiles.data WHERE key = 'alice';"
+    explain: '`CONSISTENCY ALL` waits for every replica, so none can be hiding a newer value. `WRITETIME` is the timestamp, in microseconds since 1970.'
+    done: { printed: ' A |' }
+    ask: Which value does the store return?
+    answer: A
+    then: B was confirmed and lost. No request failed, so no chart of errors moved. A higher consistency level would not have saved it, because every replica applies the same rule.
+
+  - title: Find whose clock it was
+    view: cluster
+    text: |
+      For B, store-2 was both the client's machine and the node that took the write, its *coordinator*.
+      Separate the two. Write `C` through store-2 again, but from here, where the clock is right:
+
+      ```sh
+      cqlsh store-2 -e "INSERT INTO profiles.data (key, value) VALUES ('alice', 'C');"
+      cqlsh store-1 -e "CONSISTENCY ALL; SELECT value, WRITETIME(value) FROM profiles.data WHERE key = 'alice';"
+      ```
+    run: |
+      cqlsh store-2 -e "INSERT INTO profiles.data (key, value) VALUES ('alice', 'C');"
+      cqlsh store-1 -e "CONSISTENCY ALL; SELECT value, WRITETIME(value) FROM profiles.data WHERE key = 'alice';"
+    explain: The coordinator is still store-2, but `cqlsh` now runs on the bastion.
+    done: { did: chaos store put --value C, printed: ' C |' }
+    ask: C has survived. Whose clock stamps a write?
+    choices:
+      - { wrong: That of the coordinator., why: 'Then C would be lost too, because the clock of store-2 is still behind.' }
+      - { right: That of the client., why: '`cqlsh` sends a timestamp with each write, as the current drivers of Cassandra do by default.' }
+      - { wrong: That of each replica., why: The replicas could then disagree about which write is the last. A write has one timestamp everywhere. }
+    then: The coordinator uses its own clock only if the client sends no timestamp. So watch the clocks of your application's machines as well as those of the store.
 
   - title: Find it on the dashboard
     view: time
@@ -66,9 +107,9 @@ steps:
     explain: The offset is the distance of a clock from the median of all clocks. Half a second is enough for a page.
     ask: What does it tell you about store-2?
     choices:
-      - { right: 'It is five minutes ahead, and NTP does not correct it.', why: That is the cause. The lost writes are something that you must infer from it. }
-      - { wrong: Its clock runs much too fast., why: 'Its drift is as small as that of the others. The clock jumped once, and runs normally.' }
-      - { wrong: How many writes it has overwritten., why: 'No node knows that a write was lost, so no metric counts it.' }
+      - { right: 'It is ten minutes behind, and NTP does not correct it.', why: That is the cause. The lost write is something that you must infer from it. }
+      - { wrong: Its clock runs much too slowly., why: 'Its drift is as small as that of the others. The clock jumped once, and runs normally.' }
+      - { wrong: How many of its writes were lost., why: 'No node knows that a write was lost, so no metric counts it.' }
 
   - title: Correct the clock
     view: cluster
@@ -78,9 +119,9 @@ steps:
     done:
       did: chaos time
       promql: max(abs(node_time_seconds - timestamp(node_time_seconds))) < 0.1
-    ask: All clocks agree again. Is the next write through store-0 safe?
+    ask: All clocks agree again. Suppose that this one had been ten minutes ahead when it stamped B. Would your next write be safe?
     choices:
-      - { wrong: Yes., why: The replicas still hold a version with a timestamp from the future. }
-      - { right: Not for about five minutes., why: It loses until the real time has passed the stored timestamp. }
-      - { wrong: 'Yes, and the lost writes come back.', why: No replica has kept them. }
-    then: Repairing a cause does not repair the data. Tell its owners when the clock was wrong. Stores that order writes by a leader or by vector clocks do not have this problem.
+      - { wrong: Yes., why: The replicas would still hold B with a timestamp from the future. }
+      - { right: Not for up to ten minutes., why: Every write to that key would lose until the real time had passed the timestamp of B. }
+      - { wrong: 'Yes, after a restart of the store.', why: The timestamp is stored with the value. }
+    then: Repairing a clock does not repair the data, and no read will return B. Tell the owners of the data when the clock was wrong. Stores that order writes by a leader or by vector clocks do not have this problem.

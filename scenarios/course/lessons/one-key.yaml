@@ -1,5 +1,5 @@
 name: one-key
-description: Three replicas of one key whose latest timestamp wins, for the lesson on clocks.
+description: Three replicas that keep the value with the latest timestamp, as in Cassandra, for the lesson on clocks.
 start: 2026-11-06T09:00:00Z
 duration: 3m
 
@@ -9,6 +9,7 @@ topology:
     - { role: client }
 
 store:
+  like: cassandra
   keyspaces:
     - { name: profiles, versioning: last-write-wins }
 
@@ -17,7 +18,7 @@ workloads:
     target: store
     open: { rate: 1/s, sessions: 3 }
     keys: { keyspace: profiles, count: 1 }
-    mix: { quorum: 1, write: 1 }
+    mix: { quorum: 1 }
 
 expect:
   - { invariant: acknowledged-writes, verdict: open, comment: a lost write must not end the lesson }

@@ -30,30 +30,31 @@ steps:
   - title: Cut the network
     view: cluster
     text: |
-      ```sh
-      chaos network partition --nodes etcd-0,etcd-4
-      ```
+      Cut it, and write to etcd-0 at once, while it still believes that it leads. Then type `wait`.
 
-      In the browser, press **Next message** a few times to see what each side does. Then type `wait`.
-    run: chaos network partition --nodes etcd-0,etcd-4
-    explain: The two members can still reach each other and their clients, but not the other three.
+      ```sh
+      chaos network partition --nodes etcd-0,etcd-4; etcdctl --endpoints etcd-0:2379 put color red
+      ```
+    run: chaos network partition --nodes etcd-0,etcd-4; etcdctl --endpoints etcd-0:2379 put color red
+    explain: The two members can still reach each other and their clients, but not the other three. `--endpoints` chooses the member that the client talks to.
     done:
       did: chaos network partition
       promql: count(etcd_server_has_leader{instance=~"etcd-[04].*"} == 0) == 2
     then: The three have elected a new leader. etcd-0 no longer heard from a majority, so it stepped down. The two keep holding elections that they cannot win, which is why their term rises.
 
-  - title: Write to the two
+  - title: Ask the two
     view: cluster
     text: |
-      Send a write to the former leader:
+      The write of `red` timed out. It reached only the logs of the two, where the browser shows it in a
+      dashed box. Ask the former leader what it has applied:
 
       ```sh
-      etcdctl --endpoints etcd-0:2379 put color red
+      etcdctl --endpoints etcd-0:2379 get color --consistency s
       ```
-    run: etcdctl --endpoints etcd-0:2379 put color red
-    explain: '`--endpoints` chooses the member that the client talks to.'
-    done: { typed: put, printed: deadline exceeded }
-    then: It timed out. The member is running, but it would rather fail than confirm a write that could be lost.
+    run: etcdctl --endpoints etcd-0:2379 get color --consistency s
+    explain: '`--consistency s` reads the member''s own copy, which can be stale. A normal `get` needs a quorum, and would time out.'
+    done: { typed: get, printed: green }
+    then: Two copies are no quorum, so `red` is not committed, and no read returns it. A timeout leaves the outcome open. After a shorter cut, the same write could still have committed.
 
   - title: Write to the three
     view: cluster
@@ -99,4 +100,4 @@ steps:
       promql: sum(etcd_server_has_leader) == 5
     ask: Which color does etcd-0 return?
     answer: blue
-    then: The two have copied the log of the majority. Every confirmed write survived, at the price of errors on the smaller side.
+    then: The two have copied the log of the majority, and dropped `red`. Every confirmed write survived, at the price of errors on the smaller side.

@@ -34,7 +34,11 @@ export function Nodes(props: {
   return (
     <div className={styles.drawing} data-few={nodes.length <= FEW_NODES}>
       {isTrainer && roles.length > 0 && (
-        <StepBar {...props} roles={roles} hasKeys={nodes.some((node) => node.copy ?? node.voter ?? node.transactions)} />
+        <StepBar
+          {...props}
+          roles={roles}
+          hasKeys={nodes.some((node) => node.copy ?? node.voter ?? node.transactions)}
+        />
       )}
       <div className={styles.groups}>
         {props.hasPicture && (

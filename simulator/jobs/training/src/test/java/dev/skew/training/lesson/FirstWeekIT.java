@@ -2,20 +2,13 @@ package dev.skew.training.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.Report;
-import dev.skew.rehearse.simulation.RunListener;
-import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.training.check.LessonCheck;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseLesson;
+import dev.skew.training.live.LocalLesson;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,17 +54,23 @@ class FirstWeekIT {
   }
 
   @Test
-  void theWrongClockOfItsLessonReallyLosesWrites() {
-    Scenario system = Course.standard().findLesson("clocks").orElseThrow().scenario();
-    TimedCommand jump =
-        new TimedCommand(SimTime.MINUTE, "chaos time jump --by +5m --nodes store-2");
+  void theWrongClockOfItsLessonReallyLosesTheLearnersWrite() {
+    assertThat(playClocks("Write A", "Set a clock back", "Write B", "Read it back"))
+        .contains(" A |");
+    assertThat(playClocks("Write A", "Write B", "Read it back")).contains(" B |");
+  }
 
-    Report healthy = new Simulation().run(RunRequest.of(system, 1), RunListener.NONE);
-    Report skewed =
-        new Simulation()
-            .run(new RunRequest(system, 1, List.of(jump), OptionalLong.empty()), RunListener.NONE);
-
-    assertThat(healthy.violations()).isEmpty();
-    assertThat(skewed.violations()).isNotEmpty();
+  /** Types the commands of some steps, and returns the output of the last. */
+  private static String playClocks(String... titles) {
+    CourseLesson clocks = Course.standard().findLesson("clocks").orElseThrow();
+    try (LocalLesson play = new LocalLesson(clocks, () -> {})) {
+      String output = "";
+      for (LessonStep step : clocks.lesson().steps()) {
+        if (List.of(titles).contains(step.title())) {
+          output = play.type(step.run().strip()).text();
+        }
+      }
+      return output;
+    }
   }
 }
