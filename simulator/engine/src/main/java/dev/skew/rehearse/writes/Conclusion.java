@@ -83,12 +83,8 @@ record Conclusion(String headline, List<String> sentences) {
   }
 
   static Optional<String> cutSentence(Course course) {
-    List<NodeId> cutOff =
-        course.cuts().stream()
-            .filter(each -> each.from().equals(Optional.of(course.coordinator())))
-            .map(WriteStep::node)
-            .toList();
-    return sentenceAbout(cutOff, course.coordinator() + " could not reach %s at the time.");
+    List<NodeId> cutOff = course.cuts().stream().map(WriteStep::node).toList();
+    return sentenceAbout(cutOff, course.copier() + " could not reach %s at the time.");
   }
 
   private static List<String> replicaSentences(Course course) {

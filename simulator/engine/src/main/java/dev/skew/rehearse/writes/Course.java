@@ -55,16 +55,22 @@ record Course(KeyJournal journal, KeyHistory key, Write write) {
         .filter(each -> each.hasArrived() && List.of(kinds).contains(each.kind()));
   }
 
-  /** The links that were cut when it arrived, and over which it did not pass at once. */
+  /** The links from the server that copies it that were cut when it arrived. */
   List<WriteStep> cuts() {
-    List<NodeId> senders =
-        Stream.concat(
-                Stream.of(coordinator()),
-                arrivals(Kind.FORWARD, Kind.COPY).map(each -> each.from().orElseThrow()))
-            .toList();
+    Optional<NodeId> sender = Optional.of(copier());
     return trail().steps().stream()
-        .filter(each -> each.kind() == Kind.CUT && senders.contains(each.from().orElseThrow()))
+        .filter(each -> each.kind() == Kind.CUT && each.from().equals(sender))
         .toList();
+  }
+
+  /** The server that sends its copies, or would have to. */
+  NodeId copier() {
+    return trail().steps().stream()
+        .filter(each -> each.kind() == Kind.COPY)
+        .findFirst()
+        .flatMap(WriteStep::from)
+        .or(() -> arrivals(Kind.FORWARD).findFirst().map(WriteStep::node))
+        .orElse(coordinator());
   }
 
   /** When a server first showed it; empty too if the server already had the same value. */

@@ -32,8 +32,8 @@ record LossAccount(Course course, Write.Loss loss) {
         "This write came %s after another, but its timestamp, %s, is before that one's, %s."
             .formatted(
                 Wording.duration(course.write().startNanos() - winner.startNanos()),
-                Wording.time(own.nanos()),
-                Wording.time(rival.nanos())));
+                Wording.time(own.nanos(), rival.nanos()),
+                Wording.time(rival.nanos(), own.nanos())));
     double relevantNanos = RELEVANT_ERROR_RATIO * (rival.errorNanos() - own.errorNanos());
     if (Math.abs(rival.errorNanos()) >= relevantNanos) {
       sentences.add(clockSentence("the earlier write", rival));
@@ -55,9 +55,20 @@ record LossAccount(Course course, Write.Loss loss) {
             clock ->
                 "The clock of %s, which stamped %s, was %s."
                     .formatted(clock.node(), subject, Wording.offset(clock.offsetNanos())))
-        .orElse(
-            "Compared with the true time, the timestamp of %s was %s."
-                .formatted(subject, Wording.offset(stamp.errorNanos())));
+        .orElseGet(() -> stampSentence(subject, stamp));
+  }
+
+  /** A timestamp can differ from the clock, as when it may not decrease after a step back. */
+  private static String stampSentence(String subject, Trail.Stamp stamp) {
+    Moment clock = stamp.server();
+    String error = Wording.offset(stamp.errorNanos());
+    boolean isClockWorse =
+        Long.signum(clock.offsetNanos()) == Long.signum(stamp.errorNanos())
+            && Math.abs(clock.offsetNanos()) >= Math.abs(stamp.errorNanos());
+    return isClockWorse
+        ? "The clock of %s, which coordinated %s, was %s, and the timestamp %s."
+            .formatted(clock.node(), subject, Wording.offset(clock.offsetNanos()), error)
+        : "Compared with the true time, the timestamp of %s was %s.".formatted(subject, error);
   }
 
   private Conclusion byTakeover(Moment promotion) {

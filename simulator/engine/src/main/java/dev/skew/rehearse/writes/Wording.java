@@ -48,6 +48,13 @@ final class Wording {
     return TIME.format(Instant.EPOCH.plusNanos(dateNanos));
   }
 
+  /** A time with enough digits to tell it from another. */
+  static String time(long dateNanos, long otherNanos) {
+    return time(dateNanos).equals(time(otherNanos))
+        ? time(dateNanos) + String.format(Locale.ROOT, "%06d", dateNanos % SimTime.MILLISECOND)
+        : time(dateNanos);
+  }
+
   static String duration(long nanos) {
     return Units.duration((double) nanos / SimTime.SECOND);
   }

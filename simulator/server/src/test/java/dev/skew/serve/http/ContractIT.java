@@ -199,9 +199,16 @@ class ContractIT {
       case "/takeover" -> withStory(call);
       case "/fit" -> withMetrics(call);
       case "/causes" -> withStart(call);
+      case "/write-diagram" -> withWrite(call);
       case "/{trace}" -> withTrace(call);
       default -> call.method().equals("DELETE") ? withOwnResource(call) : call;
     };
+  }
+
+  private DocumentedCall withWrite(DocumentedCall call) {
+    String id = server.get(sandbox.path() + "/writes").at("/recent/writes/0/id").asText();
+    String path = sandbox.path() + "/write-diagram?write=" + id;
+    return new DocumentedCall(call.route(), call.method(), path, "", call.operation());
   }
 
   private String idOf(String collection, String body) {

@@ -2,6 +2,7 @@ package dev.skew.runs.report;
 
 import dev.skew.kernel.text.Listing;
 import dev.skew.rehearse.scenario.Assumptions;
+import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
 import dev.skew.rehearse.simulation.Report;
@@ -23,6 +24,20 @@ import java.util.stream.Stream;
 
 /** The sections that the reports of a run share. Those that can be long are folded. */
 public final class RunSections {
+  /** The invariants that a lost write or a stale read violates. */
+  private static final List<String> OF_WRITES =
+      Stream.of(
+              Invariant.ACKNOWLEDGED_WRITES,
+              Invariant.LINEARIZABILITY,
+              Invariant.READ_YOUR_WRITES,
+              Invariant.MONOTONIC_READS)
+          .map(Invariant::label)
+          .toList();
+
+  private static final String FOLLOW_A_WRITE =
+      "To see the diagram of a lost write or a stale read, add --record FILE to this run. Then start"
+          + " skew serve, choose Open recording, and go to Writes in the Cluster view.";
+
   private RunSections() {}
 
   static Section timeline(Report report) {
@@ -60,9 +75,18 @@ public final class RunSections {
         Listing.of(
             report.violations().stream().map(ViolationReport::invariant).distinct().toList(), 3);
     Table table = Table.of(List.of(), report.violations(), RunSections::violation);
-    return Section.of("Violations" + part, table.unwrapped())
+    return Section.of(
+            "Violations" + part,
+            table.unwrapped(),
+            Paragraph.onlyIf(concernsWrites(report), FOLLOW_A_WRITE))
         .withGist(Text.of(Tone.BAD, invariants))
         .folded();
+  }
+
+  private static boolean concernsWrites(Report report) {
+    return report.violations().stream()
+        .map(ViolationReport::invariant)
+        .anyMatch(OF_WRITES::contains);
   }
 
   private static Table.Row violation(ViolationReport violation) {

@@ -141,6 +141,20 @@ class TimelineEndpointsIT {
   }
 
   @Test
+  void onlyTheTrainerFollowsAWriteOfARunningDrill() {
+    JsonNode write = get("/writes", drill.trainer()).at("/recent/writes/0");
+    String path = "/write-diagram?write=" + write.get("id").asText();
+
+    assertThat(get(path, drill.trainer()).get("write")).isEqualTo(write);
+    assertForbidden("/writes");
+    assertForbidden(path);
+    assertThat(send("GET", "/write-diagram?write=x", "", drill.trainer()).statusCode())
+        .isEqualTo(400);
+    assertThat(send("GET", "/write-diagram?write=none:1:x", "", drill.trainer()).statusCode())
+        .isEqualTo(404);
+  }
+
+  @Test
   void onlyTheTrainerSeesFaults() {
     JsonNode faults = get("/faults", drill.trainer()).get("faults");
 
