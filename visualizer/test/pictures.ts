@@ -53,6 +53,15 @@ timeline:
   await picture.screenshot({ path: "../docs/images/cluster.png" });
 });
 
+test("a lost write", async ({ open }) => {
+  const { id, tokens } = await sandboxAt("impossible-timestamps", 50);
+  const path = `/sandboxes/${id}/cluster?show=writes&write=lost`;
+  const page = await open(path, { token: tokens.trainer, width: 1024 });
+  await page.setViewportSize({ width: 1024, height: 1200 });
+  const diagram = page.getByRole("region", { name: "Sequence diagram" });
+  await diagram.locator("..").screenshot({ path: "../docs/images/lost-write.png" });
+});
+
 test("a lesson", async ({ open }) => {
   const { id } = await callApi<{ id: string }>("/api/course/lessons", "", { lesson: "quorum" });
   const page = await open(`/sandboxes/${id}`, { width: 1440 });

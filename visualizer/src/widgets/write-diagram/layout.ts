@@ -150,7 +150,7 @@ export function holdingText({ holding, values }: Server, isDeletion: boolean): s
     case "older":
       return values.length > 0 ? "older value" : "no value";
     case "other":
-      return "other write";
+      return values.length > 0 ? "other write" : "no value";
     case "down":
       return "(down)";
     case "no-replica":

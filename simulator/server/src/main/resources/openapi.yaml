@@ -847,7 +847,7 @@ paths:
         and to on-call after the run ends.
       security: [{ trainer: [] }, { onCall: [] }]
       parameters:
-        - { name: write, in: query, required: true, description: "An `id` from `/writes`.", schema: { type: string } }
+        - { name: write, in: query, required: true, description: "An `id` from `/writes`.", example: "etcd:1:color", schema: { type: string } }
       responses:
         "200":
           description: The diagram.
@@ -8301,7 +8301,7 @@ components:
       properties:
         subject: { enum: [rival, write, cluster, read], description: "`rival` is an earlier write that won against this one." }
         kind:
-          enum: [request, forward, copy, confirmation, refusal, commit-notice, repair, reply, read, read-result, stale-result, cut, stamp, quorum, applied, discarded, reverted, down, up, promotion]
+          enum: [request, forward, copy, confirmation, refusal, commit-notice, repair, reply, read, read-result, stale-result, cut, stamp, quorum, applied, discarded, reverted, unsynced-loss, down, up, promotion]
         node: { type: string }
         from: { type: string, description: "The sender of a message, or the other end of a cut link." }
         sentSeconds: { type: number, description: When a message was sent; absent if it was dropped. }

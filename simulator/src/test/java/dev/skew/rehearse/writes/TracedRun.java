@@ -116,7 +116,7 @@ final class TracedRun implements RunListener {
     WriteStep step = row.step();
     assertThat(messagesOf(step)).as("%s", step).isNotEmpty();
     if (step.kind() == Kind.REPLY) {
-      boolean isOk = step.text().equals("OK");
+      boolean isOk = step.text().startsWith("OK");
       assertThat(messagesOf(step))
           .anyMatch(
               each -> each instanceof ClientResponse it && isOk == (it.outcome() == Outcome.OK));

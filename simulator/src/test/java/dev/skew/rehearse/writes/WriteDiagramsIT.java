@@ -245,6 +245,40 @@ class WriteDiagramsIT {
             "postgres-1 became the primary without having received the write.");
   }
 
+  /** The server answers OK when its client cancels a commit that waits for a standby. */
+  @Test
+  void aReplyAfterTheClientsTimeoutAcknowledgesNothing() throws ScenarioException {
+    String strict = "postgres: { patroni: { synchronousMode: strict } }\n";
+    TracedRun run =
+        new TracedRun(
+            POSTGRES.replace("50s", "25s") + strict,
+            1,
+            at(15, "chaos network partition --nodes postgres-0 --peers postgres-1"));
+
+    WriteDiagram diagram = run.draw(run.list().recent().writes().get(0));
+
+    assertThat(diagram.write().fate()).isEqualTo(Fate.UNKNOWN);
+    assertThat(diagram.explanation())
+        .startsWith("The client had given up before the reply arrived.");
+  }
+
+  @Test
+  void aTypedWriteInAMinorityHasNoQuorumAndAnUnknownOutcome() throws ScenarioException {
+    TracedRun run =
+        new TracedRun(
+            ETCD,
+            1,
+            at(3, "chaos network partition --nodes etcd-0,etcd-4"),
+            at(3, "chaos etcd put --via etcd-0 --key color --value red"));
+
+    WriteDiagram diagram = run.draw(run.list().typed().writes().get(0));
+
+    assertThat(diagram.write().fate()).isEqualTo(Fate.UNKNOWN);
+    assertThat(stepsOf(diagram, Kind.QUORUM)).isEmpty();
+    assertThat(stepsOf(diagram, Kind.CUT)).hasSize(3);
+    assertThat(diagram.servers()).extracting(Server::holding).containsOnly(Holding.OLDER);
+  }
+
   private static TimedCommand at(long seconds, String command) {
     return new TimedCommand(seconds(seconds), command);
   }

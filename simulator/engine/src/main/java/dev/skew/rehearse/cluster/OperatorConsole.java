@@ -113,6 +113,11 @@ public final class OperatorConsole implements Endpoint {
     return lastWrittenKeys.getOrDefault(role, "");
   }
 
+  /** Whether a request has neither a response nor a timeout yet. */
+  public boolean isPending(long id) {
+    return pending.containsKey(id);
+  }
+
   private void attach(NodeId member) {
     if (!attached) {
       attached = true;

@@ -60,9 +60,12 @@ record Conclusion(String headline, List<String> sentences) {
               commitSentence(course),
               Wording.duration(write.acknowledgedNanos() - write.startNanos()));
     }
-    return write.error().isEmpty()
-        ? "No reply has reached the client."
-        : "The client got the error: %s.".formatted(write.error().replaceFirst("\\.$", ""));
+    if (!write.error().isEmpty()) {
+      return "The client got the error: %s.".formatted(write.error().replaceFirst("\\.$", ""));
+    }
+    return write.hasLateResponse()
+        ? "The client had given up before the reply arrived."
+        : "No reply has reached the client.";
   }
 
   static String commitSentence(Course course) {

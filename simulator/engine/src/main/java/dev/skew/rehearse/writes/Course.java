@@ -97,6 +97,16 @@ record Course(KeyJournal journal, KeyHistory key, Write write) {
         .findFirst();
   }
 
+  /** A power loss that dropped log records of a server between its having it and lacking it. */
+  Optional<Moment> unsyncedLoss(NodeId server) {
+    long fromNanos = applied(server).map(State::atNanos).orElse(Write.NEVER);
+    long toNanos = reverted(server).map(State::atNanos).orElse(0L);
+    return servers().unsyncedLosses().stream()
+        .filter(each -> each.node().equals(server))
+        .filter(each -> each.atNanos() >= fromNanos && each.atNanos() <= toNanos)
+        .findFirst();
+  }
+
   /** The write with a later timestamp that a server had when this one reached it. */
   Optional<Write> preferredAt(Moment arrival) {
     return servers().stateAt(arrival.node(), arrival.atNanos()).stream()
@@ -125,7 +135,8 @@ record Course(KeyJournal journal, KeyHistory key, Write write) {
   }
 
   boolean isStale(Read read) {
-    return read.origin().sentNanos() >= write.acknowledgedNanos()
+    return key.mustStay(write)
+        && read.origin().sentNanos() >= write.acknowledgedNanos()
         && key.isOlder(read.values(), read.response().atNanos(), write);
   }
 

@@ -117,6 +117,10 @@ final class DiagramBuilder {
         .ifPresent(state -> note(Subject.WRITE, Kind.APPLIED, state.since(), "applies it"));
     if (write.loss().isPresent()) {
       course
+          .unsyncedLoss(server)
+          .ifPresent(
+              moment -> note(Subject.CLUSTER, Kind.UNSYNCED_LOSS, moment, "loses unsynced data"));
+      course
           .reverted(server)
           .ifPresent(
               state -> note(Subject.CLUSTER, Kind.REVERTED, state.since(), "no longer has it"));

@@ -56,14 +56,14 @@ final class KeyHistory {
     return writes;
   }
 
-  /** Registers an attempt. An application's values are unique, so a repeated one is a retry. */
+  /**
+   * Registers an attempt. An application's values are unique, so a repeated one is a retry, or an
+   * operator's replay of the same write.
+   */
   Write onRequest(Optional<String> value, Origin origin) {
     List<Write> same = byValue.computeIfAbsent(value, absent -> new ArrayList<>(1));
     boolean isRetry =
-        value.isPresent()
-            && !origin.isTyped()
-            && !same.isEmpty()
-            && same.get(same.size() - 1).origin().client().equals(origin.client());
+        value.isPresent() && !same.isEmpty() && !same.get(same.size() - 1).origin().isTyped();
     if (!isRetry) {
       same.add(new Write(new WriteId(role, writes.size() + 1, key), value, origin));
       writes.add(same.get(same.size() - 1));
@@ -74,7 +74,7 @@ final class KeyHistory {
   }
 
   void onAcknowledged(Write write) {
-    if (write.value().isPresent() || semantics == Semantics.REGISTER) {
+    if (mustStay(write)) {
       kept.add(write);
     }
   }
@@ -84,7 +84,7 @@ final class KeyHistory {
       sourceOf(Optional.of(value), atNanos).ifPresent(each -> each.settle(atNanos));
     }
     latest(each -> each.acknowledgedNanos() <= sentNanos)
-        .filter(each -> isOlder(values, atNanos, each))
+        .filter(each -> mustStay(each) && isOlder(values, atNanos, each))
         .ifPresent(Write::onMissedByRead);
   }
 
@@ -94,8 +94,13 @@ final class KeyHistory {
 
   /** Whether the values that the key had at some time all come from before a write. */
   boolean isOlder(List<String> values, long atNanos, Write write) {
-    return (write.value().isPresent() || semantics == Semantics.REGISTER)
-        && settledNanos(values, atNanos) < write.startNanos();
+    return settledNanos(values, atNanos) < write.startNanos();
+  }
+
+  /** Whether older values in place of an acknowledged write are a loss or a stale read. */
+  boolean mustStay(Write write) {
+    return semantics == Semantics.REGISTER
+        || (semantics == Semantics.SIBLINGS && write.value().isPresent());
   }
 
   /** The writes that the values of the key at some time come from. */

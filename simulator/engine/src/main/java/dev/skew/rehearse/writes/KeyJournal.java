@@ -58,8 +58,10 @@ final class KeyJournal {
     trailOf(write).add(WriteStep.message(kind, passage, system.now(passage.to()), text));
   }
 
-  void onReply(Write write, Passage passage, ClientResponse response) {
-    onPassage(write, passage, Kind.REPLY, Wording.reply(response));
+  void onReply(Write write, Passage passage, ClientResponse response, boolean isLate) {
+    String text = Wording.reply(response);
+    onPassage(
+        write, passage, Kind.REPLY, isLate && passage.hasArrived() ? text + ", too late" : text);
     if (response.outcome() == Outcome.OK && passage.hasArrived()) {
       onCommitted(write, passage);
     }

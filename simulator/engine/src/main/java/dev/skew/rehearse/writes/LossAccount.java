@@ -111,6 +111,12 @@ record LossAccount(Course course, Write.Loss loss) {
   private Conclusion byAbsence() {
     List<String> sentences = new ArrayList<>(List.of(Conclusion.commitSentence(course)));
     Conclusion.cutSentence(course).ifPresent(sentences::add);
+    List<NodeId> unsynced =
+        course.journal().replicas().stream()
+            .filter(each -> course.unsyncedLoss(each).isPresent())
+            .toList();
+    Conclusion.sentenceAbout(unsynced, "%s lost power with log records that were not yet on disk.")
+        .ifPresent(sentences::add);
     revertSentence().ifPresent(sentences::add);
     sentences.add(
         "The servers that answer for the key then had %s.".formatted(Wording.older(loss.held())));

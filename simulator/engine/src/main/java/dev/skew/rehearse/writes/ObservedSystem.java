@@ -5,6 +5,7 @@ import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.world.check.StoreView;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.History;
 import java.util.List;
 import java.util.Objects;
 
@@ -22,6 +23,14 @@ record ObservedSystem(
 
   NodeId operator() {
     return cluster.console().address();
+  }
+
+  boolean awaitsReply(long operatorRequest) {
+    return cluster.console().isPending(operatorRequest);
+  }
+
+  History history() {
+    return cluster.history(deployment.system().target().orElseThrow().name());
   }
 
   NodeHandle handle(NodeId server) {

@@ -36,6 +36,7 @@ final class ServerJournal {
   private final String key;
   private final Map<NodeId, List<State>> states = new TreeMap<>();
   private final List<Moment> promotions = new ArrayList<>();
+  private final List<Moment> unsyncedLosses = new ArrayList<>();
 
   ServerJournal(ObservedSystem system, String key) {
     this.system = system;
@@ -62,6 +63,15 @@ final class ServerJournal {
 
   void onPromoted(NodeId leader) {
     promotions.add(system.now(leader));
+  }
+
+  void onUnsyncedLoss(NodeId server) {
+    unsyncedLosses.add(system.now(server));
+  }
+
+  /** The power losses that dropped log records which were not yet on disk. */
+  List<Moment> unsyncedLosses() {
+    return unsyncedLosses;
   }
 
   List<State> statesOf(NodeId server) {

@@ -35,6 +35,7 @@ public final class Write {
   private String error = "";
   private OptionalLong stampNanos = OptionalLong.empty();
   private @Nullable Loss loss;
+  private boolean hasLateResponse;
   private boolean isMissedByRead;
 
   Write(WriteId id, Optional<String> value, Origin origin) {
@@ -93,6 +94,15 @@ public final class Write {
     } else if (response.outcome() == Outcome.FAILED) {
       attemptsInDoubt--;
     }
+  }
+
+  /** A reply has arrived after the client had given up on its attempt. */
+  void onLateResponse() {
+    hasLateResponse = true;
+  }
+
+  boolean hasLateResponse() {
+    return hasLateResponse;
   }
 
   Outcome outcome() {

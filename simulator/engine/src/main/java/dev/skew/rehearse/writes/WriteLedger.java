@@ -3,6 +3,7 @@ package dev.skew.rehearse.writes;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.world.kv.CancelRequest;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Operation;
@@ -10,6 +11,7 @@ import dev.skew.world.kv.Outcome;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.network.NetworkEvent.MessageDropped;
 import dev.skew.world.node.MachineChanged;
+import dev.skew.world.node.WritesLost;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,13 +33,19 @@ final class WriteLedger implements WriteSink {
   private final Set<NodeId> servers;
   private final Predicate<String> isFollowed;
   private final Optional<KeyJournal> journal;
+  private final Timeouts timeouts;
   private final Map<String, KeyHistory> keys = new LinkedHashMap<>();
-  private final Map<Call, List<Write>> writing = new HashMap<>(); // never iterated
+  private final Map<Call, Attempt> writing = new HashMap<>(); // never iterated
   private final Map<Call, PendingRead> reading = new HashMap<>(); // never iterated
   private Optional<NodeId> leader = Optional.empty();
   private long writeCount;
 
   private record Call(NodeId client, NodeId server, long id) {}
+
+  /**
+   * @param isCanceled whether its client has told the server that it no longer waits
+   */
+  private record Attempt(Origin origin, List<Write> writes, boolean isCanceled) {}
 
   private record PendingRead(KeyHistory key, Origin origin, WriteStep request) {}
 
@@ -57,6 +65,7 @@ final class WriteLedger implements WriteSink {
             ((WriteSource) deployment).writeProtocol(this));
     this.servers = Set.copyOf(deployment.members());
     this.isFollowed = isFollowed;
+    this.timeouts = new Timeouts(isFollowed);
     this.journal = drawnKey.map(key -> new KeyJournal(system, key));
   }
 
@@ -73,6 +82,7 @@ final class WriteLedger implements WriteSink {
               });
     }
     system.cluster().observe(system.deployment().members(), this::afterInput);
+    system.history().observe(timeouts);
   }
 
   private void afterInput(NodeId server) {
@@ -93,6 +103,8 @@ final class WriteLedger implements WriteSink {
       onMessage(Passage.of(dropped));
     } else if (event instanceof MachineChanged changed && servers.contains(changed.node())) {
       journal.ifPresent(each -> each.servers().look(changed.node()));
+    } else if (event instanceof WritesLost lost && servers.contains(lost.node())) {
+      journal.ifPresent(each -> each.servers().onUnsyncedLoss(lost.node()));
     } else {
       system.protocol().onEvent(atNanos, event);
     }
@@ -104,13 +116,43 @@ final class WriteLedger implements WriteSink {
     if (isFromServer && isToServer && journal.isPresent()) {
       system.protocol().onMessage(passage);
     } else if (!isFromServer && isToServer && passage.hasArrived()) {
-      system.protocol().requestOf(passage.message()).ifPresent(each -> onRequest(passage, each));
+      onClientMessage(passage);
     } else if (isFromServer && passage.message() instanceof ClientResponse response) {
-      Call call = new Call(passage.to(), passage.from(), response.id());
-      Optional.ofNullable(writing.remove(call))
-          .ifPresent(writes -> writes.forEach(each -> onReply(each, passage, response)));
-      Optional.ofNullable(reading.remove(call))
-          .ifPresent(read -> onResult(read, passage, response));
+      boolean isAwaited =
+          !passage.to().equals(system.operator()) || system.awaitsReply(response.id());
+      onResponse(passage, response, isAwaited);
+    }
+  }
+
+  private void onClientMessage(Passage passage) {
+    if (passage.message() instanceof CancelRequest cancel) {
+      writing.computeIfPresent(
+          new Call(passage.from(), passage.to(), cancel.id()),
+          (call, attempt) -> new Attempt(attempt.origin(), attempt.writes(), true));
+    } else {
+      system.protocol().requestOf(passage.message()).ifPresent(each -> onRequest(passage, each));
+    }
+  }
+
+  /**
+   * @param isAwaited false if an operator's tool has timed out
+   */
+  private void onResponse(Passage passage, ClientResponse response, boolean isAwaited) {
+    Call call = new Call(passage.to(), passage.from(), response.id());
+    Optional.ofNullable(reading.remove(call)).ifPresent(read -> onResult(read, passage, response));
+    Attempt attempt = writing.remove(call);
+    if (attempt == null) {
+      return;
+    }
+    for (Write write : attempt.writes()) {
+      boolean isLate =
+          !isAwaited || attempt.isCanceled() || timeouts.hasGivenUp(write, attempt.origin());
+      journal.ifPresent(each -> each.onReply(write, passage, response, isLate));
+      if (passage.hasArrived() && isLate) {
+        write.onLateResponse();
+      } else if (passage.hasArrived()) {
+        onReply(write, response);
+      }
     }
   }
 
@@ -136,7 +178,7 @@ final class WriteLedger implements WriteSink {
                 historyOf(name)
                     .ifPresent(key -> writes.add(beginWrite(key, value, origin, passage))));
     if (!writes.isEmpty()) {
-      writing.put(call, writes);
+      writing.put(call, new Attempt(origin, writes, false));
     }
   }
 
@@ -154,11 +196,7 @@ final class WriteLedger implements WriteSink {
     return write;
   }
 
-  private void onReply(Write write, Passage passage, ClientResponse response) {
-    journal.ifPresent(each -> each.onReply(write, passage, response));
-    if (!passage.hasArrived()) {
-      return;
-    }
+  private void onReply(Write write, ClientResponse response) {
     boolean wasAcknowledged = write.outcome() == Outcome.OK;
     write.onResponse(system.nowNanos(), response);
     if (!wasAcknowledged && response.outcome() == Outcome.OK) {
@@ -235,7 +273,7 @@ final class WriteLedger implements WriteSink {
   @Override
   public void onLocalResponse(NodeId server, ClientResponse response) {
     OptionalLong now = OptionalLong.of(system.nowNanos());
-    onMessage(new Passage(server, system.operator(), response, now));
+    onResponse(new Passage(server, system.operator(), response, now), response, true);
   }
 
   List<Write> writes() {
@@ -252,6 +290,7 @@ final class WriteLedger implements WriteSink {
   long estimatedBytes() {
     return (writeCount + keys.size()) * WRITE_BYTES
         + (long) (writing.size() + reading.size()) * CALL_BYTES
+        + timeouts.estimatedBytes()
         + journal.map(KeyJournal::estimatedBytes).orElse(0L);
   }
 }

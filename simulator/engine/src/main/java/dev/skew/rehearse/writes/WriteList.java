@@ -33,7 +33,9 @@ public record WriteList(Group typed, Group lost, Group stale, Group recent) {
   }
 
   private static boolean hasResult(Write write) {
-    return write.acknowledgedNanos() != Write.NEVER || !write.error().isEmpty();
+    return write.acknowledgedNanos() != Write.NEVER
+        || write.hasLateResponse()
+        || !write.error().isEmpty();
   }
 
   private static Group group(List<Write> all, Predicate<Write> filter, Comparator<Write> order) {

@@ -16,7 +16,11 @@ public interface WriteProtocol {
     REGISTER,
     /** A deletion removes only the versions that its client had read. */
     SIBLINGS,
-    /** Nothing, because values are merged or change without a client's write. */
+    /**
+     * A register that also changes without a client's write, so nothing counts as lost or stale.
+     */
+    VOLATILE,
+    /** Nothing, because values are merged. */
     OPAQUE
   }
 

@@ -43,6 +43,8 @@ public record WriteStep(
     DISCARDED,
     /** A server that had the write has an older value again. */
     REVERTED,
+    /** A power loss drops log records that were not yet on disk. */
+    UNSYNCED_LOSS,
     DOWN,
     UP,
     PROMOTION

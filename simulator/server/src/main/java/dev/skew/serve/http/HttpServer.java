@@ -159,8 +159,7 @@ public final class HttpServer {
                 computeJobs(jobs, resources, scenarios, factory, course),
                 new EventEndpoints(sandboxes, system.executionContext(), streams).all(),
                 telemetry(sandboxes, settings.limits().queryTime(), sql),
-                new SceneEndpoints(sandboxes, runner, blocking).all(),
-                new WriteEndpoints(sandboxes, runner, blocking).all(),
+                clusterView(sandboxes, runner, blocking),
                 new GrafanaDashboardEndpoints(Catalog.bundled()).all(sandboxes),
                 new RunbookEndpoints(sandboxes).all(),
                 new ShellEndpoints(pacer, scores, sql, probe).all(streams),
@@ -201,6 +200,15 @@ public final class HttpServer {
             new DrillEndpoints(sandboxes, blocking).all(pacer),
             new RoomEndpoints(sandboxes, people).all(),
             new DebriefEndpoints(sandboxes, scores, runner, blocking).all())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static List<Endpoint> clusterView(
+      Sandboxes sandboxes, BudgetedRunner runner, Executor blocking) {
+    return Stream.of(
+            new SceneEndpoints(sandboxes, runner, blocking).all(),
+            new WriteEndpoints(sandboxes, runner, blocking).all())
         .flatMap(List::stream)
         .toList();
   }

@@ -139,7 +139,7 @@ final class EtcdWriteProtocol implements WriteProtocol {
   /** The other keys also vanish with their leases, and with the deletion of a range. */
   @Override
   public Semantics semantics(String key) {
-    return etcd.workloadKeys().contains(key) ? Semantics.REGISTER : Semantics.OPAQUE;
+    return etcd.workloadKeys().contains(key) ? Semantics.REGISTER : Semantics.VOLATILE;
   }
 
   /** The latest leader has all committed writes once it has applied an entry of its own term. */
