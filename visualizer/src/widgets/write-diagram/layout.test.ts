@@ -66,8 +66,8 @@ it("gives all clients one lane, and marks only a wrong clock and an outage", () 
   expect(width).toBeCloseTo(600);
 });
 
-it("says that a dropped message never arrives", () => {
-  expect(labelOf(row(1, "copy", "db-1", { from: "db-0" }))).toBe("copy: never arrives");
+it("says that a dropped message never arrived", () => {
+  expect(labelOf(row(1, "copy", "db-1", { from: "db-0" }))).toBe("copy never arrived");
   expect(labelOf(row(1, "copy", "db-1", { from: "db-0", sentSeconds: 0 }))).toBe("copy");
 });
 

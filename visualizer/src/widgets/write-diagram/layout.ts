@@ -134,7 +134,7 @@ export function isBlocked(row: Row): boolean {
 }
 
 export function labelOf(row: Row): string {
-  return isBlocked(row) && row.kind !== "cut" ? `${row.text}: never arrives` : row.text;
+  return isBlocked(row) && row.kind !== "cut" ? `${row.text} never arrived` : row.text;
 }
 
 /** The time of day of a date, to a tenth of a millisecond. */

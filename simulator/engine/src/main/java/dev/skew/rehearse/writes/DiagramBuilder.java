@@ -1,5 +1,6 @@
 package dev.skew.rehearse.writes;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.writes.ServerJournal.State;
 import dev.skew.rehearse.writes.ServerJournal.Status;
 import dev.skew.rehearse.writes.WriteDiagram.Holding;
@@ -21,6 +22,8 @@ final class DiagramBuilder {
 
   /** Further crashes and restarts of one server are left out. */
   private static final int MAX_STATUS_CHANGES = 4;
+
+  private static final long UNDER_WAY_NANOS = 500 * SimTime.MILLISECOND;
 
   private static final Set<Kind> RIVAL_KINDS =
       Set.of(Kind.REQUEST, Kind.FORWARD, Kind.COPY, Kind.REPLY);
@@ -51,7 +54,7 @@ final class DiagramBuilder {
     rows.sort(
         Comparator.comparingLong((Row row) -> row.step().atNanos())
             .thenComparingInt(row -> CAUSAL_ORDER.indexOf(row.step().kind())));
-    long heldNanos = write.loss().isPresent() ? lossNanos() : lastNanos();
+    long heldNanos = write.loss().isPresent() ? afterLossNanos() : lastNanos();
     Conclusion conclusion = Conclusion.of(course);
     return new WriteDiagram(
         write.summary(isStale),
@@ -226,6 +229,15 @@ final class DiagramBuilder {
 
   private long lastNanos() {
     return rows.stream().mapToLong(row -> row.step().atNanos()).max().orElseThrow();
+  }
+
+  /** The copies that are still under way when a loss is found come before its result. */
+  private long afterLossNanos() {
+    return course
+        .arrivals(Kind.COPY, Kind.CONFIRMATION)
+        .mapToLong(WriteStep::atNanos)
+        .filter(nanos -> nanos <= lossNanos() + UNDER_WAY_NANOS)
+        .reduce(lossNanos(), Math::max);
   }
 
   private long lossNanos() {

@@ -4,7 +4,9 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.topology.NodeId;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Locale;
 final class Wording {
 
   private static final int MAX_VALUE_LENGTH = 28;
+  private static final long DAY_NANOS = Duration.ofDays(1).toNanos();
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -48,8 +51,11 @@ final class Wording {
     return TIME.format(Instant.EPOCH.plusNanos(dateNanos));
   }
 
-  /** A time with enough digits to tell it from another. */
+  /** A time with enough detail to compare it with another. */
   static String time(long dateNanos, long otherNanos) {
+    if (dateNanos / DAY_NANOS != otherNanos / DAY_NANOS) {
+      return time(dateNanos) + " on " + LocalDate.ofEpochDay(dateNanos / DAY_NANOS);
+    }
     return time(dateNanos).equals(time(otherNanos))
         ? time(dateNanos) + String.format(Locale.ROOT, "%06d", dateNanos % SimTime.MILLISECOND)
         : time(dateNanos);

@@ -5,7 +5,6 @@ import dev.skew.rehearse.writes.Passage;
 import dev.skew.rehearse.writes.WriteProtocol;
 import dev.skew.rehearse.writes.WriteSink;
 import dev.skew.system.postgres.engine.ReplicationMessage;
-import dev.skew.system.postgres.engine.Wal;
 import dev.skew.system.postgres.engine.WalRecord;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.topology.NodeId;
@@ -44,11 +43,7 @@ final class PostgresWriteProtocol implements WriteProtocol {
   private void onRecord(Passage passage, long session, WalRecord record) {
     if (record.change() instanceof WalRecord.Row row) {
       sink.latest(row.key(), Optional.ofNullable(row.value()), record.virtualNanos())
-          .ifPresent(
-              write -> {
-                String text = "copy (WAL " + Wal.format(record.lsn()) + ")";
-                shipping.onCopy(passage, session, record.lsn(), write, text);
-              });
+          .ifPresent(write -> shipping.onCopy(passage, session, record.lsn(), write, "copy (WAL)"));
     }
   }
 
