@@ -41,7 +41,7 @@ export function FigureText(props: {
         <span className={styles.warning}>was the {props.formerRole}</span>
       )}
       {hasWrongClock(node) && <WrongClock servers={servers} />}
-      {props.isTroubled && <span className={styles.warning}>faulty links inside</span>}
+      {props.isTroubled && <span className={styles.warning}>has faulty links</span>}
       {!isGroup && node.copy && <Value copy={node.copy} />}
     </>
   );

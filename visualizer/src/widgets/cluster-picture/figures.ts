@@ -1,6 +1,6 @@
 import type { Machine } from "../../state/cluster-map";
 import { hasWrongClock, isHealthy, isLeading } from "./node-text";
-import { byRole, type Side, sidesOf } from "./partitions";
+import { byRole, isRunning, type Side, sidesOf } from "./partitions";
 import type { FaultyLink, Scene } from "./scene";
 
 /** One card of the picture: a client, a server, or several that are alike. */
@@ -71,6 +71,15 @@ function dividedRoles({ nodes, links }: Scene): Side[][] {
     .filter((sides) => sides.length > 1);
 }
 
+/** Whether a partition divides the servers, but spares the links of their clients. */
+export function reachesBothSides(scene: Scene): boolean {
+  const clients = new Set(scene.picture?.clients.map(({ name }) => name));
+  const isCutOff = troubledLinks(scene).some(
+    ({ from, to, cut }) => cut && (clients.has(from) || clients.has(to)),
+  );
+  return clients.size > 0 && dividedRoles(scene).length > 0 && !isCutOff;
+}
+
 function sideIndexes(scene: Scene): Map<string, number> {
   return new Map(
     dividedRoles(scene).flatMap((sides) =>
@@ -79,19 +88,33 @@ function sideIndexes(scene: Scene): Map<string, number> {
   );
 }
 
-/** What a side of a partition can still do, with one line for each role that is divided. */
-export function sideCaptions(scene: Scene): Map<number, string[]> {
+/**
+ * What each side can still do, with one line for each role that a partition divides or that has
+ * lost a server. Without a partition, there is only side 0.
+ */
+export function sideCaptions({ nodes, links }: Scene): Map<number, string[]> {
   const captions = new Map<number, string[]>();
-  for (const sides of dividedRoles(scene)) {
-    sides.forEach(({ nodes, hasQuorum }, index) => {
-      const total = scene.nodes.filter(({ role }) => role === nodes[0]?.role).length;
-      const count = `${nodes.length} of ${total} ${nodes[0]?.roleLabel ?? ""}`;
-      const verdict = hasQuorum ? "can commit" : "cannot commit";
-      const caption = hasQuorum === undefined ? count : `${count}: ${verdict}`;
-      captions.set(index, [...(captions.get(index) ?? []), caption]);
-    });
+  for (const members of byRole(nodes).values()) {
+    const [whole, ...others] = sidesOf(members, links).filter(({ nodes: some }) =>
+      some.some(isRunning),
+    );
+    if (whole && (others.length > 0 || !members.every(isRunning))) {
+      [whole, ...others].forEach((side, index) => {
+        captions.set(index, [...(captions.get(index) ?? []), captionOf(side, members)]);
+      });
+    }
   }
   return captions;
+}
+
+function captionOf({ nodes, hasQuorum }: Side, members: readonly Machine[]): string {
+  const running = nodes.filter(isRunning);
+  const count = `${running.length} of ${members.length} ${members[0]?.roleLabel ?? ""}`;
+  if (hasQuorum !== undefined) {
+    return `${count}: ${hasQuorum ? "a majority" : "no majority"}`;
+  }
+  const lacksPrimary = running.some((node) => node.replicationRole) && !running.some(isLeading);
+  return lacksPrimary ? `${count}: no primary` : count;
 }
 
 /** The faults on links between running machines: the true ones, or else those that nodes report. */

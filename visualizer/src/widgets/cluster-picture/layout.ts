@@ -49,6 +49,8 @@ const MIN_LANE_HEIGHT = 44;
 /** More cards have too many links to follow, however wide the picture is. */
 const MAX_CARDS = 14;
 
+export const styleOf = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height });
+
 /** Uses the least grouping that fits. If none does, the layout is larger than the room. */
 export function layOut(scene: Scene, room: Omit<Box, "x" | "y">, cardHeight: number): Layout {
   let groups: Figure[][] = [];

@@ -67,8 +67,10 @@ function drawDot(
     canvas.lineTo(x - 5, y + 5);
     canvas.stroke();
   } else if (isOfClient) {
-    canvas.fillStyle = colors.ok;
-    canvas.fillRect(x - 2.5, y - 2.5, 5, 5);
+    canvas.strokeStyle = colors.ok;
+    canvas.lineWidth = 1.5;
+    canvas.arc(x, y, 3, 0, 2 * Math.PI);
+    canvas.stroke();
   } else {
     canvas.fillStyle = colors.accent;
     canvas.arc(x, y, 3, 0, 2 * Math.PI);

@@ -18,7 +18,7 @@ type Links = readonly FaultyLink[] | undefined;
 
 type AreLinked = (a: Machine, b: Machine) => boolean;
 
-const isRunning = (node: Machine) => node.status === "running";
+export const isRunning = (node: Machine) => node.status === "running";
 
 export function byRole(nodes: readonly Machine[]): Map<string, Machine[]> {
   const roles = [...new Set(nodes.map((node) => node.role))];

@@ -7,7 +7,7 @@ import { dotsAt } from "./messages";
 import { pointAt, routesOf } from "./routes";
 import type { FaultyLink, Scene } from "./scene";
 import { node } from "./test-node";
-import { troubledWithin, wiresOf } from "./wires";
+import { hubOf, troubledWithin, wiresOf } from "./wires";
 
 const namesOf = (count: number) => Array.from({ length: count }, (_, i) => `etcd-${i}`);
 
@@ -69,13 +69,29 @@ const filmOf = (scene: Scene) => {
 };
 
 describe("the picture", () => {
-  it("says which side of a partition can commit", () => {
+  it("says which side of a partition has a majority", () => {
     const scene = sceneOf(voters(5), across(namesOf(5), ["etcd-0", "etcd-1"]).map(cut));
     expect([...sideCaptions(scene).values()]).toEqual([
-      ["3 of 5 etcd: can commit"],
-      ["2 of 5 etcd: cannot commit"],
+      ["3 of 5 etcd: a majority"],
+      ["2 of 5 etcd: no majority"],
     ]);
     expect(drawn(scene).wires.filter(({ isInGap }) => isInGap)).toHaveLength(6);
+  });
+
+  it("says what is left after the loss of a server", () => {
+    const down = node("etcd-0", [], { status: "down" });
+    const captionsOf = (nodes: Machine[]) => [...sideCaptions(sceneOf(nodes, [])).values()].flat();
+    expect(captionsOf(voters(3))).toEqual([]);
+    expect(captionsOf([down, ...voters(3).slice(1)])).toEqual(["2 of 3 etcd: a majority"]);
+    const mysql = { role: "mysql", roleLabel: "mysql" };
+    const replica = node("mysql-1", [], { ...mysql, replicationRole: "replica" });
+    expect(captionsOf([{ ...down, ...mysql }, replica])).toEqual(["1 of 2 mysql: no primary"]);
+  });
+
+  it("points out the node at which faulty links meet, but neither end of a single one", () => {
+    const hub = (links: FaultyLink[]) => hubOf(drawn(sceneOf(voters(4), links)).wires)?.id;
+    expect(hub(across(namesOf(4), ["etcd-2"]).map(lossy))).toBe("etcd-2");
+    expect(hub(pairsOf(namesOf(2)).map(lossy))).toBeUndefined();
   });
 
   it("names the direction of a fault that has only one", () => {
@@ -84,7 +100,9 @@ describe("the picture", () => {
     expect(faultsOf(sceneOf(voters(3), [lossy(there), lossy(back)]))).toEqual([
       "etcd-0 etcd-1: 30 % loss",
     ]);
-    expect(faultsOf(sceneOf(voters(3), [cut(back)]))).toEqual(["etcd-0 etcd-1: Cut toward etcd-0"]);
+    expect(faultsOf(sceneOf(voters(3), [cut(back)]))).toEqual([
+      "etcd-0 etcd-1: Cut only toward etcd-0",
+    ]);
   });
 
   it("does not call the links of a machine without power a partition", () => {

@@ -22,6 +22,9 @@ export function summary(nodes: readonly Machine[], links?: readonly FaultyLink[]
   if (primaries.length > 0) {
     parts.push(primaries.map((node) => `primary ${node.name}`).join(", "));
   }
+  if (primaries.length === 0 && nodes.some((node) => node.replicationRole)) {
+    parts.push("no primary");
+  }
   for (const status of ["down", "paused", "booting", "unreachable"] as const) {
     const count = nodes.filter((node) => node.status === status).length;
     if (count > 0) {

@@ -51,6 +51,14 @@ export function troubledWithin(scene: Scene, figures: readonly Figure[]): Set<Fi
   return new Set(figures.filter((each) => directions.get(keyOf(each, each))?.faults.length));
 }
 
+/** The figure at which all faulty links meet, if there are several outside a gap. */
+export function hubOf(wires: readonly Wire[]): Figure | undefined {
+  const [first, ...others] = wires.filter(({ fault, isInGap }) => fault !== "" && !isInGap);
+  return first && others.length > 0
+    ? [first.a, first.b].find((end) => others.every(({ a, b }) => a === end || b === end))
+    : undefined;
+}
+
 const empty = (): Direction => ({ connections: [], faults: [] });
 
 const keyOf = (from: Figure, to: Figure) => `${from.id} ${to.id}`;
@@ -112,8 +120,9 @@ function faultsOf(a: Figure, b: Figure, there: Direction, back: Direction): stri
   if (forth === reverse || !isKnown(there) || !isKnown(back)) {
     return forth || reverse;
   }
+  const only = forth === "" || reverse === "" ? " only" : "";
   const toward = (text: string, { names, id }: Figure) =>
-    text === "" ? [] : [`${text} toward ${names.length > 1 ? "the group" : id}`];
+    text === "" ? [] : [`${text}${only} toward ${names.length > 1 ? "the group" : id}`];
   return [...toward(forth, b), ...toward(reverse, a)].join("; ");
 }
 
