@@ -6,7 +6,7 @@ import { useSelectedTime } from "../../state/selected-time";
 import { CommandResult } from "../command-result";
 import styles from "./cluster-picture.module.css";
 import { FigureCard, WireLabel } from "./controls";
-import { reachesBothSides, sideCaptions, troubledLinks } from "./figures";
+import { reachesBothSides, sideCaptions, troubledLinks, userCopyOf } from "./figures";
 import { GAP_WIDTH, type Layout, layOut, styleOf } from "./layout";
 import { MessageLayer } from "./message-layer";
 import { hasWrongClock } from "./node-text";
@@ -80,7 +80,7 @@ function cardHeightOf(scene: Scene): number {
     nodes.some(hasWrongClock) ||
     (picture?.silentLeaders.length ?? 0) > 0 ||
     troubledLinks(scene).length > 0;
-  const hasValue = nodes.some(({ copy }) => copy !== undefined && copy.key !== "");
+  const hasValue = nodes.some((node) => userCopyOf(scene, node));
   return 10 + LINE_HEIGHT * (2 + Number(hasWarning) + Number(hasValue));
 }
 

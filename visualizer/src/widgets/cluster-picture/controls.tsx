@@ -3,7 +3,7 @@ import { ActionMenu } from "./action-menu";
 import { linkActions, nodeActions } from "./actions";
 import styles from "./cluster-picture.module.css";
 import { FigureText } from "./figure-text";
-import { type Figure, formerRoleOf } from "./figures";
+import { type Figure, formerRoleOf, userCopyOf } from "./figures";
 import { type Card, styleOf } from "./layout";
 import { hasWrongClock, isHealthy, isLeading } from "./node-text";
 import { pointAt, type Route } from "./routes";
@@ -61,6 +61,7 @@ export function FigureCard(props: {
         figure={figure}
         formerRole={formerRoleOf(scene, figure.id)}
         isTroubled={props.isTroubled}
+        copy={node && userCopyOf(scene, node)}
       />
     ),
   };

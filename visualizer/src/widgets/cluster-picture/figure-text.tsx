@@ -15,6 +15,7 @@ export function FigureText(props: {
   figure: Figure;
   formerRole: string | undefined;
   isTroubled: boolean;
+  copy: Machine["copy"];
 }) {
   const { names, servers, id } = props.figure;
   const [node] = servers;
@@ -42,7 +43,7 @@ export function FigureText(props: {
       )}
       {hasWrongClock(node) && <WrongClock servers={servers} />}
       {props.isTroubled && <span className={styles.warning}>has faulty links</span>}
-      {!isGroup && node.copy && <Value copy={node.copy} />}
+      {!isGroup && props.copy && <Value copy={props.copy} />}
     </>
   );
 }
@@ -90,13 +91,16 @@ function WrongClock({ servers }: { servers: readonly Machine[] }) {
   );
 }
 
+/** A value in an etcd member's log that is not committed follows in brackets. */
 function Value({ copy }: { copy: NonNullable<Machine["copy"]> }) {
-  const values = [...new Set(copy.values)].join(", ");
+  const value = [...new Set(copy.values)].join(", ") || "no value";
+  const pending = copy.pending?.at(-1);
   return (
-    copy.key !== "" && (
-      <code title={`${copy.key}: ${values || "no value"}`}>
-        {copy.key}: {values || "–"}
-      </code>
-    )
+    <code
+      title={`${copy.key}: ${value}${pending === undefined ? "" : `; not committed: ${pending}`}`}
+    >
+      {copy.key}: {value}
+      {pending !== undefined && <i> ({pending}?)</i>}
+    </code>
   );
 }

@@ -57,6 +57,11 @@ export function formerRoleOf({ picture }: Scene, server: string): string | undef
   return picture?.silentLeaders.find(({ name }) => name === server)?.role;
 }
 
+/** A server's copy of the key that the user has chosen or written. Any other key would distract. */
+export function userCopyOf({ groups }: Scene, { role, copy }: Machine): Machine["copy"] {
+  return groups?.some((group) => group.role === role && group.key === copy?.key) ? copy : undefined;
+}
+
 /** What the servers on one card must have in common, so that its text is true of each. */
 function conditionOf(node: Machine): unknown[] {
   const clock = hasWrongClock(node) ? Math.sign(node.clockOffsetSeconds ?? 0) : 0;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Machine } from "../../state/cluster-map";
 import { endActions, linkActions, nodeActions } from "./actions";
-import { figuresOf, sideCaptions } from "./figures";
+import { figuresOf, sideCaptions, userCopyOf } from "./figures";
 import { type Box, layOut } from "./layout";
 import { dotsAt } from "./messages";
 import { pointAt, routesOf } from "./routes";
@@ -92,6 +92,15 @@ describe("the picture", () => {
     const hub = (links: FaultyLink[]) => hubOf(drawn(sceneOf(voters(4), links)).wires)?.id;
     expect(hub(across(namesOf(4), ["etcd-2"]).map(lossy))).toBe("etcd-2");
     expect(hub(pairsOf(namesOf(2)).map(lossy))).toBeUndefined();
+  });
+
+  it("shows only a key that the user has written or chosen", () => {
+    const member = node("etcd-0", [], { copy: { key: "color", values: ["green"] } });
+    const group = { role: "etcd", writeRule: "" };
+    const copyWith = (groups: NonNullable<Scene["groups"]>) =>
+      userCopyOf({ ...sceneOf([member], []), groups }, member);
+    expect(copyWith([group])).toBeUndefined();
+    expect(copyWith([{ ...group, key: "color" }])?.values).toEqual(["green"]);
   });
 
   it("names the direction of a fault that has only one", () => {

@@ -23,11 +23,20 @@ export function useScene(key = "") {
 }
 
 /** The servers of a step, with the clients that use them and without other messages. */
-export function sceneAt({ virtualSeconds, nodes, links }: Step, { picture }: Scene): Scene {
+export function sceneAt(
+  { virtualSeconds, nodes, links }: Step,
+  { picture, groups = [] }: Scene,
+): Scene {
   const names = new Set(nodes.map(({ name }) => name));
   const connections = (picture?.connections ?? []).map(({ from, to }) => ({ from, to }));
   const clients = (picture?.clients ?? []).filter(({ name }) =>
     connections.some(({ from, to }) => from === name && names.has(to)),
   );
-  return { virtualSeconds, nodes, links, picture: { clients, connections, silentLeaders: [] } };
+  return {
+    virtualSeconds,
+    nodes,
+    links,
+    groups,
+    picture: { clients, connections, silentLeaders: [] },
+  };
 }

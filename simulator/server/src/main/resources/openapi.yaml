@@ -652,6 +652,7 @@ paths:
                       properties:
                         role: { type: string }
                         writeRule: { type: string, description: What a write needs in order to succeed. }
+                        key: { type: string, description: "With `internals`, the given key, or else the one that an operator last wrote." }
                   links: { type: array, items: { $ref: "#/components/schemas/FaultyLink" } }
                   commands: { type: integer, description: The number of commands so far. A new one outdates the steps that lie ahead. }
                   picture: { $ref: "#/components/schemas/Picture" }

@@ -54,7 +54,7 @@ public record ServerGroup(
           .filter(mechanism::canRead)
           .ifPresent(each -> processes.put(machine.id(), each));
     }
-    String chosen = key.isEmpty() ? lastWrittenKey.get() : key;
+    String chosen = userKey(key);
     String shown =
         chosen.isEmpty()
             ? processes.values().stream()
@@ -66,6 +66,11 @@ public record ServerGroup(
     processes.forEach(
         (node, process) -> internals.put(node, mechanism.inspect(process, shown, nowNanos)));
     return internals;
+  }
+
+  /** The given key, or else the one that an operator has last written; empty if there is none. */
+  public String userKey(String key) {
+    return key.isEmpty() ? lastWrittenKey.get() : key;
   }
 
   List<NodeId> members() {

@@ -81,8 +81,12 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
     boolean showsClocks = !call.isRestricted(run);
     List<ServerGroup> groups = ServerGroup.of(run.premises());
     Map<NodeId, Internals> internals = new TreeMap<>();
+    Map<String, String> keys = new TreeMap<>();
     if (showsInternals && isLive) {
-      groups.forEach(each -> internals.putAll(each.inspect(key, scene.atNanos())));
+      for (ServerGroup group : groups) {
+        internals.putAll(group.inspect(key, scene.atNanos()));
+        keys.put(group.role(), group.userKey(key));
+      }
     }
     Optional<List<TouchedLink>> links =
         showsInternals
@@ -100,7 +104,9 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
           "groups",
           groups,
           (out, group) ->
-              out.put("role", group.role()).put("writeRule", group.mechanism().writeRule()));
+              out.put("role", group.role())
+                  .put("writeRule", group.mechanism().writeRule())
+                  .putUnlessEmpty("key", keys.getOrDefault(group.role(), "")));
       links.ifPresent(each -> json.putObjects("links", each, SceneJson::writeLink));
       json.putIfPresent("commands", commands);
       picture.ifPresent(each -> each.writeTo(json.putObject("picture")));
