@@ -16,5 +16,5 @@ it("starts at the first entry", () => {
 it("keeps an old entry that writes the shown key", () => {
   const writer = { ...member(500, 500), voter: { lastIndex: 500, writes: [{ index: 12 }] } };
 
-  expect(logColumns([writer as Machine])).toEqual([12, 495, 496, 497, 498, 499, 500]);
+  expect(logColumns([writer as Machine])).toEqual([12, 497, 498, 499, 500]);
 });

@@ -2,6 +2,9 @@ import type { Machine } from "../../state/cluster-map";
 
 const COLUMNS = 7;
 
+/** How many further columns the box of a write takes, to have room for its value. */
+const EXTRA_PER_WRITE = 2;
+
 /**
  * The log indexes to draw: the writes of the shown key, and every member's commit point and last
  * entry; then those before the latter.
@@ -13,10 +16,12 @@ export function logColumns(members: readonly Machine[]): number[] {
     )
     .filter((index) => index > 0)
     .sort((a, b) => b - a);
-  const columns = new Set([...marks, ...writeIndexes(members)]);
+  const writes = writeIndexes(members);
+  const room = COLUMNS - EXTRA_PER_WRITE * writes.size;
+  const columns = new Set([...marks, ...writes]);
   for (let back = 1; back < COLUMNS; back++) {
     for (const mark of marks) {
-      if (columns.size < COLUMNS && mark > back) {
+      if (columns.size < room && mark > back) {
         columns.add(mark - back);
       }
     }
