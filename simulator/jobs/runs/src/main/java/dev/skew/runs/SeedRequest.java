@@ -22,6 +22,8 @@ public record SeedRequest(
     ALERTS,
     /** The faults and their effect on users, for summaries and charts. */
     OVERVIEW,
+    /** The same without evaluating any rule for it. */
+    OVERVIEW_WITHOUT_ALERTS,
     /** Why the history before the run is missing or may be unrealistic. */
     HISTORY_WARNINGS
   }
@@ -48,7 +50,7 @@ public record SeedRequest(
     return new SeedRequest(other, alerting, hasOwnRules, seed == run.seed() ? details : Set.of());
   }
 
-  boolean wants(Detail detail) {
+  public boolean wants(Detail detail) {
     return details.contains(detail);
   }
 }

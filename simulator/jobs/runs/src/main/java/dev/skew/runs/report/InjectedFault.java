@@ -1,10 +1,12 @@
 package dev.skew.runs.report;
 
 import dev.skew.rehearse.scenario.StepRole;
+import dev.skew.rehearse.scenario.StoryStep;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.TimeFault;
 import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
@@ -17,34 +19,68 @@ import java.util.TreeSet;
 public final class InjectedFault {
   private final int number;
   private final FaultCommand command;
+  private final String entry;
   private final long startNanos;
+  private final Optional<StoryStep> step;
   private final boolean isFault;
   private final Set<String> nodes = new TreeSet<>();
   private int injections;
   private int active;
+  private long injectedNanos;
   private long clearedNanos;
 
   /**
-   * @param role that which the scenario states for it, if any
+   * @param step that of the story which has the command, if any
    */
-  InjectedFault(int number, FaultCommand command, long startNanos, Optional<StepRole> role) {
+  InjectedFault(int number, FaultEvent.Injected first, long startNanos, Optional<StoryStep> step) {
     this.isFault =
-        role.map(each -> each == StepRole.FAULT)
-            .orElseGet(() -> !FaultTypes.classify(command.fault()).isEmpty());
+        step.filter(each -> each.statesRole() && !each.id().isEmpty())
+            .map(each -> each.role() == StepRole.FAULT)
+            .orElseGet(() -> !FaultTypes.classify(first.command().fault()).isEmpty());
     this.number = number;
-    this.command = command;
+    this.command = first.command();
+    this.entry = first.entry();
     this.startNanos = startNanos;
+    this.step = step;
   }
 
-  void onInjected(List<NodeId> targets) {
+  void onInjected(long atNanos, List<NodeId> targets) {
     targets.forEach(node -> nodes.add(node.name()));
     injections++;
     active++;
+    injectedNanos = atNanos;
   }
 
   void onCleared(long atNanos) {
     active--;
     clearedNanos = atNanos;
+  }
+
+  FaultCommand command() {
+    return command;
+  }
+
+  /** The name of its entry in the timeline. */
+  String entry() {
+    return entry;
+  }
+
+  /** What the scenario says that it stands for. */
+  Optional<String> stepText() {
+    return step.map(StoryStep::text).filter(text -> !text.isEmpty());
+  }
+
+  int injections() {
+    return injections;
+  }
+
+  /** When it last started or ended. */
+  long lastNanos() {
+    return Math.max(injectedNanos, clearedNanos);
+  }
+
+  List<String> nodeNames() {
+    return List.copyOf(nodes);
   }
 
   /** Counted from 1, in order of start time. */

@@ -2,6 +2,7 @@ package dev.skew.runs.report;
 
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.pager.Delivery;
+import dev.skew.observe.pager.Notification;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.simulation.RunDates;
@@ -23,11 +24,15 @@ record RoutedAlerts(
     List<FiredAlert> alerts,
     List<FiredAlert> missedHeartbeats,
     List<Delivery> deliveries,
-    int pageCount,
+    List<Notification> pages,
     List<AlertDelivery> undelivered,
     RunDates dates) {
 
   private record Paged(Detection firing, long atNanos) {}
+
+  int pageCount() {
+    return pages.size();
+  }
 
   /**
    * The time of the page. A firing needs none if the receiver has not yet seen the last one end.

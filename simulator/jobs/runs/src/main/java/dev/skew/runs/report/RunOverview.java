@@ -27,11 +27,9 @@ import dev.skew.world.fault.nemesis.FaultEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Collects faults, alerts and client traffic of a run. It has no effect on the verdict. */
@@ -44,18 +42,20 @@ public final class RunOverview implements RunListener {
   private final Story story;
   private final long durationNanos;
   private final ClientTraffic traffic;
-  private final Optional<UserImpact> impact;
+  private final UserImpact harm;
+  private final boolean isApplication;
   private final @Nullable Monitoring monitoring;
   private final boolean ownsMonitoring;
   private final Map<String, InjectedFault> faults = new LinkedHashMap<>();
-  private final Set<String> failedCommands = new LinkedHashSet<>();
+  private final Map<String, FailedCommand> failures = new LinkedHashMap<>();
 
   private RunOverview(RunRequest request, @Nullable Monitoring monitoring, boolean ownsMonitoring) {
     this.start = request.scenario().start();
     this.story = request.scenario().story();
     this.durationNanos = request.endNanos();
     this.traffic = new ClientTraffic(durationNanos);
-    this.impact = UserImpact.of(request);
+    this.harm = UserImpact.of(request);
+    this.isApplication = UserImpact.isApplication(request.scenario());
     this.monitoring = monitoring;
     this.ownsMonitoring = ownsMonitoring;
   }
@@ -63,6 +63,11 @@ public final class RunOverview implements RunListener {
   /** Takes alerts from a monitoring system that listens to the same run. */
   public static RunOverview reading(RunRequest request, Monitoring monitoring) {
     return new RunOverview(request, monitoring, false);
+  }
+
+  /** Has no alerts, and so hardly slows down the run. */
+  public static RunOverview withoutAlerts(RunRequest request) {
+    return new RunOverview(request, null, false);
   }
 
   /** Evaluates rules itself, unless the run is too large to do so by default. */
@@ -84,7 +89,7 @@ public final class RunOverview implements RunListener {
   public List<Onlooker> onlookers(Cluster cluster) {
     cluster.trace().listen(this::onFaultEvent, List.of(FaultEvent.class));
     traffic.attach(cluster);
-    impact.ifPresent(each -> cluster.observeCompletions(each.requests()::onCompleted));
+    cluster.observeCompletions(harm.requests()::onCompleted);
     return monitoring != null && ownsMonitoring ? monitoring.onlookers(cluster) : List.of();
   }
 
@@ -93,20 +98,33 @@ public final class RunOverview implements RunListener {
       return;
     }
     if (event instanceof FaultEvent.Injected injected) {
-      InjectedFault next =
-          new InjectedFault(
-              faults.size() + 1,
-              injected.command(),
-              atNanos,
-              story.find(injected.entry()).filter(StoryStep::statesRole).map(StoryStep::role));
-      faults.computeIfAbsent(key(injected), key -> next).onInjected(injected.nodes());
+      faults
+          .computeIfAbsent(
+              key(injected),
+              key -> new InjectedFault(faults.size() + 1, injected, atNanos, stepOf(injected)))
+          .onInjected(atNanos, injected.nodes());
     } else if (event instanceof FaultEvent.Cleared cleared) {
       Optional.ofNullable(faults.get(key(cleared))).ifPresent(fault -> fault.onCleared(atNanos));
     } else if (event instanceof FaultEvent.Refused refused) {
-      failedCommands.add(refused.line() + ": " + refused.reason());
+      addFailure(atNanos, refused, refused.reason());
     } else if (event instanceof FaultEvent.Answered answered && !answered.done()) {
-      failedCommands.add(answered.line() + ": " + answered.answer());
+      addFailure(atNanos, answered, answered.answer());
     }
+  }
+
+  /** A step without an ID is known by its command, unless another step has the same. */
+  private Optional<StoryStep> stepOf(FaultEvent.Injected injected) {
+    String line = injected.line();
+    List<StoryStep> alike =
+        story.steps().stream().filter(each -> each.commandLine().equals(line)).toList();
+    return story
+        .find(injected.entry())
+        .or(() -> alike.size() == 1 ? Optional.of(alike.get(0)) : Optional.empty());
+  }
+
+  private void addFailure(long atNanos, FaultEvent event, String reason) {
+    failures.putIfAbsent(
+        event.line() + ": " + reason, new FailedCommand(atNanos, event.command(), reason));
   }
 
   private static String key(FaultEvent event) {
@@ -129,7 +147,16 @@ public final class RunOverview implements RunListener {
 
   /** Empty unless the scenario is an application. */
   public Optional<UserImpact> impact() {
-    return impact;
+    return Optional.of(harm).filter(any -> isApplication);
+  }
+
+  /** The same for the requests of any scenario. */
+  UserImpact harm() {
+    return harm;
+  }
+
+  boolean evaluatesAlerts() {
+    return monitoring != null;
   }
 
   public List<InjectedFault> faults() {
@@ -138,7 +165,11 @@ public final class RunOverview implements RunListener {
 
   /** Commands that were refused or failed, each with the reason. */
   public List<String> failedCommands() {
-    return List.copyOf(failedCommands);
+    return List.copyOf(failures.keySet());
+  }
+
+  List<FailedCommand> failures() {
+    return List.copyOf(failures.values());
   }
 
   List<FiredAlert> firedAlerts() {
@@ -172,7 +203,9 @@ public final class RunOverview implements RunListener {
             fired,
             FiredAlert.in(missed, faults(), episode -> false),
             deliveries.list(),
-            Notification.indexesOfPages(deliveries.notifications()).size(),
+            Notification.indexesOfPages(deliveries.notifications()).stream()
+                .map(deliveries.notifications()::get)
+                .toList(),
             AlertDelivery.undeliveredIn(monitoring, routing, endNanos),
             dates));
   }

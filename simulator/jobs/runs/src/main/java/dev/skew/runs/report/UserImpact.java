@@ -10,14 +10,16 @@ import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.runs.result.DisplayText;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
-/** The requests of an application's users that failed or were slow, by the time of their start. */
+/** The requests of users that failed or were slow, by the time of their start. */
 public final class UserImpact {
+  static final String WHOLE_RUN = "whole run";
+
   private static final int MAX_STEPS = 20_000;
 
   /** The share of failed or slow requests up to which they are background noise. */
@@ -53,19 +55,14 @@ public final class UserImpact {
             .allMatch(each -> WorkloadTarget.named(each.targetName()).has(Feature.APPLICATION));
   }
 
-  static Optional<UserImpact> of(RunRequest request) {
+  static UserImpact of(RunRequest request) {
     Scenario scenario = request.scenario();
     boolean hasStore =
         WorkloadTarget.all().stream()
             .filter(target -> !target.has(Feature.APPLICATION))
             .anyMatch(target -> !scenario.topology().withRole(target.role()).isEmpty());
-    return isApplication(scenario)
-        ? Optional.of(
-            new UserImpact(
-                request.endNanos(),
-                hasStore,
-                scenario.workloads().stream().anyMatch(Workload::isSampled)))
-        : Optional.empty();
+    return new UserImpact(
+        request.endNanos(), hasStore, scenario.workloads().stream().anyMatch(Workload::isSampled));
   }
 
   RequestCounts requests() {
@@ -77,18 +74,38 @@ public final class UserImpact {
     return requests.between(from * millis, to * millis);
   }
 
+  /**
+   * A period of harm.
+   *
+   * @param shares what users saw
+   * @param harmed the requests that failed or were slow
+   */
+  record Period(String span, String shares, long harmed) {}
+
   /** What users saw in each period of harm, and then in the whole run. */
   public Map<String, String> rows() {
     Map<String, String> rows = new LinkedHashMap<>();
+    periods().forEach(each -> rows.put(each.span, each.shares));
+    rows.put(WHOLE_RUN, sharesOfWholeRun());
+    return rows;
+  }
+
+  /** In order of time. */
+  List<Period> periods() {
+    List<Period> periods = new ArrayList<>();
     for (int from = 0; from < steps; ) {
       int to = periodEnd(from);
       if (to > from) {
-        rows.put(span(from, to), shares(from, to));
+        RequestCounts.Count count = count(from, to);
+        periods.add(new Period(span(from, to), shares(from, to), count.failed() + count.slow()));
       }
       from = Math.max(to, from + 1);
     }
-    rows.put("whole run", shares(0, steps));
-    return rows;
+    return periods;
+  }
+
+  String sharesOfWholeRun() {
+    return shares(0, steps);
   }
 
   /** The step after the period that starts at a step, or that step if none does. */

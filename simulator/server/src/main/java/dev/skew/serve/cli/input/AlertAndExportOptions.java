@@ -57,8 +57,9 @@ public final class AlertAndExportOptions {
   /**
    * The request for a single run, with the details that the options need. Call {@link #read} first.
    */
-  public SeedRequest singleRun(RunRequest run, boolean needsOverview) {
+  public SeedRequest singleRun(RunRequest run, Set<Detail> ofOutput) {
     Set<Detail> details = EnumSet.noneOf(Detail.class);
+    details.addAll(ofOutput);
     for (Export each : exports) {
       if (!alerts && each.format() == Export.Format.PROMTOOL) {
         throw new BadInputException("--export promtool requires --alerts");
@@ -68,9 +69,6 @@ public final class AlertAndExportOptions {
     }
     if (alerts) {
       details.add(Detail.ALERTS);
-    }
-    if (needsOverview) {
-      details.add(Detail.OVERVIEW);
     }
     return new SeedRequest(run, config, hasRules(), details);
   }

@@ -12,6 +12,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.runs.SeedJob;
 import dev.skew.runs.SeedReport;
 import dev.skew.runs.SeedRequest;
+import dev.skew.runs.SeedRequest.Detail;
 import dev.skew.runs.document.HtmlWriter;
 import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.file.OutputFile;
@@ -22,6 +23,7 @@ import dev.skew.runs.report.AlertSections;
 import dev.skew.runs.report.OverviewSections;
 import dev.skew.runs.report.RunDocument;
 import dev.skew.runs.report.RunOverview;
+import dev.skew.runs.report.RunStory;
 import dev.skew.runs.report.UserImpact;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.runs.result.FinishedRun;
@@ -42,12 +44,12 @@ import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.setup.project.Project;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -226,7 +228,8 @@ public final class RunCommand extends CliCommand {
     Calibration.warningsOf(request).forEach(console::warn);
     boolean isSummary = console.isTerminal() && format == OutputFormat.TEXT && !verbose;
     boolean needsOverview = isSummary || leadsWithImpact || report != null;
-    SeedReport result = runWithFiles(file, monitoringOptions.singleRun(request, needsOverview));
+    SeedRequest seed = monitoringOptions.singleRun(request, detailsOfOutput(needsOverview));
+    SeedReport result = runWithFiles(file, seed);
     FinishedRun run = result.run();
     Optional<RunOverview> overview = result.overview();
     console.clearLive();
@@ -240,6 +243,10 @@ public final class RunCommand extends CliCommand {
       summarize(run, overview.orElseThrow(), file.scenario());
     } else if (leadsWithImpact) {
       describeApplication(run, overview.orElseThrow(), file.scenario());
+    } else if (format == OutputFormat.TEXT) {
+      RunStory story = new RunStory(events(run, overview.orElseThrow(), file.scenario()));
+      TerminalWriter.write(
+          RunDocument.withStory(run, story, seed.wants(Detail.ALERTS)), LocalJob.printer(console));
     } else {
       format.results(console, "").writeSingle(run);
     }
@@ -247,6 +254,13 @@ public final class RunCommand extends CliCommand {
       writePage(report, run, file, overview.orElseThrow());
     }
     return run.passed() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private Set<Detail> detailsOfOutput(boolean needsOverview) {
+    if (needsOverview) {
+      return Set.of(Detail.OVERVIEW);
+    }
+    return format == OutputFormat.TEXT ? Set.of(Detail.OVERVIEW_WITHOUT_ALERTS) : Set.of();
   }
 
   /** Shows the progress, and writes the trace and the recording as the run goes. */
@@ -295,31 +309,28 @@ public final class RunCommand extends CliCommand {
   }
 
   private void summarize(FinishedRun run, RunOverview overview, Scenario system) {
-    boolean isApplication = overview.impact().isPresent();
-
-    String command = replayCommand() + " " + seeds.single;
-    List<String> steps = new ArrayList<>(List.of(command + " --verbose"));
-    if (report == null) {
-      steps.add(command + " --report report.html");
-    }
-    long seconds = overview.incidentNanos(run.report().virtualNanos()) / SimTime.SECOND;
-    if (seconds > 0 && fault == null) {
-      String source =
-          " --scenario %s%s --seed %d --at %ds"
-              .formatted(
-                  DisplayText.quoted(scenario.toString()),
-                  model.argument() + monitoringOptions.options().scenarioArguments(),
-                  seeds.single,
-                  seconds);
-      steps.add(services.program() + " dashboard truth-health" + source);
-      steps.add(services.program() + " shell" + source);
-    }
-    new RunSummary(console, run, events(run, overview, system)).print(steps);
-    if (!isApplication || monitoringOptions.listsAlerts()) {
+    RunStory story = new RunStory(events(run, overview, system));
+    new RunSummary(console, run, story, inspection(run, overview)).print();
+    if (overview.impact().isEmpty() || monitoringOptions.listsAlerts()) {
       new AlertSections(run)
           .all()
           .forEach(each -> TerminalWriter.write(each, LocalJob.printer(console)));
     }
+  }
+
+  private Optional<String> inspection(FinishedRun run, RunOverview overview) {
+    long seconds = overview.incidentNanos(run.report().virtualNanos()) / SimTime.SECOND;
+    if (seconds == 0 || fault != null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s shell --scenario %s%s --seed %d --at %ds"
+            .formatted(
+                services.program(),
+                DisplayText.quoted(scenario.toString()),
+                model.argument() + monitoringOptions.options().scenarioArguments(),
+                seeds.single,
+                seconds));
   }
 
   private int sweep(ScenarioFile file, SeedRange range, int threads) {

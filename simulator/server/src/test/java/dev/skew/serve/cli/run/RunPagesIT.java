@@ -80,11 +80,19 @@ class RunPagesIT {
   }
 
   @Test
-  void summaryShowsSomeFiringsAndTheReportAll() throws IOException {
+  void theScreenFoldsThePagesOfAnAlert() throws IOException {
+    String screen = run(new Terminal(new Simulation()).interactive(), "10s");
+
+    assertThat(screen.lines()).hasSizeLessThanOrEqualTo(RunSummary.MAX_LINES);
+    assertThat(screen)
+        .containsPattern("0:\\d+  Down, 4 times\n  2 other alerts fired without a page");
+  }
+
+  @Test
+  void textShowsSomeFiringsAndThePageAll() throws IOException {
     Path page = directory.resolve("run.html");
     String summary = run("10s", "--report", page.toString());
 
-    assertThat(summary.lines()).hasSizeLessThanOrEqualTo(RunSummary.MAX_LINES);
     assertThat(summary)
         .containsPattern("Down +critical +0:\\d+ +0:\\d+ +1:\\d+ +\\d+ s after #1")
         .containsPattern("firing 2 of 4 +critical +2:\\d+ +2:\\d+ +[23]:\\d+ +\\d+ s after #2")
@@ -109,11 +117,15 @@ class RunPagesIT {
   }
 
   private String run(String groupInterval, String... options) throws IOException {
+    return run(new Terminal(new Simulation()), groupInterval, options);
+  }
+
+  private String run(Terminal terminal, String groupInterval, String... options)
+      throws IOException {
     List<String> arguments = new ArrayList<>(List.of("run", write("app.yaml", SCENARIO)));
     arguments.addAll(List.of("--rules", write("rules.yml", RULES)));
     arguments.addAll(List.of("--routing", write("routing.yml", ROUTING.formatted(groupInterval))));
     arguments.addAll(List.of(options));
-    Terminal terminal = new Terminal(new Simulation()).interactive();
     return terminal.type(arguments.toArray(String[]::new)).out().replaceAll("\\e\\[[0-9;]*m", "");
   }
 

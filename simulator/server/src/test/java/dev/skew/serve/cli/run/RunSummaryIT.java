@@ -2,6 +2,8 @@ package dev.skew.serve.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
@@ -50,21 +52,66 @@ class RunSummaryIT {
         new Terminal(new Simulation()).interactive().type("run", "truth-crisis", "--seed", "42");
     String out = withoutColors(result);
 
-    assertThat(out.lines()).hasSizeLessThanOrEqualTo(45).allMatch(line -> line.length() <= 80);
+    assertThat(out.lines()).hasSizeLessThanOrEqualTo(30).allMatch(line -> line.length() <= 80);
     assertThat(out)
         .startsWith("truth-crisis, seed 42: passed")
-        .contains("#3  1:26-4:26  network partition", "Expectations: 17 of 17 met")
-        .containsPattern("MemberWithoutLeader +page +2:07 +4:52 +41 s after #3")
-        .containsPattern("ByzantineNode .* 14 s after #2")
-        .doesNotContain("more lines");
+        .containsSubsequence(
+            "What happened",
+            "1:26-4:26  Network partition",
+            "Who was paged",
+            "2:37  MemberWithoutLeader: ",
+            "What users lost",
+            "Lost writes: 0 of the",
+            "Verdict: passed",
+            "17 of 17 met")
+        .contains("Partial upgrade", "The clock jumps 5m ahead", "Peers get false answers")
+        .doesNotContain("chaos", "model", "--nodes");
     assertThat(result.err()).contains("of 8:00.000");
   }
 
   @Test
-  void sparklineShowsTheOutage() throws IOException {
+  void theScreenTellsTheFaultThePagesTheLossAndTheVerdict() throws IOException {
     assertThat(onTerminal(SCENARIO))
-        .containsPattern("writes {6}█{9}.▁{35}")
-        .doesNotContain("reads");
+        .containsSubsequence(
+            "What happened\n  0:30-1:50  Crash, as in a power loss (etcd-0, etcd-1)\n",
+            "Who was paged\n",
+            "MemberWithoutLeader",
+            "What users lost\n",
+            "Lost writes: 0 of the",
+            "Verdict: passed\n  No expectation was checked")
+        .containsPattern("writes  0:00 {4}█{7}.?▁{24}")
+        .doesNotContain("reads", "chaos");
+  }
+
+  @Test
+  void theFiguresAreThoseOfTheJsonReport() throws IOException {
+    JsonNode json = new ObjectMapper().readTree(onTerminal(SCENARIO, "--format", "json"));
+    double written = Math.floor(1000 * json.at("/measures/write-availability").asDouble()) / 10;
+
+    assertThat(onTerminal(SCENARIO))
+        .contains(written + " % ok", "0 of the " + json.findValue("acknowledged") + " that were");
+  }
+
+  @Test
+  void faultsThatReadAlikeShareARowAndStepsKeepTheirText() throws IOException {
+    String steps =
+        """
+          - { at: 5s, for: 1s, fault: chaos node pause --nodes etcd-0 }
+          - { at: 15s, for: 1s, fault: chaos node pause --nodes etcd-2 }
+          - { at: 20s, text: A cable is loose, command: chaos network loss --probability 1% --nodes etcd-1 }
+        """;
+
+    assertThat(onTerminal(SCENARIO + steps, "--until", "25s"))
+        .contains(
+            "0:05-0:16  2 times: The process freezes (etcd-0, etcd-2)\n",
+            "0:20       A cable is loose (etcd-1)\n");
+  }
+
+  @Test
+  void aRunWithoutFaultsSaysSo() throws IOException {
+    assertThat(onTerminal(SCENARIO, "--until", "25s"))
+        .containsSubsequence(
+            "No fault was injected.", "Nobody: no alert fired.", "0 % of requests failed");
   }
 
   @Test
@@ -77,13 +124,31 @@ class RunSummaryIT {
                     .mapToObj("  - { measure: leaders, comparator: equal, value: %d }\n"::formatted)
                     .collect(Collectors.joining()));
 
-    assertThat(out.lines()).hasSize(45);
+    long shown = out.lines().filter(line -> line.contains("NOT MET  leaders")).count();
+    assertThat(out.lines()).hasSizeLessThanOrEqualTo(RunSummary.MAX_LINES);
+    assertThat(shown).isPositive();
     assertThat(out)
         .contains(
-            "FAILED: 40 expectations not met",
-            "NOT MET: leaders",
-            "more lines; see --verbose",
+            "Verdict: FAILED",
+            "0 of 40 met",
+            "and " + (40 - shown) + " more",
             "What to do\n  Find out why this expectation fails: leaders");
+  }
+
+  @Test
+  void aPipeGetsTheStoryBetweenTheVerdictAndTheTimeline() throws IOException {
+    Terminal pipe = new Terminal(new Simulation());
+
+    assertThat(run(pipe, SCENARIO).out())
+        .startsWith("outage, seed 1\npassed\n")
+        .containsSubsequence(
+            "What happened",
+            "Add --alerts",
+            "What users lost",
+            "\nTimeline\n",
+            "! chaos node crash");
+    assertThat(run(pipe, SCENARIO, "--alerts").out())
+        .containsSubsequence("Who was paged", "MemberWithoutLeader: ", "What users lost");
   }
 
   @Test
@@ -133,25 +198,30 @@ class RunSummaryIT {
     String piped =
         run(new Terminal(new Simulation()), APPLICATION, "--rules", rules("critical")).out();
 
-    for (String out : List.of(piped, onTerminal(APPLICATION, "--rules", rules("critical")))) {
-      assertThat(out.lines()).hasSizeLessThanOrEqualTo(30);
-      assertThat(out)
-          .containsSubsequence(
-              "User impact",
-              "1:00-3:00 (2 min)  100.0 % of requests failed",
-              "Faults and",
-              "Alerts",
-              "First page: Down, 90 s after #1",
-              "Expectations")
-          .containsPattern("Down +critical +1:59 +2:29 +3:59 +60 s after #1")
-          .doesNotContain("Timeline", "Measurements", "Notifications");
-    }
+    assertThat(piped.lines()).hasSizeLessThanOrEqualTo(30);
+    assertThat(piped)
+        .containsSubsequence(
+            "User impact",
+            "1:00-3:00 (2 min)  100.0 % of requests failed",
+            "Faults and",
+            "Alerts",
+            "First page: Down, 90 s after #1",
+            "Expectations")
+        .containsPattern("Down +critical +1:59 +2:29 +3:59 +60 s after #1")
+        .doesNotContain("Timeline", "Measurements", "Notifications");
+    assertThat(onTerminal(APPLICATION, "--rules", rules("critical")))
+        .containsSubsequence(
+            "Who was paged\n  2:29  Down\n",
+            "1:00-3:00 (2 min)  100.0 % of requests failed",
+            "requests  0:00")
+        .doesNotContain("Notifications", "Lost writes");
   }
 
   @Test
   void notificationThatIsNoPageIsListedOnlyOnRequest() throws IOException {
     assertThat(onTerminal(APPLICATION, "--rules", rules("warning"), "--alerts"))
-        .containsSubsequence("User impact", "Nobody was paged.", "team notified of Down");
+        .containsSubsequence(
+            "Nobody. Alerts without a page: Down.", "What users lost", "team notified of Down");
   }
 
   @Test

@@ -1,0 +1,92 @@
+package dev.skew.runs.report;
+
+import dev.skew.kernel.text.Listing;
+import dev.skew.runs.document.Paragraph;
+import dev.skew.runs.document.Section;
+import dev.skew.runs.document.Text;
+import dev.skew.runs.document.Tone;
+import dev.skew.runs.result.DisplayText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The faults and operator actions of a run in words. Those that read alike share a row. */
+record FaultStory(RunOverview overview) {
+  private static final String HEADING = "What happened";
+  private static final int MAX_NODES = 5;
+
+  private record Timed(long atNanos, StoryRow row) {}
+
+  Section section(int maxRows) {
+    List<Timed> rows = new ArrayList<>();
+    byWords().forEach((words, faults) -> rows.add(row(words, faults)));
+    overview.failures().forEach(each -> rows.add(row(each)));
+    rows.sort(Comparator.comparingLong(Timed::atNanos));
+    return Section.of(
+        HEADING,
+        Paragraph.onlyIf(rows.isEmpty(), "No fault was injected."),
+        StoryRow.table(rows.stream().map(Timed::row).toList(), maxRows));
+  }
+
+  private Map<String, List<InjectedFault>> byWords() {
+    return overview.faults().stream()
+        .collect(
+            Collectors.groupingBy(FaultStory::inWords, LinkedHashMap::new, Collectors.toList()));
+  }
+
+  /** The author of a step knows best what its command stands for. */
+  private static String inWords(InjectedFault fault) {
+    return fault
+        .stepText()
+        .map(StoryRow::excerpt)
+        .orElseGet(() -> FaultPhrases.of(fault.command().fault()));
+  }
+
+  private static Timed row(String words, List<InjectedFault> faults) {
+    Set<String> nodes = new TreeSet<>();
+    faults.forEach(each -> nodes.addAll(each.nodeNames()));
+    int times = times(faults);
+    Text text =
+        Text.of(times > 1 ? times + " times: " : "")
+            .then(words)
+            .then(nodes.isEmpty() ? "" : " (" + Listing.of(nodes, MAX_NODES) + ")");
+    return new Timed(faults.get(0).startNanos(), new StoryRow(span(faults), text));
+  }
+
+  /** The commands of one step, and those that start together, happen once. */
+  private static int times(List<InjectedFault> faults) {
+    Map<String, Integer> byOccasion = new LinkedHashMap<>();
+    for (InjectedFault each : faults) {
+      String occasion =
+          each.stepText().isPresent() ? each.entry() : String.valueOf(each.startNanos());
+      byOccasion.merge(occasion, each.injections(), Math::max);
+    }
+    return byOccasion.values().stream().mapToInt(Integer::intValue).sum();
+  }
+
+  /** From the first start to the last start or end. */
+  private static String span(List<InjectedFault> faults) {
+    String start = DisplayText.shortClock(faults.get(0).startNanos());
+    String end =
+        DisplayText.shortClock(
+            faults.stream().mapToLong(InjectedFault::lastNanos).max().orElseThrow());
+    return end.equals(start) ? start : start + "-" + end;
+  }
+
+  private static Timed row(FailedCommand failed) {
+    Text text =
+        Text.of(Tone.BAD, "Failed: ")
+            .then(
+                FaultPhrases.of(failed.command().fault())
+                    + " ("
+                    + StoryRow.excerpt(failed.reason())
+                    + ")");
+    return new Timed(
+        failed.atNanos(), new StoryRow(DisplayText.shortClock(failed.atNanos()), text));
+  }
+}

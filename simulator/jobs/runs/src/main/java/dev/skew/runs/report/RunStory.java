@@ -1,0 +1,65 @@
+package dev.skew.runs.report;
+
+import dev.skew.runs.document.Block;
+import dev.skew.runs.document.Paragraph;
+import dev.skew.runs.document.Section;
+import java.util.List;
+
+/**
+ * A run as a newcomer is told it: what happened, who was paged, what users lost, and the verdict.
+ */
+public final class RunStory {
+
+  /** The most rows of each list. */
+  public record Room(int faults, int pages, int periods, int reasons) {
+
+    /** In descending order. The faults keep their rows longest, because they explain the rest. */
+    public static final List<Room> CHOICES =
+        List.of(
+            new Room(12, 8, 4, 8),
+            new Room(10, 6, 2, 6),
+            new Room(8, 5, 1, 5),
+            new Room(8, 4, 1, 4),
+            new Room(6, 3, 1, 3),
+            new Room(5, 2, 1, 3),
+            new Room(4, 2, 1, 2),
+            new Room(3, 2, 1, 2),
+            new Room(2, 2, 1, 2));
+  }
+
+  private final FaultStory faults;
+  private final PageStory pages;
+  private final UserLosses losses;
+  private final VerdictStory verdict;
+
+  public RunStory(OverviewSections events) {
+    this.faults = new FaultStory(events.overview());
+    this.pages = PageStory.of(events);
+    this.losses = new UserLosses(events.report(), events.overview());
+    this.verdict = new VerdictStory(events.report());
+  }
+
+  /** For a terminal. */
+  public List<Block> onScreen(Room room) {
+    return List.of(
+        faults.section(room.faults),
+        pages.section(room.pages),
+        losses.withBars(room.periods),
+        verdict.section(room.reasons));
+  }
+
+  /**
+   * The start of the full report, which has the verdict and its reasons elsewhere.
+   *
+   * @param hasAlerts whether the user asked for alerts, which slow down a run
+   */
+  List<Block> inReport(boolean hasAlerts) {
+    Room room = Room.CHOICES.get(0);
+    return List.of(
+        faults.section(room.faults),
+        hasAlerts
+            ? pages.section(room.pages)
+            : Section.of(PageStory.HEADING, Paragraph.of("Add --alerts to find out.")),
+        losses.withoutBars(room.periods));
+  }
+}

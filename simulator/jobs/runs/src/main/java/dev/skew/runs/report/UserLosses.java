@@ -1,0 +1,154 @@
+package dev.skew.runs.report;
+
+import dev.skew.rehearse.measure.ClientTraffic;
+import dev.skew.rehearse.scenario.Invariant;
+import dev.skew.rehearse.simulation.Criterion;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.runs.document.Block;
+import dev.skew.runs.document.Paragraph;
+import dev.skew.runs.document.Section;
+import dev.skew.runs.document.Table;
+import dev.skew.runs.document.Text;
+import dev.skew.runs.document.Tone;
+import dev.skew.runs.report.UserImpact.Period;
+import dev.skew.runs.result.DisplayText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a run cost its users: requests, acknowledged writes and correct answers. */
+record UserLosses(Report report, RunOverview overview) {
+  private static final String HEADING = "What users lost";
+  private static final String BLOCKS = "▁▂▃▄▅▆▇█";
+  private static final int BARS = 40;
+
+  /** What a violation of an invariant looks like to a user. */
+  private record WrongAnswer(Invariant invariant, String what) {}
+
+  private static final List<WrongAnswer> WRONG_ANSWERS =
+      List.of(
+          new WrongAnswer(Invariant.READ_YOUR_WRITES, "own write missing"),
+          new WrongAnswer(Invariant.MONOTONIC_READS, "older data than before"),
+          new WrongAnswer(Invariant.CAUSALITY, "effect without its cause"),
+          new WrongAnswer(Invariant.PHANTOM_WRITES, "data that nobody wrote"),
+          new WrongAnswer(Invariant.DUPLICATE_WRITES, "write applied twice"),
+          new WrongAnswer(Invariant.MONOTONIC_WRITES, "writes out of order"),
+          new WrongAnswer(Invariant.LINEARIZABILITY, "results that contradict each other"));
+
+  /** Draws the success of requests over time, unless none failed. */
+  Section withBars(int maxPeriods) {
+    boolean hasFailures =
+        overview.traffic().byOperation().values().stream().anyMatch(each -> success(each) < 1);
+    return hasFailures ? section(maxPeriods, List.of(), bars()) : withoutBars(maxPeriods);
+  }
+
+  Section withoutBars(int maxPeriods) {
+    if (overview.traffic().byOperation().isEmpty()) {
+      return Section.of(HEADING, Paragraph.of("Nothing is known, because no request completed."));
+    }
+    Table.Row total = Table.Row.of(UserImpact.WHOLE_RUN, overview.harm().sharesOfWholeRun());
+    return section(maxPeriods, List.of(total));
+  }
+
+  /** Lists the periods that harmed the most requests, in order of time. */
+  private Section section(int maxPeriods, List<Table.Row> totals, Block... pictures) {
+    List<Period> all = overview.harm().periods();
+    List<Period> worst =
+        all.stream()
+            .sorted(Comparator.comparingLong(Period::harmed).reversed())
+            .limit(maxPeriods)
+            .toList();
+    Stream<Table.Row> rows =
+        all.stream().filter(worst::contains).map(each -> Table.Row.of(each.span(), each.shares()));
+    String choice =
+        worst.size() < all.size()
+            ? " (the worst %d of %d bad periods)".formatted(worst.size(), all.size())
+            : "";
+    Table table = new Table(List.of(), Stream.concat(rows, totals.stream()).toList());
+    return Section.of(HEADING + choice, table).then(pictures).then(lostWrites(), wrongAnswers());
+  }
+
+  private Table bars() {
+    Map<String, ClientTraffic.Series> traffic = overview.traffic().byOperation();
+    boolean isOneKind = overview.impact().isPresent() && traffic.size() == 1;
+    return Table.of(
+            List.of(),
+            traffic.entrySet(),
+            each -> bars(isOneKind ? "requests" : each.getKey(), each.getValue()))
+        .unwrapped();
+  }
+
+  private Table.Row bars(String name, ClientTraffic.Series series) {
+    // Rounded down, so that 100 % means no failures.
+    double percent = Math.floor(success(series) * 1000) / 10;
+    return Table.Row.of(
+        Text.of(name),
+        Text.of(Tone.FAINT, "0:00 ")
+            .then(sparkline(series))
+            .then(Text.of(Tone.FAINT, " " + DisplayText.shortClock(overview.durationNanos()))),
+        Text.of(String.format(Locale.ROOT, "%.1f %% ok", percent)));
+  }
+
+  private static double success(ClientTraffic.Series series) {
+    return series.availability(0, ClientTraffic.INTERVALS);
+  }
+
+  /** A full block means that no request failed, and a blank that there was none. */
+  private static String sparkline(ClientTraffic.Series series) {
+    int step = ClientTraffic.INTERVALS / BARS;
+    StringBuilder line = new StringBuilder();
+    for (int from = 0; from < ClientTraffic.INTERVALS; from += step) {
+      double value = series.availability(from, from + step);
+      line.append(Double.isNaN(value) ? ' ' : BLOCKS.charAt((int) (value * (BLOCKS.length() - 1))));
+    }
+    return line.toString();
+  }
+
+  /** Empty if no write was acknowledged. */
+  private Paragraph lostWrites() {
+    Optional<Criterion> found =
+        overview.harm().criteria(report).stream()
+            .filter(each -> each.name().equals("no-data-loss"))
+            .filter(each -> figure(each, "acknowledged") > 0)
+            .findFirst();
+    if (found.isEmpty()) {
+      return Paragraph.of("");
+    }
+    Criterion loss = found.get();
+    return switch (loss.judgement()) {
+      case MET -> Paragraph.of(count(loss));
+      case NOT_MET -> Paragraph.of(Tone.BAD, count(loss));
+      case NOT_APPLICABLE -> Paragraph.of("Whether writes were lost is not known.");
+    };
+  }
+
+  private static String count(Criterion loss) {
+    long unchecked = figure(loss, "unjudged");
+    return String.format(
+        Locale.ROOT,
+        "Lost writes: %,d of the %,d that were acknowledged%s.",
+        figure(loss, "lost"),
+        figure(loss, "acknowledged"),
+        unchecked == 0 ? "" : String.format(Locale.ROOT, "; %,d could not be checked", unchecked));
+  }
+
+  private static long figure(Criterion criterion, String name) {
+    return criterion.figures().getOrDefault(name, 0).longValue();
+  }
+
+  private Paragraph wrongAnswers() {
+    List<String> found = new ArrayList<>();
+    for (WrongAnswer each : WRONG_ANSWERS) {
+      long count =
+          report.measures().getOrDefault(each.invariant.label() + "-violations", 0).longValue();
+      if (count > 0) {
+        found.add(String.format(Locale.ROOT, "%s (%,d)", each.what, count));
+      }
+    }
+    return Paragraph.onlyIf(!found.isEmpty(), "Wrong answers: " + String.join(", ", found) + ".");
+  }
+}
