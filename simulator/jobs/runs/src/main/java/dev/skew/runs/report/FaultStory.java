@@ -22,15 +22,15 @@ record FaultStory(RunOverview overview) {
 
   private record Timed(long atNanos, StoryRow row) {}
 
-  Section section(int maxRows) {
+  Section section(RunStory.Room room) {
     List<Timed> rows = new ArrayList<>();
     byWords().forEach((words, faults) -> rows.add(row(words, faults)));
-    overview.failures().forEach(each -> rows.add(row(each)));
+    overview.failures().forEach(each -> rows.add(row(each, room.explains())));
     rows.sort(Comparator.comparingLong(Timed::atNanos));
     return Section.of(
         HEADING,
         Paragraph.onlyIf(rows.isEmpty(), "No fault was injected."),
-        StoryRow.table(rows.stream().map(Timed::row).toList(), maxRows));
+        StoryRow.table(rows.stream().map(Timed::row).toList(), room.faults()));
   }
 
   private Map<String, List<InjectedFault>> byWords() {
@@ -78,14 +78,11 @@ record FaultStory(RunOverview overview) {
     return end.equals(start) ? start : start + "-" + end;
   }
 
-  private static Timed row(FailedCommand failed) {
+  private static Timed row(FailedCommand failed, boolean explains) {
     Text text =
         Text.of(Tone.BAD, "Failed: ")
-            .then(
-                FaultPhrases.of(failed.command().fault())
-                    + " ("
-                    + StoryRow.excerpt(failed.reason())
-                    + ")");
+            .then(FaultPhrases.of(failed.command().fault()))
+            .then(explains ? " (" + StoryRow.excerpt(failed.reason()) + ")" : "");
     return new Timed(
         failed.atNanos(), new StoryRow(DisplayText.shortClock(failed.atNanos()), text));
   }

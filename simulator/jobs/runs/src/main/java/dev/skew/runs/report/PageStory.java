@@ -43,7 +43,7 @@ record PageStory(Optional<RoutedAlerts> routed, boolean isEvaluated) {
         overview.evaluatesAlerts());
   }
 
-  Section section(int maxRows) {
+  Section section(RunStory.Room room) {
     if (routed.isEmpty()) {
       return Section.of(
           HEADING,
@@ -55,10 +55,11 @@ record PageStory(Optional<RoutedAlerts> routed, boolean isEvaluated) {
     RoutedAlerts alerts = routed.get();
     List<Paged> paged = paged(alerts);
     List<Block> blocks = new ArrayList<>();
-    blocks.add(StoryRow.table(paged.stream().map(each -> row(each, alerts)).toList(), maxRows));
+    blocks.add(
+        StoryRow.table(paged.stream().map(each -> row(each, alerts)).toList(), room.pages()));
     blocks.add(withoutPage(alerts, paged));
-    if (paged.isEmpty()) {
-      blocks.addAll(Paragraph.all(alerts.whyUndelivered().stream().limit(maxRows - 1L)));
+    if (paged.isEmpty() && room.explains()) {
+      blocks.addAll(Paragraph.all(alerts.whyUndelivered().stream().limit(MAX_NAMES)));
     }
     return Section.of(HEADING, blocks);
   }

@@ -10,21 +10,23 @@ import java.util.List;
  */
 public final class RunStory {
 
-  /** The most rows of each list. */
-  public record Room(int faults, int pages, int periods, int reasons) {
+  /**
+   * The most rows of each list.
+   *
+   * @param explains whether to say why a command failed, or why an alert reached nobody
+   */
+  public record Room(int faults, int pages, int periods, int reasons, boolean explains) {
 
-    /** In descending order. The faults keep their rows longest, because they explain the rest. */
+    /** In descending order. With less than the last, the story would make no sense. */
     public static final List<Room> CHOICES =
         List.of(
-            new Room(12, 8, 4, 8),
-            new Room(10, 6, 2, 6),
-            new Room(8, 5, 1, 5),
-            new Room(8, 4, 1, 4),
-            new Room(6, 3, 1, 3),
-            new Room(5, 2, 1, 3),
-            new Room(4, 2, 1, 2),
-            new Room(3, 2, 1, 2),
-            new Room(2, 2, 1, 2));
+            new Room(12, 8, 4, 8, true),
+            new Room(10, 6, 2, 6, true),
+            new Room(8, 5, 1, 5, true),
+            new Room(8, 5, 1, 5, false),
+            new Room(7, 4, 1, 4, false),
+            new Room(6, 3, 1, 3, false),
+            new Room(5, 2, 1, 3, false));
   }
 
   private final FaultStory faults;
@@ -42,8 +44,8 @@ public final class RunStory {
   /** For a terminal. */
   public List<Block> onScreen(Room room) {
     return List.of(
-        faults.section(room.faults),
-        pages.section(room.pages),
+        faults.section(room),
+        pages.section(room),
         losses.withBars(room.periods),
         verdict.section(room.reasons));
   }
@@ -56,9 +58,9 @@ public final class RunStory {
   List<Block> inReport(boolean hasAlerts) {
     Room room = Room.CHOICES.get(0);
     return List.of(
-        faults.section(room.faults),
+        faults.section(room),
         hasAlerts
-            ? pages.section(room.pages)
+            ? pages.section(room)
             : Section.of(PageStory.HEADING, Paragraph.of("Add --alerts to find out.")),
         losses.withoutBars(room.periods));
   }

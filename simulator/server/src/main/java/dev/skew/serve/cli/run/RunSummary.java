@@ -40,7 +40,10 @@ record RunSummary(Console console, FinishedRun run, RunStory story, Optional<Str
     }
     lines.forEach(console::println);
     if (lines.size() < MAX_LINES) {
-      inspection.ifPresent(command -> console.println(faint("Look inside: " + command)));
+      inspection
+          .map(command -> "Look inside: " + command)
+          .filter(line -> line.length() <= console.columns())
+          .ifPresent(line -> console.println(faint(line)));
     }
     linesOf(RunSections.assumptions(run.report().assumptions())).forEach(console::println);
   }
@@ -49,14 +52,21 @@ record RunSummary(Console console, FinishedRun run, RunStory story, Optional<Str
     Report report = run.report();
     List<Block> blocks = new ArrayList<>(List.of(RunSections.warnings(report.warnings())));
     blocks.addAll(story.onScreen(room));
-    blocks.add(
-        Section.of(
-            Opening.HEADING, Paragraph.all(ReportText.fixes(report).stream().limit(MAX_FIXES))));
+    blocks.add(whatToDo(report));
     List<String> lines = new ArrayList<>(List.of(title()));
     blocks.forEach(each -> lines.addAll(linesOf(each)));
     lines.add(faint(console.fit(identity())));
     lines.add(faint(console.fit("For more, add --verbose or --report report.html.")));
     return lines;
+  }
+
+  /** The rows of the verdict already say what to look into after a failure. */
+  private static Section whatToDo(Report report) {
+    boolean isTold =
+        report.verdict() == Report.Verdict.FAILED && report.invalidCommands().isEmpty();
+    return Section.of(
+        Opening.HEADING,
+        Paragraph.all(ReportText.fixes(report).stream().limit(isTold ? 0 : MAX_FIXES)));
   }
 
   private String faint(String text) {

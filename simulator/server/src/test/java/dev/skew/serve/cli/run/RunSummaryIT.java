@@ -127,12 +127,7 @@ class RunSummaryIT {
     long shown = out.lines().filter(line -> line.contains("NOT MET  leaders")).count();
     assertThat(out.lines()).hasSizeLessThanOrEqualTo(RunSummary.MAX_LINES);
     assertThat(shown).isPositive();
-    assertThat(out)
-        .contains(
-            "Verdict: FAILED",
-            "0 of 40 met",
-            "and " + (40 - shown) + " more",
-            "What to do\n  Find out why this expectation fails: leaders");
+    assertThat(out).contains("Verdict: FAILED", "0 of 40 met", "and " + (40 - shown) + " more");
   }
 
   @Test
