@@ -48,6 +48,8 @@ public record IncidentReplay(
   public record Alert(double at, String name) {}
 
   /**
+   * When a row happened in the run.
+   *
    * @param row its index in the timeline
    * @param at null if its step did not happen
    */

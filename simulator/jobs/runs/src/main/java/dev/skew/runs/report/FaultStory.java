@@ -6,6 +6,8 @@ import dev.skew.runs.document.Section;
 import dev.skew.runs.document.Text;
 import dev.skew.runs.document.Tone;
 import dev.skew.runs.result.DisplayText;
+import dev.skew.world.fault.FaultCommand;
+import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,10 +43,15 @@ record FaultStory(RunOverview overview) {
 
   /** The author of a step knows best what its command stands for. */
   private static String inWords(InjectedFault fault) {
-    return fault
-        .stepText()
-        .map(StoryRow::excerpt)
-        .orElseGet(() -> FaultPhrases.of(fault.command().fault()));
+    return fault.stepText().map(StoryRow::excerpt).orElseGet(() -> inWords(fault.command()));
+  }
+
+  /** Without the duration, which the time of the row shows. */
+  private static String inWords(FaultCommand command) {
+    String words = FaultGrammar.inWords(FaultCommand.of(command.fault(), command.nodes()));
+    return words.isEmpty() || !command.fault().summary().isEmpty()
+        ? words
+        : Character.toUpperCase(words.charAt(0)) + words.substring(1);
   }
 
   private static Timed row(String words, List<InjectedFault> faults) {
@@ -81,7 +88,7 @@ record FaultStory(RunOverview overview) {
   private static Timed row(FailedCommand failed, boolean explains) {
     Text text =
         Text.of(Tone.BAD, "Failed: ")
-            .then(FaultPhrases.of(failed.command().fault()))
+            .then(inWords(failed.command()))
             .then(explains ? " (" + StoryRow.excerpt(failed.reason()) + ")" : "");
     return new Timed(
         failed.atNanos(), new StoryRow(DisplayText.shortClock(failed.atNanos()), text));
