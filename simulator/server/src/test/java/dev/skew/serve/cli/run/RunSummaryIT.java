@@ -57,14 +57,14 @@ class RunSummaryIT {
         .startsWith("truth-crisis, seed 42: passed")
         .containsSubsequence(
             "What happened",
-            "1:26-4:26  Network partition",
+            "1:26-4:26  Cut the network links",
             "Who was paged",
             "2:37  MemberWithoutLeader: ",
             "What users lost",
             "Lost writes: 0 of the",
             "Verdict: passed",
             "17 of 17 met")
-        .contains("Partial upgrade", "The clock jumps 5m ahead", "Peers get false answers")
+        .contains("Upgrade only some nodes", "Step the clock by +5m", "Send false responses")
         .doesNotContain("chaos", "model", "--nodes");
     assertThat(result.err()).contains("of 8:00.000");
   }
@@ -73,7 +73,7 @@ class RunSummaryIT {
   void theScreenTellsTheFaultThePagesTheLossAndTheVerdict() throws IOException {
     assertThat(onTerminal(SCENARIO))
         .containsSubsequence(
-            "What happened\n  0:30-1:50  Crash, as in a power loss (etcd-0, etcd-1)\n",
+            "What happened\n  0:30-1:50  Cut the power (etcd-0, etcd-1)\n",
             "Who was paged\n",
             "MemberWithoutLeader",
             "What users lost\n",
@@ -103,7 +103,7 @@ class RunSummaryIT {
 
     assertThat(onTerminal(SCENARIO + steps, "--until", "25s"))
         .contains(
-            "0:05-0:16  2 times: The process freezes (etcd-0, etcd-2)\n",
+            "0:05-0:16  2 times: Pause nodes (SIGSTOP) (etcd-0, etcd-2)\n",
             "0:20       A cable is loose (etcd-1)\n");
   }
 

@@ -73,6 +73,9 @@ final class DeployFaults {
                   "roll out version {version} of the store[, in a ratio of {ratio}]"
                       + "[, to {canary} of the nodes][, one node every {pace}][{force}, by force]")
               .phraseIf(
+                  "--version mixed",
+                  "upgrade only some nodes[, in a ratio of {ratio}][{force}, by force]")
+              .phraseIf(
                   "--rollback",
                   "roll the store back to its previous version[, one node every {pace}]"
                       + "[{force}, by force]")

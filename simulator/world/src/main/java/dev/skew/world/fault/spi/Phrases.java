@@ -36,7 +36,7 @@ final class Phrases<F extends Fault> {
     String[] words = setting.substring("--".length()).split(" ", 2);
     Flag<?> flag = binding(words[0]).flag();
     String value = flag.isSwitch() ? "" : words[1];
-    flag.read().apply(value); // rejects an unknown choice
+    var unused = flag.read().apply(value); // rejects an unknown choice
     special.put(new Setting(flag.name(), value), checked(template));
   }
 
