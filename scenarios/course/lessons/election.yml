@@ -87,7 +87,7 @@ steps:
     ask: What does the dashboard say?
     choices:
       - { wrong: All is as it was before., why: Look at Members down. The cluster has replaced its leader but not the lost member. }
-      - { right: 'One member is down, and the others have elected a new leader.', why: A member that is down and a leader change at the same time are the usual trace of a leader that died. }
+      - { right: 'One member is down, and the others have elected a new leader.', why: A member that is down and a leader change at the same time are the usual sign of a leader that died. }
       - { wrong: The cluster has been without a leader ever since., why: A leader change means that an election succeeded. All running members report a leader. }
     then: The cluster works, but it can now lose only one more member. That is why a member that is down needs your attention.
 

@@ -44,7 +44,7 @@ export function ServerPage({ page }: { page: Page }) {
 
 function JobLinks(props: { jobs: readonly Job[]; current: Job | undefined }) {
   return (
-    <nav aria-label="Main" className={header.navigation}>
+    <nav aria-label="Main" className={`${header.navigation} ${styles.jobs}`}>
       {props.jobs.map((job) => (
         <Link
           key={job.title}
