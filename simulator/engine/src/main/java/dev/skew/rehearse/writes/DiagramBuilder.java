@@ -76,7 +76,7 @@ final class DiagramBuilder {
   private void addWrite() {
     Trail trail = course.trail();
     trail.steps().stream()
-        .filter(each -> each.kind() != Kind.CUT)
+        .filter(each -> each.kind() != Kind.CUT && !repeatsCut(each))
         .forEach(each -> add(Subject.WRITE, each));
     course.cuts().forEach(each -> add(Subject.WRITE, each));
     trail.stamp().ifPresent(stamp -> add(Subject.WRITE, stampStep(stamp)));
@@ -86,6 +86,13 @@ final class DiagramBuilder {
           .preferredAt(arrival)
           .ifPresent(kept -> note(Subject.WRITE, Kind.DISCARDED, arrival, discardText(kept)));
     }
+  }
+
+  /** TCP gives a message up long after the cut that stopped it, even after its sender has died. */
+  private boolean repeatsCut(WriteStep step) {
+    return !step.hasArrived()
+        && course.cuts().stream()
+            .anyMatch(cut -> cut.node().equals(step.node()) && cut.from().equals(step.from()));
   }
 
   private static WriteStep stampStep(Trail.Stamp stamp) {

@@ -65,10 +65,16 @@ record LossAccount(Course course, Write.Loss loss) {
     boolean isClockWorse =
         Long.signum(clock.offsetNanos()) == Long.signum(stamp.errorNanos())
             && Math.abs(clock.offsetNanos()) >= Math.abs(stamp.errorNanos());
-    return isClockWorse
-        ? "The clock of %s, which coordinated %s, was %s, and the timestamp %s."
-            .formatted(clock.node(), subject, Wording.offset(clock.offsetNanos()), error)
-        : "Compared with the true time, the timestamp of %s was %s.".formatted(subject, error);
+    if (!isClockWorse) {
+      return "Compared with the true time, the timestamp of %s was %s.".formatted(subject, error);
+    }
+    return "The clock of %s, which coordinated %s, was %s, and the timestamp %s%s."
+        .formatted(
+            clock.node(),
+            subject,
+            Wording.offset(clock.offsetNanos()),
+            error,
+            clock.offsetNanos() < 0 ? " (a node never lowers its timestamps)" : "");
   }
 
   private Conclusion byTakeover(Moment promotion) {
