@@ -74,9 +74,10 @@ test("a lesson", async ({ open }) => {
   await page.getByText("Step 3 of").waitFor();
   await focusTerminal(page);
   await enter(page, "chaos network partition --nodes etcd-0,etcd-4", "etcd-0, etcd-4");
+  await enter(page, "etcdctl --endpoints etcd-0:2379 put color red", "deadline exceeded");
   await enter(page, "wait", "have passed");
   await button(page, "Continue").waitFor();
-  await page.getByText("at 1:20.0").waitFor();
+  await page.getByText("2 of 5 etcd: no majority").waitFor();
   await save(page, "lesson");
 });
 

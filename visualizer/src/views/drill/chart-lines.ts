@@ -11,10 +11,15 @@ const MAX_LINES = 6;
 
 /** The series whose last values are furthest from zero, the furthest first. */
 export function largestLines(series: readonly Series[]): Line[] {
-  return linesBy(series, ({ values }) => Math.abs(values.at(-1) ?? 0));
+  const names = series.length === 1 ? ["value"] : seriesNames(series.map(({ labels }) => labels));
+  const sizeOf = ({ values }: Line) => Math.abs(values.at(-1) ?? 0);
+  return series
+    .map(({ values }, i) => ({ name: names[i] ?? "", values }))
+    .sort((a, b) => sizeOf(b) - sizeOf(a))
+    .slice(0, MAX_LINES);
 }
 
-/** The series of an alert's condition, first those that fire with one of the given label sets. */
+/** The series of a condition that have the labels of a firing alert, or else the largest. */
 export function firingLines(
   series: readonly Series[],
   firing: readonly Readonly<Record<string, string>>[],
@@ -23,14 +28,5 @@ export function firingLines(
     firing.some((alert) =>
       Object.entries(labels).every(([name, value]) => name === "__name__" || alert[name] === value),
     );
-  return linesBy(series, (each) => Number(fires(each)));
-}
-
-function linesBy(series: readonly Series[], rank: (series: Series) => number): Line[] {
-  const names = series.length === 1 ? ["value"] : seriesNames(series.map(({ labels }) => labels));
-  return series
-    .map((each, i) => ({ name: names[i] ?? "", values: each.values, rank: rank(each) }))
-    .sort((a, b) => b.rank - a.rank)
-    .slice(0, MAX_LINES)
-    .map(({ name, values }) => ({ name, values }));
+  return largestLines(series.some(fires) ? series.filter(fires) : series);
 }

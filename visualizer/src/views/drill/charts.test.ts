@@ -25,6 +25,9 @@ describe("the workspace's charts", () => {
   it("keep the series that fires, and the one furthest from zero, among many", () => {
     const many = "a b c d e f g h".split(" ").map((name) => series(name, name === "g" ? -9 : 1));
     expect(largestLines(many).map(({ name }) => name)).toEqual("g a b c d e".split(" "));
-    expect(firingLines(many, [{ instance: "h", severity: "page" }])[0]?.name).toBe("h");
+    expect(firingLines(many, [{ instance: "h", severity: "page" }])).toEqual([
+      { name: "value", values: [0, 1] },
+    ]);
+    expect(firingLines(many, [{ severity: "page" }])[0]?.name).toBe("g");
   });
 });

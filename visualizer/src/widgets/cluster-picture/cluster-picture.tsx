@@ -6,7 +6,7 @@ import { useSelectedTime } from "../../state/selected-time";
 import { CommandResult } from "../command-result";
 import styles from "./cluster-picture.module.css";
 import { FigureCard, WireLabel } from "./controls";
-import { reachesBothSides, sideCaptions, troubledLinks, userCopyOf } from "./figures";
+import { hasFaultyLinks, reachesBothSides, sideCaptions, userCopyOf } from "./figures";
 import { GAP_WIDTH, type Layout, layOut, styleOf } from "./layout";
 import { MessageLayer } from "./message-layer";
 import { hasWrongClock } from "./node-text";
@@ -77,9 +77,7 @@ function Legend({ scene, canAct }: { scene: Scene; canAct: boolean }) {
 function cardHeightOf(scene: Scene): number {
   const { nodes, picture } = scene;
   const hasWarning =
-    nodes.some(hasWrongClock) ||
-    (picture?.silentLeaders.length ?? 0) > 0 ||
-    troubledLinks(scene).length > 0;
+    nodes.some(hasWrongClock) || (picture?.silentLeaders.length ?? 0) > 0 || hasFaultyLinks(scene);
   const hasValue = nodes.some((node) => userCopyOf(scene, node));
   return 10 + LINE_HEIGHT * (2 + Number(hasWarning) + Number(hasValue));
 }

@@ -139,6 +139,11 @@ export function troubledLinks(scene: Scene): FaultyLink[] {
   return links.filter(({ from, to }) => from !== to && !silent.has(from) && !silent.has(to));
 }
 
+/** Whether any faulty link is more than a part of a partition's gap. */
+export function hasFaultyLinks(scene: Scene): boolean {
+  return suspectsOf(scene, sideIndexes(scene)).size > 0;
+}
+
 /** Of the two ends of each faulty link, the one with more such links. A gap needs no suspect. */
 function suspectsOf(scene: Scene, sideOf: ReadonlyMap<string, number>): Set<string> {
   const links = troubledLinks(scene).filter(

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.scene;
 
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.BinaryOperator;
@@ -17,9 +18,37 @@ import java.util.stream.Stream;
  */
 public record AlertChart(Expr measured, Optional<Threshold> threshold) {
 
-  /** One chart for each alternative of an {@code or}, since any of them can fire the alert. */
-  public static List<AlertChart> of(Expr expression) {
-    return alternatives(expression).map(AlertChart::ofCondition).toList();
+  /**
+   * One chart for each alternative of an {@code or}, since any of them can fire the alert.
+   *
+   * @param recordings the recording rules, in case the alert leaves the comparison to one of them
+   */
+  public static List<AlertChart> of(Expr expression, List<Rule.Recording> recordings) {
+    return alternatives(expression)
+        .map(AlertChart::ofCondition)
+        .flatMap(chart -> chart.orThoseOfRecording(recordings).stream())
+        .toList();
+  }
+
+  private List<AlertChart> orThoseOfRecording(List<Rule.Recording> recordings) {
+    if (threshold.isPresent() || !(unguarded(measured) instanceof Expr.VectorSelector selector)) {
+      return List.of(this);
+    }
+    List<AlertChart> recorded =
+        recordings.stream()
+            .filter(rule -> rule.name().equals(selector.metric()))
+            .flatMap(rule -> of(rule.expression(), List.of()).stream())
+            .toList();
+    boolean compares = recorded.stream().anyMatch(each -> each.threshold().isPresent());
+    return compares ? recorded : List.of(this);
+  }
+
+  /** The operand whose values an {@code and} or {@code unless} returns. */
+  private static Expr unguarded(Expr expression) {
+    Expr bare = ExprTrees.stripParens(expression);
+    return bare instanceof Expr.Binary binary && binary.operator().isSet()
+        ? unguarded(binary.left())
+        : bare;
   }
 
   private static Stream<Expr> alternatives(Expr expression) {

@@ -13,7 +13,6 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.plugin.Plugins;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionStage;
@@ -34,12 +33,8 @@ record ChartEndpoint(Sandboxes sandboxes) {
             .flatMap(role -> Plugins.named(SceneSource.class, role).stream())
             .filter(each -> !each.keyCharts().isEmpty())
             .toList();
-    List<Rule.Alerting> alerts = new ArrayList<>();
-    for (RuleStatus status : run.monitoring().rules()) {
-      if (status.rule() instanceof Rule.Alerting rule) {
-        alerts.add(rule);
-      }
-    }
+    List<Rule.Alerting> alerts = rulesOf(run, Rule.Alerting.class);
+    List<Rule.Recording> recordings = rulesOf(run, Rule.Recording.class);
     return json -> {
       json.putObjects(
           "systems",
@@ -48,8 +43,16 @@ record ChartEndpoint(Sandboxes sandboxes) {
               out.put("name", system.roleLabel())
                   .putObjects("charts", system.keyCharts(), ChartEndpoint::write));
       write(json.putObject("clocks"), KeyChart.CLOCKS);
-      json.putObjects("alerts", alerts, ChartEndpoint::write);
+      json.putObjects("alerts", alerts, (out, rule) -> write(out, rule, recordings));
     };
+  }
+
+  private static <T extends Rule> List<T> rulesOf(SandboxRun run, Class<T> kind) {
+    return run.monitoring().rules().stream()
+        .map(RuleStatus::rule)
+        .filter(kind::isInstance)
+        .map(kind::cast)
+        .toList();
   }
 
   private static void write(JsonObject json, KeyChart chart) {
@@ -58,13 +61,13 @@ record ChartEndpoint(Sandboxes sandboxes) {
         .put("query", chart.query());
   }
 
-  private static void write(JsonObject json, Rule.Alerting rule) {
+  private static void write(JsonObject json, Rule.Alerting rule, List<Rule.Recording> recordings) {
     json.put("name", rule.name());
     JsonObject labels = json.putObject("labels");
     rule.labels().entrySet().stream()
         .filter(label -> label.getValue().isConstant())
         .forEach(label -> labels.put(label.getKey(), label.getValue().text()));
-    json.putObjects("charts", AlertChart.of(rule.expression()), ChartEndpoint::write);
+    json.putObjects("charts", AlertChart.of(rule.expression(), recordings), ChartEndpoint::write);
   }
 
   private static void write(JsonObject json, AlertChart chart) {
