@@ -80,8 +80,11 @@ async function pagedTrainee(open: Open): Promise<Page> {
 
 test("a trainee works a shop drill in views that fit and give nothing away", async ({ open }) => {
   const page = await pagedTrainee(open);
-  await page.getByRole("figure", { name: "Errors of ingress" }).waitFor();
+  const chart = page.getByRole("group", { name: "Chart of ErrorBudgetBurn" });
+  await chart.getByText("fires if").first().waitFor();
   await inspect(page, "shop-trainee-workspace");
+  await page.getByLabel("Charts of").selectOption("Services");
+  await page.getByRole("figure", { name: "Errors of ingress" }).waitFor();
   await button(page, "Acknowledge").first().click();
   await page.getByText("acknowledged by").waitFor();
   // The second click has queued no second wait, so the last row is a prompt.
