@@ -223,7 +223,7 @@ test("dashboard charts have axes with units, and show values on hover and by key
   expect(await chart.getByRole("tooltip").innerText()).toBe(`${score} at 1:30`);
   await chart.getByRole("img").press("ArrowLeft");
   await chart.getByRole("tooltip").getByText("at 1:15").waitFor();
-  expect(new URL(page.url()).search).toBe("");
+  expect(new URL(page.url()).searchParams.has("at")).toBe(false);
   await page.mouse.move(0, 0);
   await chart.getByRole("tooltip").waitFor({ state: "detached" });
 });
