@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { waitForView, screenshot, soakTest, test } from "./browser";
-import { sandboxAt } from "./server";
+import { callApi, sandboxAt } from "./server";
 
 soakTest("lanes leave room for the log", async ({ open }) => {
   const { id, tokens } = await sandboxAt("truth-crisis", 300, true);
@@ -16,6 +16,39 @@ soakTest("lanes leave room for the log", async ({ open }) => {
     expect(box?.height).toBeGreaterThan(150);
     expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThanOrEqual(height);
   }
+});
+
+soakTest("a trainee finds their own command in the runbook and the timeline", async ({ open }) => {
+  const order = { drill: "future-timestamps", seed: 945544567, step: "15s" };
+  const { id, token } = await callApi<{ id: string; token: string }>(
+    "/api/course/attempts",
+    "",
+    order,
+  );
+  const type = (line: string) =>
+    callApi(`/api/sandboxes/${id}/shell`, token, { line, session: "s" });
+  const query = "promql 'abs(node_time_seconds - timestamp(node_time_seconds)) > 0.1'";
+  const restart = "ssh store-2 sudo systemctl restart ntp";
+  for (const line of ["wait", query, restart]) {
+    await type(line);
+  }
+
+  const workspace = await open(`/sandboxes/${id}/drill`, { token });
+  await workspace.getByRole("button", { name: "Open runbook" }).first().click();
+  const check = workspace.getByRole("listitem").filter({ hasText: "Identify the node" });
+  await check.getByRole("button", { name: "Run again" }).waitFor();
+  expect(await check.innerText()).toContain(query);
+  expect(await check.innerText()).not.toContain("✓");
+  await screenshot(workspace, "runbook-done");
+
+  const timeline = await open(`/sandboxes/${id}/timeline`, { token });
+  await timeline.getByRole("button", { name: restart }).waitFor();
+  expect(await timeline.locator("main").innerText()).not.toContain("chaos");
+  await screenshot(timeline, "timeline-typed");
+
+  await type("finish");
+  await workspace.getByText("Time to resolve").first().waitFor();
+  expect(await workspace.locator("dt", { hasText: "Time to mitigate" }).count()).toBe(0);
 });
 
 test("a branch is compared with the baseline", async ({ open }) => {

@@ -89,7 +89,7 @@ test("a trainee works a shop drill in views that fit and give nothing away", asy
   await page.getByText("acknowledged by").waitFor();
   // The second click has queued no second wait, so the last row is a prompt.
   await expect.poll(async () => (await screen(page).innerText()).trim()).toMatch(/\$$/);
-  expect(await screen(page).innerText()).not.toContain("nothing new so far");
+  expect(await screen(page).innerText()).not.toContain("wait: ");
 
   await button(page, "Open runbook").first().click();
   await button(page, "Run").first().click();
