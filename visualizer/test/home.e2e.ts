@@ -62,7 +62,7 @@ test("a hosted practice drill starts paused, with a trainee link", async ({ open
 
   expect(await opened(page, "drill")).toMatchObject(HOSTED);
   expect(await page.getByLabel("Trainee link").inputValue()).toContain("#token=");
-  expect(await page.title()).toContain("split-brain");
+  await expect.poll(() => page.title()).toContain("Game day");
 });
 
 test("the home page hosts the first drill of level 1 by default", async ({ open }) => {
@@ -71,7 +71,7 @@ test("the home page hosts the first drill of level 1 by default", async ({ open 
   await page.getByRole("button", { name: "Host a drill", exact: true }).click();
 
   expect(await opened(page, "drill")).toMatchObject(HOSTED);
-  await expect.poll(() => page.title()).toContain("member-down");
+  await expect.poll(() => page.title()).toContain("Checkouts fail");
   await page.getByText("Trainee link.").waitFor();
   expect(await page.getByLabel("Trainee link").inputValue()).toContain("#token=");
 });
