@@ -43,7 +43,7 @@ export function TimeSeries(props: {
   const chart = useRef<uPlot>(null);
   const [flags, setFlags] = useState<readonly Flag[]>([]);
   const scheme = useComputedColorScheme();
-  const names = lines.map((line) => line.name).join("\n");
+  const names = JSON.stringify(lines.map((line) => line.name));
   const measuredCount = lines.filter((line) => !line.isThreshold).length;
 
   const choose = useEffectEvent((plot: uPlot) => {
@@ -70,7 +70,7 @@ export function TimeSeries(props: {
     if (!target) {
       return undefined;
     }
-    const series = seriesOptions(target, names.split("\n"), measuredCount, unit);
+    const series = seriesOptions(target, JSON.parse(names) as string[], measuredCount, unit);
     const settings = options(target, series, unit, legend.current, isCompact);
     const plot = new uPlot(settings, [[]], target);
     plot.hooks.draw = [
