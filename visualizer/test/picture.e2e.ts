@@ -32,7 +32,7 @@ test("a user breaks and repairs the cluster in its picture, by pointer and keybo
 
   await clickLink(page, "etcd-0 etcd-1");
   await item(page, "Cut it").click();
-  await ran(page, "chaos network partition --nodes etcd-0 --peers etcd-1");
+  await ran(page, "chaos network partition --peers etcd-1 --nodes etcd-0");
   await picture(page).getByText("Link between etcd-0 and etcd-1: Cut").waitFor();
 
   await card(page, "etcd-1").press("Enter");

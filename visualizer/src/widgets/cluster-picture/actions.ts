@@ -22,7 +22,7 @@ export function linkActions({ a, b, state }: Wire): Preset[] {
   if (state === "cut") {
     return [];
   }
-  const ends = `--nodes ${a.id} --peers ${b.id}`;
+  const ends = `--peers ${b.id} --nodes ${a.id}`;
   return [
     ["Cut it", `chaos network partition ${ends}`],
     ["Lose 30 % of its packets", `chaos network loss --probability 30% ${ends}`],

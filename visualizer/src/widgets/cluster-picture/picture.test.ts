@@ -156,7 +156,7 @@ describe("the picture", () => {
     expect(first).toEqual([]);
     expect(second?.[0]).toEqual([
       "Cut it",
-      "chaos network partition --nodes etcd-0 --peers etcd-2",
+      "chaos network partition --peers etcd-2 --nodes etcd-0",
     ]);
     expect(nodeActions(node("etcd-0", [], { status: "off" }))).toEqual([]);
     const fault = { entry: "", command: "chaos node pause", nodes: ["etcd-0"], from: 1 };
