@@ -4,7 +4,7 @@ import { endActions, linkActions, nodeActions } from "./actions";
 import { figuresOf, sideCaptions, userCopyOf } from "./figures";
 import { type Box, layOut } from "./layout";
 import { dotsAt } from "./messages";
-import { pointAt, routesOf } from "./routes";
+import { pointAt, routeAt, routesOf } from "./routes";
 import type { FaultyLink, Scene } from "./scene";
 import { node } from "./test-node";
 import { hubOf, troubledWithin, wiresOf } from "./wires";
@@ -101,6 +101,14 @@ describe("the picture", () => {
       userCopyOf({ ...sceneOf([member], []), groups }, member);
     expect(copyWith([group])).toBeUndefined();
     expect(copyWith([{ ...group, key: "color" }])?.values).toEqual(["green"]);
+  });
+
+  it("takes a click for the nearest link, and one far from all for none", () => {
+    const { routes } = drawn(sceneOf(voters(5), []));
+    for (const route of routes) {
+      expect(routeAt(routes, pointAt(route, 0.25))).toBe(route);
+    }
+    expect(routeAt(routes, { x: 0, y: 0 })).toBeUndefined();
   });
 
   it("names the direction of a fault that has only one", () => {

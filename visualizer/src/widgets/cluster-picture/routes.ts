@@ -39,6 +39,21 @@ export function pointAt({ start, control, end }: Curve, t: number): Point {
   return { x: mix(start.x, control.x, end.x), y: mix(start.y, control.y, end.y) };
 }
 
+const MAX_CLICK_DISTANCE = 8;
+
+/** Points that are a few pixels apart even on a long route. */
+const SAMPLES = Array.from({ length: 201 }, (_, i) => i / 200);
+
+/** The route that a pointer is on. Routes run close together, so the nearest one wins. */
+export function routeAt(routes: readonly Route[], { x, y }: Point): Route | undefined {
+  const distanceTo = (route: Route) =>
+    Math.min(...SAMPLES.map((t) => pointAt(route, t)).map((at) => Math.hypot(at.x - x, at.y - y)));
+  return routes
+    .map((route) => ({ route, distance: distanceTo(route) }))
+    .filter(({ distance }) => distance <= MAX_CLICK_DISTANCE)
+    .sort((a, b) => a.distance - b.distance)[0]?.route;
+}
+
 /** The SVG path of the part of a route between two fractions of the way. */
 export function pathOf(route: Route, from = 0, to = 1): string {
   const [first, middle, last] = [from, (from + to) / 2, to].map((t) => pointAt(route, t));

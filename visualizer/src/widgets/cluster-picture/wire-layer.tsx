@@ -1,6 +1,7 @@
+import { type MouseEvent, useState } from "react";
 import styles from "./cluster-picture.module.css";
 import type { Layout } from "./layout";
-import { looseEnds, pathOf, pointAt, type Route } from "./routes";
+import { looseEnds, pathOf, pointAt, type Route, routeAt } from "./routes";
 import type { Step } from "./scene";
 
 /** The links and the gaps of a partition. The picture repeats both as text. */
@@ -16,23 +17,42 @@ export function WireLayer(props: {
   const byState = routes.toSorted(
     (a, b) => Number(a.wire.fault !== "") - Number(b.wire.fault !== ""),
   );
+  const [hovered, setHovered] = useState<string>();
+  // A command names one machine at each end.
+  const clickable = routes.filter(
+    ({ wire }) => choose && wire.a.names.length + wire.b.names.length === 2,
+  );
+  const wireAt = ({ clientX, clientY, currentTarget }: MouseEvent) => {
+    const { left, top } = currentTarget.getBoundingClientRect();
+    return routeAt(clickable, { x: clientX - left, y: clientY - top })?.wire.id;
+  };
   return (
-    <svg className={styles.wires} width={layout.width} height={layout.height} aria-hidden>
+    <svg
+      className={styles.wires}
+      width={layout.width}
+      height={layout.height}
+      cursor={hovered && "pointer"}
+      aria-hidden
+      onMouseMove={(event) => {
+        setHovered(wireAt(event));
+      }}
+      onMouseLeave={() => {
+        setHovered(undefined);
+      }}
+      onClick={(event) => {
+        const wire = wireAt(event);
+        if (wire !== undefined) {
+          choose?.(wire);
+        }
+      }}
+    >
       {layout.gaps.map(({ side, x }) => (
         <path key={side} className={styles.tear} d={zigzag(x, 26, layout.height - 24)} />
       ))}
       {byState.map((route) => (
         <g key={route.wire.id} data-wire={route.wire.id} data-state={route.wire.state}>
           <path className={styles.wire} d={visiblePath(route)} />
-          {choose && route.wire.a.names.length + route.wire.b.names.length === 2 && (
-            <path
-              className={styles.grip}
-              d={pathOf(route)}
-              onClick={() => {
-                choose(route.wire.id);
-              }}
-            />
-          )}
+          {route.wire.id === hovered && <path className={styles.hovered} d={pathOf(route)} />}
         </g>
       ))}
       {step && <Arrow routes={routes} step={step} />}
