@@ -37,7 +37,7 @@ test("a user breaks and repairs the cluster in its picture, by pointer and keybo
 
   await card(page, "etcd-1").press("Enter");
   await item(page, "Link to etcd-0…").press("Enter");
-  await item(page, /^End chaos network partition/).press("Enter");
+  await item(page, /^End the fault "cut the network links/).press("Enter");
   await picture(page).locator("[data-state=cut]").first().waitFor({ state: "detached" });
 
   await card(page, "etcd-3").click();

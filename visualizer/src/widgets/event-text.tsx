@@ -33,6 +33,8 @@ function faultText(event: Extract<SandboxEvent, { type: "fault" }>): string {
     "fault-injected": "",
     "fault-cleared": "ended: ",
     "fault-refused": "rejected: ",
+    "act-done": "done: ",
+    "act-failed": "failed: ",
   }[event.kind];
   return (prefix ?? "") + event.text + (typeof reason === "string" ? ` · ${reason}` : "");
 }

@@ -4,6 +4,7 @@ import type { Machine } from "../../state/cluster-map";
 import styles from "./group.module.css";
 import { logColumns, writeIndexes } from "./log-columns";
 import {
+  absenceText,
   hasProcess,
   hasWrongClock,
   offsetText,
@@ -189,7 +190,7 @@ function Values(props: { node: Machine }) {
   return (
     <span className={styles.values}>
       {copy.values.length === 0 && (
-        <span className="dim">{copy.stamp === undefined ? "no copy" : DELETION}</span>
+        <span className="dim">{copy.stamp === undefined ? absenceText(copy) : DELETION}</span>
       )}
       {[...new Set(copy.values)].map((value) => (
         <code key={value} title={value}>

@@ -27,7 +27,10 @@ export function ActionLog() {
   );
 }
 
-function outcome({ until, refused }: Action): string {
+function outcome({ until, refused, hasFailed }: Action): string {
+  if (hasFailed) {
+    return ", answered with an error";
+  }
   if (refused !== undefined) {
     return `, rejected: ${refused}`;
   }

@@ -36,3 +36,17 @@ it("includes the reason for a rejection", () => {
 
   expect(action?.refused).toBe("no such node");
 });
+
+it("lists an action and its answer once", () => {
+  const actions = actionsOf([
+    fault(1, "fault-injected", { entry: "first" }),
+    fault(2, "fault-injected", { entry: "second" }),
+    fault(3, "act-done", { entry: "second" }),
+    fault(6, "act-failed", { entry: "first" }),
+  ]);
+
+  expect(actions).toMatchObject([
+    { at: 2, hasFailed: false },
+    { at: 1, hasFailed: true },
+  ]);
+});

@@ -9,6 +9,8 @@ export interface Action {
   /** Undefined while ongoing, or if it has no end. */
   readonly until: Seconds | undefined;
   readonly refused: string | undefined;
+  /** Whether the system answered it with an error; undefined without an answer. */
+  readonly hasFailed?: boolean;
 }
 
 /** Extracts the actions from the events, newest first. */
@@ -26,6 +28,12 @@ export function actionsOf(eventGroups: readonly EventGroup[]): readonly Action[]
       const action = actions[index];
       if (action) {
         actions[index] = { ...action, until: event.at };
+      }
+    } else if (event.kind === "act-done" || event.kind === "act-failed") {
+      const index = actions.findIndex((action) => action.entry === entry);
+      const action = actions[index];
+      if (action) {
+        actions[index] = { ...action, hasFailed: event.kind === "act-failed" };
       }
     } else {
       actions.unshift({

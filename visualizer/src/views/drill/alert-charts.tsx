@@ -6,7 +6,7 @@ import { useSelectedTime } from "../../state/selected-time";
 import { ErrorMessage } from "../../widgets/error-message";
 import { QueryLink } from "../../widgets/query-link";
 import { TimeSeries } from "../../widgets/time-series";
-import { CHART_STEPS, firingLines } from "./chart-lines";
+import { CHART_STEPS, firingLines, meets } from "./chart-lines";
 import styles from "./charts.module.css";
 
 type Rule = ApiResponse<"/api/sandboxes/{id}/charts">["alerts"][number];
@@ -45,13 +45,13 @@ export function AlertCharts(props: { name: string; rules: readonly Rule[] }) {
 }
 
 interface Limit {
-  readonly name: string;
+  readonly comparison: string;
   readonly value: number;
 }
 
 function limitsOf(charts: readonly Schema<"AlertChart">[]): Limit[] {
   return charts.flatMap(({ comparison = "", threshold }) =>
-    threshold === undefined ? [] : { name: `fires if ${comparison}`, value: threshold },
+    threshold === undefined ? [] : { comparison, value: threshold },
   );
 }
 
@@ -67,13 +67,14 @@ function Chart(props: {
   if (!data) {
     return error && <ErrorMessage problem={error} retry={refetch} />;
   }
-  const thresholds = limits.map(({ name, value }) => ({
-    name,
+  const thresholds = limits.map(({ comparison, value }) => ({
+    name: `fires if ${comparison}`,
     values: data.at.map(() => value),
     isThreshold: true,
   }));
+  const isMet = limits.some(({ comparison, value }) => meets(data.series, comparison, value));
   return (
-    <div className={styles.alertChart}>
+    <div className={styles.alertChart} data-met={isMet}>
       <p>
         <QueryLink query={query}>{query}</QueryLink>
       </p>

@@ -30,3 +30,19 @@ export function firingLines(
     );
   return largestLines(series.some(fires) ? series.filter(fires) : series);
 }
+
+const COMPARISONS: Readonly<Record<string, (value: number, limit: number) => boolean>> = {
+  ">": (value, limit) => value > limit,
+  ">=": (value, limit) => value >= limit,
+  "<": (value, limit) => value < limit,
+  "<=": (value, limit) => value <= limit,
+  "==": (value, limit) => value === limit,
+  "!=": (value, limit) => value !== limit,
+};
+
+/** Whether the last value of any series passes a PromQL comparison. */
+export function meets(series: readonly Series[], comparison: string, limit: number): boolean {
+  return series
+    .flatMap(({ values }) => values.at(-1) ?? [])
+    .some((value) => COMPARISONS[comparison]?.(value, limit));
+}

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ActivePage } from "../../state/pager";
 import { subjectOf } from "./chart-choice";
-import { firingLines, largestLines } from "./chart-lines";
+import { firingLines, largestLines, meets } from "./chart-lines";
 
 const page = (name: string, at: number): ActivePage => ({
   name,
@@ -20,6 +20,12 @@ describe("the workspace's charts", () => {
     expect(subjectOf(undefined, [page("Slow", 60)])).toEqual({ alert: "Slow" });
     expect(subjectOf(choice, [page("Slow", 60)])).toEqual({ system: "etcd" });
     expect(subjectOf(choice, [page("Slow", 60), page("Down", 90)])).toEqual({ alert: "Down" });
+  });
+
+  it("know which of an alert's conditions holds now", () => {
+    expect(meets([series("a", 1), series("b", 1)], "==", 0)).toBe(false);
+    expect(meets([series("a", 1), series("b", 0)], "==", 0)).toBe(true);
+    expect(meets([{ labels: {}, values: [5, null] }], "<", 9)).toBe(false);
   });
 
   it("keep the series that fires, and the one furthest from zero, among many", () => {

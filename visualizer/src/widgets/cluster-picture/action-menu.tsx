@@ -10,7 +10,7 @@ interface Actions {
   /** The machines whose faults it offers to end. */
   machines: readonly string[];
   actions: readonly Preset[];
-  run: (command: string) => void;
+  run: (action: Preset) => void;
   /** Further items. */
   more?: ReactNode;
 }
@@ -39,7 +39,7 @@ function Items({ title, machines, actions, run, more }: Actions) {
           key={command}
           title={command}
           onClick={() => {
-            run(command);
+            run([name, command]);
           }}
         >
           {name}

@@ -34,7 +34,7 @@ export function linkActions({ a, b, state }: Wire): Preset[] {
 export function endActions(faults: readonly Fault[], machines: readonly string[]): Preset[] {
   return faults
     .filter(({ to, nodes }) => to === null && nodes.some((name) => machines.includes(name)))
-    .flatMap(({ id, command }) =>
-      id === undefined ? [] : [[`End ${command}`, `chaos end --id ${id}`] as const],
+    .flatMap(({ id, text }) =>
+      id === undefined ? [] : [[`End the fault "${text}"`, `chaos end --id ${id}`] as const],
     );
 }

@@ -1,9 +1,10 @@
 import { useElementSize } from "@mantine/hooks";
-import { memo, useMemo, useState } from "react";
+import { memo, useCallback, useMemo, useState } from "react";
 import { usePost } from "../../state/mutations";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { useSelectedTime } from "../../state/selected-time";
 import { CommandResult } from "../command-result";
+import type { Preset } from "../fault-presets";
 import styles from "./cluster-picture.module.css";
 import { FigureCard, WireLabel } from "./controls";
 import { hasFaultyLinks, reachesBothSides, sideCaptions, userCopyOf } from "./figures";
@@ -32,6 +33,15 @@ export function ClusterPicture(props: PictureProps) {
   const [selectedTime] = useSelectedTime();
   const { ref, width, height } = useElementSize<HTMLDivElement>();
   const command = usePost("/api/sandboxes/{id}/commands");
+  const { mutate } = command;
+  const [chosen, setChosen] = useState("");
+  const run = useCallback(
+    ([name, line]: Preset) => {
+      setChosen(name);
+      mutate({ command: line });
+    },
+    [mutate],
+  );
   const canAct = isTrainer && !isDrill && !isOver && selectedTime === undefined;
   return (
     <div className={styles.picture}>
@@ -42,13 +52,13 @@ export function ClusterPicture(props: PictureProps) {
             width={Math.floor(width)}
             height={Math.floor(height)}
             isMoving={state === "running" || state === "rushing"}
-            post={canAct ? command.mutate : undefined}
+            run={canAct ? run : undefined}
           />
         )}
       </div>
       <div className={styles.footer}>
         {command.error && <p role="alert">{command.error.message}</p>}
-        {command.data && <CommandResult done={command.data} />}
+        {command.data && <CommandResult title={chosen} done={command.data} />}
         {!command.data && !command.error && <Legend scene={props.scene} canAct={canAct} />}
       </div>
     </div>
@@ -88,10 +98,10 @@ const Drawing = memo(function Drawing(
     height: number;
     isMoving: boolean;
     /** Undefined if the user cannot inject faults. */
-    post: ((body: { command: string }) => void) | undefined;
+    run: ((action: Preset) => void) | undefined;
   },
 ) {
-  const { scene, width, height, post } = props;
+  const { scene, width, height, run } = props;
   // The ID of the figure or wire whose menu is open.
   const [open, setOpen] = useState<string>();
   const { layout, routes, troubled } = useMemo(() => {
@@ -104,13 +114,7 @@ const Drawing = memo(function Drawing(
       troubled: new Set([...troubledWithin(scene, figures), hubOf(wires)]),
     };
   }, [scene, width, height]);
-  const menus = post && {
-    open,
-    setOpen,
-    run: (command: string) => {
-      post({ command });
-    },
-  };
+  const menus = run && { open, setOpen, run };
   return (
     <div className={styles.drawing} style={{ width: layout.width, height: layout.height }}>
       <Zones layout={layout} scene={scene} />

@@ -1,4 +1,5 @@
 import { Menu } from "@mantine/core";
+import type { Preset } from "../fault-presets";
 import { ActionMenu } from "./action-menu";
 import { linkActions, nodeActions } from "./actions";
 import styles from "./cluster-picture.module.css";
@@ -13,7 +14,7 @@ import type { Scene, Step } from "./scene";
 export interface Menus {
   readonly open: string | undefined;
   readonly setOpen: (id: string | undefined) => void;
-  readonly run: (command: string) => void;
+  readonly run: (action: Preset) => void;
 }
 
 const openStateOf = ({ open, setOpen }: Menus, id: string) => ({

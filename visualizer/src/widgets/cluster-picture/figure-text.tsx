@@ -3,7 +3,7 @@ import { duration } from "../../base/time";
 import type { Machine } from "../../state/cluster-map";
 import styles from "./cluster-picture.module.css";
 import type { Figure } from "./figures";
-import { hasWrongClock, isHealthy, isLeading, stateText } from "./node-text";
+import { absenceText, hasWrongClock, isHealthy, isLeading, stateText } from "./node-text";
 import { SHAPES } from "./shapes";
 
 const CROWN = "M1 10h10l.5-7L8.5 6 6 1.5 3.5 6 .5 3z";
@@ -93,6 +93,9 @@ function WrongClock({ servers }: { servers: readonly Machine[] }) {
 
 /** A value in an etcd member's log that is not committed follows in brackets. */
 function Value({ copy }: { copy: NonNullable<Machine["copy"]> }) {
+  if (copy.values.length === 0 && copy.replica === false) {
+    return <i title={`It is not meant to have ${copy.key}`}>{absenceText(copy)}</i>;
+  }
   const value = [...new Set(copy.values)].join(", ") || "no value";
   const pending = copy.pending?.at(-1);
   return (

@@ -114,12 +114,12 @@ export function sideCaptions({ nodes, links }: Scene): Map<number, string[]> {
 
 function captionOf({ nodes, hasQuorum }: Side, members: readonly Machine[]): string {
   const running = nodes.filter(isRunning);
-  const count = `${running.length} of ${members.length} ${members[0]?.roleLabel ?? ""}`;
+  const count = `${members[0]?.roleLabel ?? ""}: ${running.length} of ${members.length}`;
   if (hasQuorum !== undefined) {
-    return `${count}: ${hasQuorum ? "a majority" : "no majority"}`;
+    return `${count}, ${hasQuorum ? "a majority" : "no majority"}`;
   }
   const lacksPrimary = running.some((node) => node.replicationRole) && !running.some(isLeading);
-  return lacksPrimary ? `${count}: no primary` : count;
+  return lacksPrimary ? `${count}, no primary` : count;
 }
 
 /** The faults on links between running machines: the true ones, or else those that nodes report. */

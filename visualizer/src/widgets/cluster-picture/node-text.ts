@@ -27,6 +27,11 @@ export function stateText(node: Machine): string {
   return [...words, ...(node.cordoned ? ["cordoned"] : [])].join(" · ");
 }
 
+/** Tells a replica that lacks a key from a node that is not meant to have it. */
+export function absenceText(copy: NonNullable<Machine["copy"]>): string {
+  return copy.replica === false ? "not a replica" : "no copy";
+}
+
 /** NTP keeps clocks within milliseconds. */
 const HIGH_OFFSET_SECONDS = 0.1;
 

@@ -72,8 +72,8 @@ describe("the picture", () => {
   it("says which side of a partition has a majority", () => {
     const scene = sceneOf(voters(5), across(namesOf(5), ["etcd-0", "etcd-1"]).map(cut));
     expect([...sideCaptions(scene).values()]).toEqual([
-      ["3 of 5 etcd: a majority"],
-      ["2 of 5 etcd: no majority"],
+      ["etcd: 3 of 5, a majority"],
+      ["etcd: 2 of 5, no majority"],
     ]);
     expect(drawn(scene).wires.filter(({ isInGap }) => isInGap)).toHaveLength(6);
   });
@@ -82,10 +82,10 @@ describe("the picture", () => {
     const down = node("etcd-0", [], { status: "down" });
     const captionsOf = (nodes: Machine[]) => [...sideCaptions(sceneOf(nodes, [])).values()].flat();
     expect(captionsOf(voters(3))).toEqual([]);
-    expect(captionsOf([down, ...voters(3).slice(1)])).toEqual(["2 of 3 etcd: a majority"]);
+    expect(captionsOf([down, ...voters(3).slice(1)])).toEqual(["etcd: 2 of 3, a majority"]);
     const mysql = { role: "mysql", roleLabel: "mysql" };
     const replica = node("mysql-1", [], { ...mysql, replicationRole: "replica" });
-    expect(captionsOf([{ ...down, ...mysql }, replica])).toEqual(["1 of 2 mysql: no primary"]);
+    expect(captionsOf([{ ...down, ...mysql }, replica])).toEqual(["mysql: 1 of 2, no primary"]);
   });
 
   it("points out the node at which faulty links meet, but neither end of a single one", () => {
@@ -167,14 +167,14 @@ describe("the picture", () => {
       "chaos network partition --peers etcd-2 --nodes etcd-0",
     ]);
     expect(nodeActions(node("etcd-0", [], { status: "off" }))).toEqual([]);
-    const fault = { entry: "", command: "chaos node pause", nodes: ["etcd-0"], from: 1 };
+    const fault = { entry: "", command: "", text: "pause", nodes: ["etcd-0"], from: 1 };
     const faults = [
       { ...fault, id: "over", to: 2 },
       { ...fault, id: "active", to: null },
       { ...fault, id: "elsewhere", to: null, nodes: ["etcd-1"] },
     ];
     expect(endActions(faults, ["etcd-0"])).toEqual([
-      ["End chaos node pause", "chaos end --id active"],
+      ['End the fault "pause"', "chaos end --id active"],
     ]);
   });
 });
@@ -260,7 +260,7 @@ describe("the picture of a random cluster", () => {
 
   it("shows every fault between running servers, and no other", () => {
     for (const { scene, figures, wires } of cases) {
-      const idOf = (name: string) => figures.find(({ names }) => names.includes(name))?.id;
+      const idOf = (name: string) => figures.find(({ names }) => names.includes(name))?.id ?? "";
       const isUp = (name: string) =>
         scene.nodes.some((each) => each.name === name && each.status === "running");
       const expected = (scene.links ?? [])

@@ -8165,6 +8165,7 @@ components:
             key: { type: string }
             values: { type: array, items: { type: string }, description: Several for siblings; none if the key is absent or deleted. }
             stamp: { type: string, description: The date of the last change by its writer's clock; absent if the key is and outside the store. }
+            replica: { type: boolean, description: False for a node of the store that is not meant to have the key. }
             pending: { type: array, items: { type: string }, description: The latest values in an etcd member's log that it does not know to be committed; absent if there are none. }
         transactions:
           type: object

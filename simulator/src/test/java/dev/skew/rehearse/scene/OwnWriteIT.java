@@ -68,6 +68,21 @@ class OwnWriteIT {
   }
 
   @Test
+  void onlyTheNodesThatGetAKeyCountAsItsReplicas() {
+    String store = "store: { like: cassandra, keyspaces: [{ name: users, replicas: 3 }] }";
+    try (SingleUserShell desk = open(SCENARIO.formatted("store", 5) + store)) {
+      desk.type(
+          "cqlsh store-0 -e \"UPDATE users.data SET value = 'A' WHERE key = 'alice'\"; sleep 1");
+
+      assertThat(inspect(desk, ""))
+          .map(each -> each.copy().orElseThrow())
+          .allMatch(copy -> copy.isReplica() == copy.values().contains("A"))
+          .filteredOn(Internals.KeyCopy::isReplica)
+          .hasSize(3);
+    }
+  }
+
+  @Test
   void aMysqlReplicaThatIsCutOffLacksTheRow() {
     try (SingleUserShell desk = open(SCENARIO.formatted("mysql", 3))) {
       desk.type("chaos network partition --nodes mysql-2");

@@ -53,8 +53,14 @@ public sealed interface Internals {
    *     the system has no such times
    * @param pending the latest values that its log has for the key beyond its commit point, oldest
    *     first
+   * @param isReplica false for a node that is not meant to have the key
    */
-  record KeyCopy(String key, List<String> values, Optional<Instant> stamp, List<String> pending)
+  record KeyCopy(
+      String key,
+      List<String> values,
+      Optional<Instant> stamp,
+      List<String> pending,
+      boolean isReplica)
       implements Internals {
 
     /** A row of a database's table; empty for the empty key. */
@@ -62,7 +68,8 @@ public sealed interface Internals {
       List<String> values = Stream.ofNullable(rows.get(key)).toList();
       return key.isEmpty()
           ? Optional.empty()
-          : Optional.of(new KeyCopy(key, values, Optional.empty(), List.of()));
+          : Optional.of(
+              new KeyCopy(key, values, Optional.empty(), List.of(), /* isReplica= */ true));
     }
 
     @Override

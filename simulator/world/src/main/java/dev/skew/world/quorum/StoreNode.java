@@ -412,6 +412,13 @@ public final class StoreNode {
     return context.keyspace(context.settings.keyspaceOf(key));
   }
 
+  public boolean isReplicaOf(String key) {
+    return context
+        .ring
+        .replicasOf(key, keyspaceFor(key).replication().copies())
+        .contains(context.self);
+  }
+
   /** The state of a write that it coordinates; empty once that has ended. */
   public Optional<WriteProgress> writeProgress(long id) {
     return writes.progress(id);

@@ -35,7 +35,7 @@ public final class RunSections {
           .toList();
 
   private static final String FOLLOW_A_WRITE =
-      "To see the diagram of a lost write or a stale read, add --record FILE to this run. Then start"
+      "A recording (--record FILE) has the diagram of each lost write and stale read. Start"
           + " skew serve, choose Open recording, and go to Writes in the Cluster view.";
 
   private RunSections() {}

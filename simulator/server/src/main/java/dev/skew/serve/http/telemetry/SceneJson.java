@@ -128,6 +128,7 @@ final class SceneJson {
   private static void writeCopy(JsonObject json, Internals.KeyCopy copy) {
     json.put("key", copy.key())
         .put("values", copy.values())
+        .put("replica", copy.isReplica())
         .putIfPresent("stamp", copy.stamp().map(Instant::toString));
     if (!copy.pending().isEmpty()) {
       json.put("pending", copy.pending());

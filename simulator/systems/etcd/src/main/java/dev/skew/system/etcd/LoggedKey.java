@@ -34,7 +34,8 @@ record LoggedKey(KeyCopy copy, List<LoggedWrite> writes) {
             key,
             Stream.ofNullable(server.valueOf(key)).toList(),
             Optional.empty(),
-            pending.stream().flatMap(each -> each.value().stream()).toList());
+            pending.stream().flatMap(each -> each.value().stream()).toList(),
+            /* isReplica= */ true);
     return new LoggedKey(copy, Stream.concat(committed.stream(), pending.stream()).toList());
   }
 

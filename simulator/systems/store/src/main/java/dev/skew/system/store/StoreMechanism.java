@@ -46,7 +46,8 @@ final class StoreMechanism implements Mechanism {
         key,
         row.map(Row::values).orElse(List.of()),
         row.map(each -> Instant.EPOCH.plusNanos(each.changedAtNanos())),
-        List.of());
+        List.of(),
+        storeOf(process).isReplicaOf(key));
   }
 
   @Override

@@ -88,8 +88,13 @@ final class Phrases<F extends Fault> {
   }
 
   private String wordsFor(Verb.Binding<F, ?> binding, F fault) {
-    return binding.get().apply(fault) instanceof NodeSelector nodes
-        ? nodes.inWords()
+    Object value = binding.get().apply(fault);
+    if (value instanceof NodeSelector nodes) {
+      return nodes.inWords();
+    }
+    // A command may encode a text, such as a key. It stays encoded if it has control characters.
+    return value instanceof String text && text.chars().noneMatch(Character::isISOControl)
+        ? text
         : binding.valueOf(fault);
   }
 

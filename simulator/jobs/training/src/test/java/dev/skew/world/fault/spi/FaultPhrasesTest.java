@@ -32,6 +32,8 @@ class FaultPhrasesTest {
           """
           kube break --object deployment/orders --with stale-secret | rotate a secret of deployment/orders without restarting its pods
           time ntp --state sync --nodes store-1 | step the clock to the time of its NTP server (on store-1)
+          store get --key carts%3Abob --node store-1 | read the key carts:bob at consistency one (on store-1)
+          store get --key a%0Ab --node store-1 | read the key a%0Ab at consistency one (on store-1)
           service release --service web --version v2.0.0 | release v2.0.0 of web
           service release --service web --version v2.0.0 --fail 5% | release v2.0.0 of web, which fails 5% of the requests
           network partition --nodes 40% --peers leader/role:etcd | cut the network links to the etcd leader (on 40% of the nodes)
