@@ -18,7 +18,7 @@ sealed interface KeyAction extends Fault {
   ConsistencyLevel level();
 
   @Override
-  default boolean isOperatorAct() {
+  default boolean isRemedy() {
     return true;
   }
 
