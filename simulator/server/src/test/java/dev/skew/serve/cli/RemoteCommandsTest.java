@@ -129,7 +129,7 @@ class RemoteCommandsTest {
     assertThat(runSuggested(printed, "skew chaos", "").exitCode()).isEqualTo(ExitCode.MET);
     Answer score = runSuggested(printed, "skew drill --server", "");
     assertThat(score.out())
-        .contains("chaos node pause --nodes 1", "detection")
+        .contains("pause nodes (SIGSTOP) (on etcd-", "detection")
         .containsSubsequence("Result: fail\n", "What to do", "Improve the grade for detection");
     assertThat(score.exitCode()).isEqualTo(ExitCode.FAILED);
   }

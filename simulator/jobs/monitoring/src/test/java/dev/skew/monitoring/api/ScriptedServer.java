@@ -14,6 +14,8 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /** A loopback server that gives scripted replies, followed by a default one. */
 public final class ScriptedServer implements AutoCloseable {
@@ -21,6 +23,10 @@ public final class ScriptedServer implements AutoCloseable {
       "{\"status\":\"success\",\"data\":{\"resultType\":\"matrix\",\"result\":[]}}";
 
   private final HttpServer server;
+
+  /** A client that begins a TLS handshake blocks a thread, which must not be the only one. */
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+
   private final Queue<HttpHandler> script = new ConcurrentLinkedQueue<>();
   private final List<HttpExchange> requests = new CopyOnWriteArrayList<>();
 
@@ -32,6 +38,7 @@ public final class ScriptedServer implements AutoCloseable {
           requests.add(exchange);
           Objects.requireNonNullElse(script.poll(), otherwise).handle(exchange);
         });
+    server.setExecutor(threads);
     server.start();
   }
 
@@ -64,5 +71,6 @@ public final class ScriptedServer implements AutoCloseable {
   @Override
   public void close() {
     server.stop(0);
+    threads.shutdownNow();
   }
 }
