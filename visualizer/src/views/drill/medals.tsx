@@ -19,7 +19,7 @@ const FIRST_SCORES_MILLIS = 10_000;
 
 /** The current score: injected faults, diagnoses and medals. */
 export function Medals() {
-  const { id, details } = useSandbox();
+  const { id, details, isDrill } = useSandbox();
   const { state } = useClock();
   const { data: drill } = useDrillState();
   const isOver = state === "over";
@@ -44,6 +44,17 @@ export function Medals() {
   }
   if (score.faults.length === 0 && !isOver) {
     return null;
+  }
+  // Nobody can fail a free sandbox without trying to diagnose it.
+  if (!isDrill && score.claims.length === 0) {
+    return (
+      <section>
+        <h2>Impact</h2>
+        <Outcome score={score} isOver={isOver} />
+        <Report />
+        {isOver && <Postmortem />}
+      </section>
+    );
   }
   return (
     <section>

@@ -25,7 +25,7 @@ export function FigureText(props: {
         <b>
           <Icon path={SCREEN} /> {names.length > 1 ? plural(names.length, "client") : id}
         </b>
-        <span className="dim">sends requests</span>
+        <span className="dim">{names.length > 1 ? "send" : "sends"} requests</span>
       </>
     );
   }

@@ -104,7 +104,7 @@ public record SceneNode(
         id,
         machine.role(),
         machine.region().name(),
-        handle.isPowered() ? handle.status() : "off",
+        statusOf(premises, id, handle),
         Optional.ofNullable(process)
             .flatMap(sourceOf(machine.role())::reportedVersion)
             .orElseGet(() -> machine.runningVersion().toString().substring(1)),
@@ -117,5 +117,14 @@ public record SceneNode(
         premises.isExternal(id),
         peers.missing(),
         peers.quarantined());
+  }
+
+  /** A new sandbox is paused before its first event, which starts the servers. */
+  private static String statusOf(Premises premises, NodeId id, NodeHandle handle) {
+    if (!handle.isPowered()) {
+      return "off";
+    }
+    boolean awaitsStart = premises.nowNanos() == 0 && handle.life() == 0 && !premises.isSpare(id);
+    return awaitsStart && !handle.isUp() ? "booting" : handle.status();
   }
 }

@@ -148,6 +148,16 @@ class PictureFactsIT {
   }
 
   @Test
+  void serversAreBootingAndNotDownBeforeTheFirstEvent() throws ScenarioException {
+    WatchedRun watched = new WatchedRun(FAULTS.get(0), 1);
+
+    assertThat(watched.scenes().now().nodes())
+        .extracting(SceneNode::status)
+        .containsOnly("booting");
+    watched.run.close();
+  }
+
+  @Test
   void aDeadLeaderIsRememberedAfterTheNextElectionAndADeadFollowerIsNot() throws ScenarioException {
     for (String victim : List.of("leader", "follower")) {
       WatchedRun watched = new WatchedRun("chaos node crash --nodes " + victim, 1);
