@@ -31,6 +31,9 @@ class DocumentedRepairsIT {
       Pattern.compile(
           "\\$\\(.*\\)|\\$\\{?\\w+}?|[\\w/:.-]*\\d[\\w/:.-]*|= *(?! *(ON|OFF)\\b)[^ ,]+|/[\\w/.-]+");
 
+  /** A lesson's own write to the store. It is no repair, and it only looks like MySQL's INSERT. */
+  private static final Pattern CQL = Pattern.compile("INSERT INTO \\w+\\.data \\(key, value\\)");
+
   /** Starts a line of {@code changes} that names a responder whose repair only Skew has. */
   private static final String OWN = "own ";
 
@@ -116,7 +119,7 @@ class DocumentedRepairsIT {
   private static String documentedCommands(Path file) throws IOException {
     List<String> lines = Files.readAllLines(file);
     if (file.toString().endsWith(".yml")) {
-      return String.join("\n", Recipes.commands(lines));
+      return CQL.matcher(String.join("\n", Recipes.commands(lines))).replaceAll("");
     }
     Stream<String> inline = lines.stream().flatMap(line -> findAll(INLINE, line));
     return Stream.concat(Recipes.blocks(lines, anchor -> true).stream(), inline)

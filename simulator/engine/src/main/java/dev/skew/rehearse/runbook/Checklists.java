@@ -130,6 +130,11 @@ public final class Checklists {
     return ticks.stream().filter(each -> each.runbook().equals(name)).toList();
   }
 
+  /** Records a line typed in a shell, taking all its commands for actions. */
+  public void onTyped(String line) {
+    onTyped(new TypedLine(line, List.of()));
+  }
+
   /** Records a line typed in a shell. */
   public void onTyped(TypedLine line) {
     runbooks.stream()
