@@ -35,11 +35,13 @@ await measureLoad(
 );
 const page = await open(created);
 report("5 nodes at 10x", await measureFrames(page));
+// An open page keeps animating, and a trace counts the paints of all pages.
+await page.close();
 await measureFifty();
 const largePage = await open(await createSandbox(scenarioWith(994), 1));
 report("1,000 nodes at 1x", await measureFrames(largePage));
 await largePage.close();
-await measureMemory(page);
+await measureMemory(await open(created));
 await browser.close();
 
 async function createSandbox(scenario, speed) {

@@ -39,8 +39,10 @@ function Time() {
   const time = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     const write = () => {
-      if (time.current) {
-        time.current.textContent = stopwatch(virtualTime(reading, performance.now()));
+      const text = stopwatch(virtualTime(reading, performance.now()));
+      // Even the same text would make the browser paint a paused sandbox.
+      if (time.current && time.current.textContent !== text) {
+        time.current.textContent = text;
       }
     };
     write();
