@@ -6,6 +6,8 @@ export interface Example {
 interface PromqlExample extends Example {
   /** The metric without which it has no result. */
   readonly metric?: string;
+  /** Whether it is about clocks, which an application's team leaves to others. */
+  readonly isOfClocks?: boolean;
 }
 
 interface SqlExample extends Example {
@@ -14,8 +16,11 @@ interface SqlExample extends Example {
 }
 
 /** The examples whose metrics a sandbox has scraped, which its monitoring profile also decides. */
-export function promqlExamples(metrics: readonly string[]): Example[] {
-  return PROMQL_EXAMPLES.filter(({ metric }) => metric === undefined || metrics.includes(metric));
+export function promqlExamples(metrics: readonly string[], hasApplication = false): Example[] {
+  return PROMQL_EXAMPLES.filter(
+    ({ metric, isOfClocks }) =>
+      (metric === undefined || metrics.includes(metric)) && !(isOfClocks && hasApplication),
+  );
 }
 
 /** The examples for a sandbox whose nodes have these roles. */
@@ -99,6 +104,7 @@ export const PROMQL_EXAMPLES: readonly PromqlExample[] = [
   {
     about: "Clock offsets in seconds",
     metric: "node_time_seconds",
+    isOfClocks: true,
     query: "node_time_seconds - timestamp(node_time_seconds)",
   },
   {

@@ -28,7 +28,7 @@ const MAX_LINES = 50;
 
 /** Runs PromQL queries at the selected time. */
 export default function PromqlPage(props: { kindPicker: ReactNode }) {
-  const { details } = useSandbox();
+  const { details, hasApplication } = useSandbox();
   const [search, setSearch] = useSearchParams();
   const isTable = search.get("as") === "table";
   const language = useMemo(() => promql(details), [details]);
@@ -47,7 +47,7 @@ export default function PromqlPage(props: { kindPicker: ReactNode }) {
       kindPicker={props.kindPicker}
       language={language}
       hint="sum by (job) (up)"
-      examples={promqlExamples(metrics)}
+      examples={promqlExamples(metrics, hasApplication)}
       messages={messages}
       rerun={refetch}
     >
