@@ -87,8 +87,8 @@ drill:
     You are on call for a five-member etcd cluster and a seven-node store of shopping carts, in three
     regions. The approved store release is v2.1.0. Several things will go wrong at once, and not all
     of them page. Type `wait` for the first page, and `runbook several-faults` for the checks. Claim
-    each fault as soon as you find it, then repair what does not heal. Gold needs every claim within
-    2 minutes of the page, and recovery within 10.
+    each fault as soon as you find it, then repair what does not heal. Gold needs the first claim
+    within 2 minutes of the page, and recovery within 10. This is an exam, so a hint fails it.
   debrief: >
     Four faults overlapped: mixed store versions, a store node that returned wrong values, a
     minority partition and clocks five minutes ahead. Each has its own signal, so check versions,

@@ -33,25 +33,26 @@ workloads:
     mix: { quorum: 60, write: 40 }
     requests: { retries: 1, backoff: 50ms }
 
+# Every alert waits at least 30 s, so all faults have been scraped before the first page.
 timeline:
-  - { id: versions, at: [40s, 45s], fault: chaos deploy --version mixed --ratio 50:50 }
-  - { id: liar, at: [80s, 85s], fault: chaos node lie --probability 0.5 --nodes 1/role:store }
+  - { id: versions, at: [75s, 80s], fault: chaos deploy --version mixed --ratio 50:50 }
+  - { id: liar, at: [70s, 75s], fault: chaos node lie --probability 0.5 --nodes 1/role:store }
   # Without its daemon, a clock stays wrong.
   - id: clocks
-    at: [85s, 90s]
+    at: [80s, 85s]
     nodes: 2/role:store
     fault: sudo systemctl stop ntp && sudo date -s '+5 minutes'
   - id: firewall
     cause: firewall
-    at: [80s, 90s]
+    at: [80s, 85s]
     fault: chaos network partition --cause firewall --nodes 2/role:etcd
   - id: qdisc
     cause: qdisc
-    at: [80s, 90s]
+    at: [80s, 85s]
     fault: chaos network partition --cause qdisc --nodes 2/role:etcd
   - id: switch
     cause: switch
-    at: [80s, 90s]
+    at: [80s, 85s]
     fault: chaos network partition --cause switch --nodes 2/role:etcd
 
 drill:
@@ -61,11 +62,12 @@ drill:
   briefing: >
     You are on call for a five-member etcd cluster and a five-node store of carts and prices. The
     approved store release is v2.1.0, and the hosts run ntpd. Four things will be wrong at the first
-    page, and none of them heals by itself. Claim all four before you repair them.
+    page, and none of them heals by itself. To pass, claim and repair all four, without a hint and
+    without erasing healthy data.
 
-    From the page, gold, silver and bronze allow 2, 5 and 10 minutes for the claims, and 10, 20 and
-    30 minutes for recovery. Gold also needs every acknowledged write to survive. Read the runbook
-    before you type `wait`.
+    From the page, gold, silver and bronze allow 2, 5 and 10 minutes for your first right claim, and
+    10, 20 and 30 minutes for recovery. Gold also needs every acknowledged write to survive. Read
+    the runbook before you type `wait`.
   runbook: several-faults
   pages:
     - MemberWithoutLeader
@@ -87,8 +89,8 @@ drill:
     clocks order the carts, so no write was lost; with last-write-wins, those hosts would have
     overwritten newer values. Restarting ntpd stepped the clocks back.
 
-    An unfinished rollout left the store on two releases that hash rows differently. It did not
-    page, and only `app_info` or the images of the pods showed it.
+    An unfinished rollout left the store on two releases that hash rows differently. No page
+    named it, and only `app_info` or the images of the pods showed it.
 
     One store node returned corrupted values, and its peers counted accusations against it. They
     could not quarantine it, because prices need every replica, so it needed an empty volume.

@@ -124,7 +124,7 @@ function Briefing(props: { drill: Schema<"Briefing">; who: { trainee?: string } 
       <p className="dim">
         For gold, submit the correct diagnosis within 5 minutes of the page and restore the system
         within 10, without a wrong claim, data loss or harm. An exam allows 2 minutes for the
-        diagnosis.
+        first diagnosis, and no hints.
       </p>
       <StartButton request={{ ...props.who, drill: name }} isPrimary>
         Start this drill

@@ -43,13 +43,7 @@ export function Diagnosis() {
         {!choices && error && <ErrorMessage problem={error} retry={refetch} />}
         {isOver && drill?.claims.length === 0 && <p className="dim">No diagnosis was submitted.</p>}
         {drill && <History drill={drill} />}
-        {!isOver && drill && (
-          <p className="dim">
-            {drill.scoresJudgment
-              ? "Incorrect diagnoses lower the medal. Hints can too, but not below bronze."
-              : "Time penalties: 30s per incorrect diagnosis; 30s, 1m and 2m for hints."}
-          </p>
-        )}
+        {!isOver && drill && <p className="dim">{penalties(drill)}</p>}
       </Tabs.Panel>
       <Tabs.Panel value="status" className={styles.tab ?? ""} tabIndex={0}>
         {!isOver && <StatusUpdateForm who={who} />}
@@ -58,6 +52,15 @@ export function Diagnosis() {
       </Tabs.Panel>
     </Tabs>
   );
+}
+
+function penalties(drill: { exam?: boolean; scoresJudgment?: boolean }): string {
+  if (drill.exam) {
+    return "Incorrect diagnoses lower the medal. After a hint, you cannot pass this exam.";
+  }
+  return drill.scoresJudgment
+    ? "Incorrect diagnoses lower the medal. Hints can too, but not below bronze."
+    : "Time penalties: 30s per incorrect diagnosis; 30s, 1m and 2m for hints.";
 }
 
 /** It is no form element, so that Enter in a search field never submits a diagnosis. */
@@ -70,6 +73,7 @@ function DiagnosisForm(props: { who: Who; choices: Choices }) {
     setPicked(null);
   });
   const hint = usePost("/api/sandboxes/{id}/drill/hint");
+  const isExam = useDrillState().data?.exam;
   const classes = classesOf(props.choices, names);
   const faultClass = picked !== null && classes.has(picked) ? picked : null;
   const isHealthy = names.includes(HEALTHY);
@@ -109,7 +113,7 @@ function DiagnosisForm(props: { who: Who; choices: Choices }) {
             hint.mutate(props.who);
           }}
         >
-          Hint
+          {isExam ? "Hint (fails the exam)" : "Hint"}
         </Button>
         <ResponderName className={styles.name} />
       </div>

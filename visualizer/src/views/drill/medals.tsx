@@ -60,6 +60,7 @@ export function Medals() {
     <section>
       <h2>
         {isOver ? "Final score" : "Score so far"}: <Medal medal={score.medal} />
+        {score.assisted && " (assisted)"}
       </h2>
       <Outcome score={score} isOver={isOver} />
       {score.faults.map((fault) => (

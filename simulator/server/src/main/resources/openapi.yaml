@@ -2238,6 +2238,7 @@ paths:
                 properties:
                   course: { $ref: "#/components/schemas/CourseDrill" }
                   scoresJudgment: { type: boolean, description: Whether the stricter scoring of course drills applies. }
+                  exam: { type: boolean, description: Whether a hint rules out the pass. }
                   workloads:
                     type: array
                     items: { type: string }
@@ -2332,8 +2333,8 @@ paths:
                 interactive:
                   type: boolean
                   description: |
-                    Whether a person submits it. From model 5, an ambiguous claim, such as `crash etcd`, then gets
-                    400 with a question. Otherwise it counts as written.
+                    Whether a person submits it. An ambiguous claim, such as `crash etcd`, gets 400 with a question
+                    either way. Only in model 5 does that depend on this field; earlier models never ask.
             examples:
               partition:
                 summary: Two etcd members are partitioned
@@ -7407,6 +7408,7 @@ components:
         traceHash: { type: string }
         assumptions: { type: array, items: { type: string }, description: The assumptions of the scenario. Absent if it has none. }
         medal: { $ref: "#/components/schemas/Medal" }
+        assisted: { type: boolean, description: "Whether anybody asked for a hint. Scores stored by version 1.1.0 or earlier lack it." }
         faults:
           type: array
           items:

@@ -179,7 +179,13 @@ public enum ModelFeature {
   SIMULTANEOUS_FAULTS(Model.V6),
 
   /** Without a routing, the same alerts page in a run and its expectations as in a tuning. */
-  SHARED_DEFAULT_ROUTING(Model.V6);
+  SHARED_DEFAULT_ROUTING(Model.V6),
+  /** In an exam, detection ends with the first right diagnosis, and a hint rules out the pass. */
+  EXAM_SCORING(Model.V6),
+  /** The ambiguous claim of a script or a program is refused, like that of a person. */
+  UNIFORM_CLAIMS(Model.V6),
+  /** Erasing the data of a server is damage, unless a fault can have spoiled that data. */
+  NEEDLESS_ERASURE(Model.V6);
 
   private final Model first;
 

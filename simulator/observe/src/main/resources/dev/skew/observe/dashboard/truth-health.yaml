@@ -55,6 +55,9 @@ panels:
       - title: quarantined nodes
         limits: warn above 0, page 1
         query: count(count by (node) (quarantined_node)) or vector(0)
+      - title: accused, but not quarantined
+        limits: warn above 0, page 1
+        query: count(sum by (node) (increase(store_accusations_total[2m])) > 0 unless on (node) quarantined_node) or vector(0)
 
   - id: conflict-resolution
     title: Conflict Resolution

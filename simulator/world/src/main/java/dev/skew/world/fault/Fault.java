@@ -38,6 +38,11 @@ public interface Fault {
     return false;
   }
 
+  /** Whether it deletes all data of the servers that it selects. */
+  default boolean erasesData() {
+    return false;
+  }
+
   /** What it does, for people, if its command is unfit to be shown; otherwise empty. */
   default String summary() {
     return "";

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.drill;
 
 import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.fault.nemesis.FaultEvent;
@@ -8,6 +9,7 @@ import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.host.Team;
 import dev.skew.world.host.Ticket;
+import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.function.Predicate;
@@ -22,6 +24,9 @@ final class ActionRelevance {
           FaultClass.LOSS,
           FaultClass.DUPLICATES,
           FaultClass.REORDERING);
+
+  /** An empty volume repairs none of these. */
+  private static final List<FaultClass> KEEP_DATA = List.of(FaultClass.CLOCK, FaultClass.VERSIONS);
 
   private final Cluster cluster;
   private final DrillIncidents incidents;
@@ -71,6 +76,30 @@ final class ActionRelevance {
             .filter(each -> !DrillIncident.TOLERABLE.contains(each.faultClass()))
             .anyMatch(
                 each -> each.selects(node.name()) || (wasChanged && each.affects(node.name())));
+  }
+
+  /**
+   * Whether erasing the data of a server is justified: the system no longer needs it, or a fault
+   * can have spoiled it. Where one server leads, a restore or a new cluster also erases the others.
+   *
+   * @param wasStoppedNeedlessly whether its problems can be the responders' own doing
+   */
+  boolean mayErase(NodeId node, List<RecoveryProblem> problems, boolean wasStoppedNeedlessly) {
+    String role = cluster.members().get(node.index()).role();
+    boolean isDatabase = FaultLocations.isDatabase(role);
+    // A failover for any reason can leave a server with a history that the primary lacks.
+    boolean mayHaveDiverged =
+        isDatabase
+            && !wasStoppedNeedlessly
+            && problems.stream().anyMatch(each -> each.nodes().contains(node.name()));
+    boolean hasLeader =
+        Plugins.named(SystemSchema.class, role).filter(SystemSchema::hasLeader).isPresent();
+    List<NodeId> involved = hasLeader ? cluster.withRole(role) : List.of(node);
+    Predicate<FaultClass> canSpoil =
+        each -> !KEEP_DATA.contains(each) && (isDatabase || !NETWORK.contains(each));
+    return !inspector.isInService(node)
+        || mayHaveDiverged
+        || involved.stream().anyMatch(each -> isAffected(each, canSpoil));
   }
 
   /**

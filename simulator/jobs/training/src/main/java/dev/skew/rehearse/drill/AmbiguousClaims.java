@@ -39,12 +39,13 @@ final class AmbiguousClaims {
   }
 
   /** Empty if the claim is clear. */
-  static Optional<String> question(Claim claim, Scenario scenario) {
+  static Optional<String> question(Claim claim, Scenario scenario, boolean isByPerson) {
+    ModelFeature asking = isByPerson ? ModelFeature.REPAIR_SCORING : ModelFeature.UNIFORM_CLAIMS;
     FaultClass claimed = claim.faultClass();
     if (claimed == null
         || PLACELESS.contains(claimed.label())
         || isOfWholeStore(claimed)
-        || !ModelFeature.REPAIR_SCORING.isIn(scenario.model())) {
+        || !asking.isIn(scenario.model())) {
       return Optional.empty();
     }
     if (claim.nodes().isEmpty()) {

@@ -4,6 +4,7 @@ import dev.skew.world.fault.spi.FaultClass;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether claims were true, and explains those that were no complete diagnosis.
@@ -43,11 +44,11 @@ record ClaimJudge(List<HiddenFault> faults, Predicate<Claim> isSymptom) {
     List<HiddenFault> open =
         faults.stream().filter(fault -> fault.isObservableAt(claim.atNanos())).toList();
     for (HiddenFault fault : open) {
-      if (fault.causes().contains(claimed)) {
+      if (isOfClass(fault, claimed)) {
         return "The right class in the wrong place. " + answer(fault);
       }
     }
-    Optional<HiddenFault> mistimed = first(fault -> fault.causes().contains(claimed));
+    Optional<HiddenFault> mistimed = first(fault -> isOfClass(fault, claimed));
     if (mistimed.isPresent()) {
       return claim.atNanos() < mistimed.get().startNanos()
           ? "No fault of that class had begun yet."
@@ -56,13 +57,24 @@ record ClaimJudge(List<HiddenFault> faults, Predicate<Claim> isSymptom) {
     if (open.isEmpty()) {
       return "No fault was present at that time.";
     }
-    HiddenFault closest =
-        open.stream()
-            .filter(fault -> fault.isLocatedBy(claim, faults))
-            .findFirst()
-            .orElse(open.get(0));
-    return "The cause was not %s (%s). %s"
-        .formatted(claimed.label(), claimed.description(), answer(closest));
+    String denial = "The cause was not %s (%s). ".formatted(claimed.label(), claimed.description());
+    List<HiddenFault> located =
+        open.stream().filter(fault -> fault.isLocatedBy(claim, faults)).toList();
+    List<HiddenFault> meant = located.isEmpty() ? open : located;
+    return denial + (meant.size() == 1 ? answer(meant.get(0)) : answers(meant));
+  }
+
+  /** Includes the general classes, such as a partition for a qdisc, but no symptom of a service. */
+  private static boolean isOfClass(HiddenFault fault, FaultClass claimed) {
+    return fault.causes().contains(claimed)
+        || (fault.classes().contains(claimed) && !AnswerKey.SERVICE_SYMPTOMS.contains(claimed))
+        || fault.what().general().equals(Optional.of(claimed));
+  }
+
+  private static String answers(List<HiddenFault> meant) {
+    return meant.stream()
+        .map(fault -> '"' + fault.answer() + '"')
+        .collect(Collectors.joining(", ", "The answers were ", "."));
   }
 
   private static String answer(HiddenFault fault) {

@@ -92,7 +92,7 @@ final class ClusterInspector {
   }
 
   /** Clients are always in service. */
-  private boolean isInService(NodeId node) {
+  boolean isInService(NodeId node) {
     RecoveryCheck check = checkOf(node);
     return check == null || check.isInService(node);
   }

@@ -81,6 +81,11 @@ public record Communication(
         "Users were affected from %s, and %s.".formatted(Units.stopwatch(affected), telling));
   }
 
+  /** Whether users were affected, and no complete update was posted. */
+  public boolean leftUsersUntold() {
+    return affectedNanos.isPresent() && Remark.toldNanos(remarks).isEmpty();
+  }
+
   private static String offset(long nanos) {
     return duration(Math.abs(nanos)) + (nanos < 0 ? " earlier" : " later");
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * The stricter rules of course drills: the clock starts at the page, gold needs the specific cause,
  * and every unneeded change is harm.
  */
-final class CourseScoring extends MistakeScoring {
+class CourseScoring extends MistakeScoring {
 
   private final boolean acceptsCloseClaims;
   private final boolean isExam;

@@ -101,7 +101,7 @@ public record DrillScript(DrillLog log, List<ShellLine> typed) {
         if (command.equals("hint")) {
           hints.add(new HintRequest(who, atNanos));
         } else if (PLAIN_CLAIM.matcher(command).matches()) {
-          claims.add(claimReader.read(who, atNanos, command.substring("claim".length())));
+          addClaim(new ShellLine(atNanos, who, command));
         } else {
           if (command.startsWith("chaos ")) {
             FaultGrammar.parse(command);
@@ -115,6 +115,17 @@ public record DrillScript(DrillLog log, List<ShellLine> typed) {
         return e.problems();
       } catch (FaultSyntaxException e) {
         return List.of(String.valueOf(e.getMessage()));
+      }
+    }
+
+    /** An ambiguous claim goes to the shell, which refuses it as it does at a terminal. */
+    private void addClaim(ShellLine line) throws DrillSyntaxException {
+      String words = line.line().substring("claim".length());
+      Claim claim = claimReader.read(line.who(), line.atNanos(), words);
+      if (AmbiguousClaims.question(claim, scenario, /* isByPerson= */ false).isPresent()) {
+        typed.add(line);
+      } else {
+        claims.add(claim);
       }
     }
 

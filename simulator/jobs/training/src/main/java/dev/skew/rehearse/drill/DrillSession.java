@@ -160,7 +160,7 @@ public final class DrillSession implements AutoCloseable {
         });
   }
 
-  /** Whether a person types the lines, who can be asked what an ambiguous claim means. */
+  /** Whether a person types the lines; see {@link Submission#claim(String, boolean)}. */
   public void setInteractive(boolean isInteractive) {
     this.isInteractive = isInteractive;
   }
@@ -195,7 +195,7 @@ public final class DrillSession implements AutoCloseable {
     String words = String.join(" ", call.words());
     Submission submission = submissionOf(who);
     try {
-      Claim claim = isInteractive ? submission.claim(words) : submission.claimAsWritten(words);
+      Claim claim = submission.claim(words, isInteractive);
       add(claim);
       return Turn.print(reader.receipt(claim));
     } catch (RefusedException e) {

@@ -33,6 +33,12 @@ public final class Drills {
 
   /** Whether the stricter rules of course drills apply. */
   public static boolean scoresJudgment(Scenario scenario) {
-    return ScoringPolicy.of(scenario) == ScoringPolicy.COURSE;
+    ScoringPolicy policy = ScoringPolicy.of(scenario);
+    return policy == ScoringPolicy.COURSE || policy == ScoringPolicy.EXAM;
+  }
+
+  /** Whether a hint rules out the pass. */
+  public static boolean isExam(Scenario scenario) {
+    return ScoringPolicy.of(scenario) == ScoringPolicy.EXAM;
   }
 }

@@ -50,6 +50,7 @@ final class HarmTracker {
 
   private final boolean excusesRequests;
   private final boolean excusesChance;
+  private final boolean chargesErasure;
   private final Function<FaultEvent, String> wording;
   private final Map<NodeId, Exposure> exposed = new TreeMap<>();
   private final Set<NodeId> changed = new HashSet<>(); // never iterated
@@ -90,6 +91,7 @@ final class HarmTracker {
         ModelFeature.CHANGE_HISTORY.isIn(model)
             ? event -> FaultGrammar.inWords(event.command())
             : FaultEvent::line;
+    this.chargesErasure = ModelFeature.NEEDLESS_ERASURE.isIn(model);
     this.excusesChance = ModelFeature.DEBRIEF_ATTRIBUTION.isIn(model);
     cluster.trace().on(DamageEvent.class, (atNanos, event) -> onDamage(event));
     cluster.trace().on(TicketEvent.class, (atNanos, event) -> onTicket(event));
@@ -156,6 +158,9 @@ final class HarmTracker {
     if (isReasonable.test(action.command().fault())) {
       return;
     }
+    if (chargesErasure && action.command().fault().erasesData()) {
+      action.nodes().forEach(node -> onErased(node, problems));
+    }
     if (!changeRule.isNeeded().test(action, problems)) {
       unneededChanges.putIfAbsent(action.entry(), wording.apply(action));
     }
@@ -175,6 +180,18 @@ final class HarmTracker {
       }
     }
     changed.addAll(action.nodes());
+  }
+
+  private void onErased(NodeId node, List<RecoveryProblem> problems) {
+    if (!relevance.mayErase(node, problems, restarts.contains(node.name()))) {
+      damage.add(
+          new DamageEvent(
+              node.name(),
+              "erased healthy data",
+              "one good copy of that data is gone",
+              /* isSimulated= */ true,
+              /* isSerious= */ true));
+    }
   }
 
   /** A change of the timeline that was no fault has ended, perhaps by the last action. */

@@ -18,7 +18,8 @@ import java.util.Optional;
  */
 public final class Hints {
   /** The summary of the shell command. */
-  public static final String DESCRIPTION = "get the next hint; hints can lower the medal";
+  public static final String DESCRIPTION =
+      "get the next hint; hints can lower the medal, and fail an exam";
 
   /** The penalties for the first, second and third hint. */
   static final List<Integer> PENALTY_SECONDS = List.of(30, 60, 120);

@@ -25,7 +25,7 @@ public record Remark(
   public static final int MAX_COUNT = 50;
 
   public static final String DESCRIPTION = "tell users what is happening";
-  static final String EXAMPLE =
+  public static final String EXAMPLE =
       "status-update --impact partial --status investigating --next 10m 'Some orders fail.'";
 
   public static final String USAGE =

@@ -61,6 +61,16 @@ public record Score(
     return all;
   }
 
+  /** Whether anybody has asked for a hint. */
+  public boolean isAssisted() {
+    return !hints.isEmpty();
+  }
+
+  /** The medal as reports show it, such as "silver (assisted)". */
+  public String result() {
+    return medal.label() + (isAssisted() ? " (assisted)" : "");
+  }
+
   /** The grades for one fault. */
   public record FaultScore(HiddenFault fault, Grade detection, Grade resolution) {}
 

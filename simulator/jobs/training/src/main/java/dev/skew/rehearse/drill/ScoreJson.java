@@ -9,7 +9,7 @@ public final class ScoreJson {
 
   /** Writes the fields of one object. */
   public static void write(JsonObject json, Score score) {
-    json.put("medal", score.medal().label());
+    json.put("medal", score.medal().label()).put("assisted", score.isAssisted());
     json.putObjects(
         "faults",
         score.faults(),

@@ -121,9 +121,7 @@ final class Scorer {
   private Grade diagnosis(
       HiddenFault fault, ResponseClock clock, DoubleFunction<Medal> table, Claim claim) {
     List<String> evidence = new ArrayList<>();
-    evidence.add(
-        "%s submitted \"%s\" %s"
-            .formatted(claim.who(), claim.line(), clock.describe(claim.atNanos())));
+    evidence.add(submitted(claim, clock));
     double seconds = clock.scoredSeconds(claim.atNanos());
     if (hints.count(fault) > 0) {
       seconds += Hints.PENALTY_SECONDS.get(0);
@@ -133,8 +131,7 @@ final class Scorer {
     boolean isComplete = fault.isDiagnosedBy(claim, faults);
     if (!isComplete) {
       medal = medal.worseOf(Medal.BRONZE);
-      evidence.add(
-          "at most bronze, because the complete diagnosis was \"%s\"".formatted(fault.answer()));
+      evidence.add(incomplete(fault));
     }
     long wrong = wrongClaims(fault);
     int furtherHints = Math.max(0, hints.count(fault) - 1);
@@ -148,6 +145,56 @@ final class Scorer {
         new Grade(medal.loweredBy(wrong + furtherHints), seconds, String.join("; ", evidence));
     Medal withoutHints = table.apply(clock.scoredSeconds(claim.atNanos())).loweredBy(wrong);
     return isComplete ? passingDespiteHints(grade, withoutHints) : grade;
+  }
+
+  /**
+   * Detection in an exam: the time of the first right diagnosis of any fault since this one began,
+   * provided that this one is diagnosed at some time. Each wrong claim costs a level.
+   */
+  Grade examDiagnosis(HiddenFault fault, ResponseClock clock) {
+    Optional<Claim> own =
+        hints
+            .firstDetection(fault)
+            .or(
+                () ->
+                    log.claims().stream()
+                        .filter(each -> fault.isDetectedBy(each, faults))
+                        .findFirst());
+    if (own.isEmpty()) {
+      return new Grade(Medal.FAIL, Double.POSITIVE_INFINITY, "not detected");
+    }
+    Claim first = firstRightClaimSince(fault.startNanos()).orElseThrow();
+    List<String> evidence = new ArrayList<>(List.of(submitted(own.get(), clock)));
+    if (!first.equals(own.get())) {
+      evidence.add("timed by the first right diagnosis, " + clock.describe(first.atNanos()));
+    }
+    double seconds = clock.scoredSeconds(first.atNanos());
+    Medal medal = Medal.forDetection(seconds);
+    if (!fault.isDiagnosedBy(own.get(), faults)) {
+      medal = medal.worseOf(Medal.BRONZE);
+      evidence.add(incomplete(fault));
+    }
+    long wrong = wrongClaims(fault);
+    if (wrong > 0) {
+      evidence.add("lowered for " + Sentences.count(wrong, "incorrect claim"));
+    }
+    return new Grade(medal.loweredBy(wrong), seconds, String.join("; ", evidence));
+  }
+
+  private Optional<Claim> firstRightClaimSince(long nanos) {
+    return log.claims().stream()
+        .filter(claim -> claim.atNanos() >= nanos)
+        .filter(claim -> faults.stream().anyMatch(fault -> fault.isDetectedBy(claim, faults)))
+        .findFirst();
+  }
+
+  private static String submitted(Claim claim, ResponseClock clock) {
+    return "%s submitted \"%s\" %s"
+        .formatted(claim.who(), claim.line(), clock.describe(claim.atNanos()));
+  }
+
+  private static String incomplete(HiddenFault fault) {
+    return "at most bronze, because the complete diagnosis was \"%s\"".formatted(fault.answer());
   }
 
   long wrongClaimsWhileUndetected(HiddenFault fault) {

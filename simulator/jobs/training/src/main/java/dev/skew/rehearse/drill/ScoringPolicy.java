@@ -15,8 +15,10 @@ enum ScoringPolicy {
   OUTCOME,
   /** Later models, for a drill without a level; see {@link MistakeScoring}. */
   MISTAKE,
-  /** Later models, for an exam or a drill with a level; see {@link CourseScoring}. */
-  COURSE;
+  /** Later models, for a drill with a level, and an exam of model 5; see {@link CourseScoring}. */
+  COURSE,
+  /** An exam of a later model; see {@link ExamScoring}. */
+  EXAM;
 
   /**
    * Long enough for a fault at the end of the scenario to pass the bronze threshold for resolution.
@@ -26,6 +28,9 @@ enum ScoringPolicy {
   static ScoringPolicy of(Scenario scenario) {
     Model model = scenario.model();
     boolean hasLevel = scenario.drill().flatMap(DrillPart::level).isPresent();
+    if (isExam(scenario) && ModelFeature.EXAM_SCORING.isIn(model)) {
+      return EXAM;
+    }
     if ((model.scoresJudgment() && hasLevel) || isExam(scenario)) {
       return COURSE;
     }
@@ -46,6 +51,7 @@ enum ScoringPolicy {
       case OUTCOME -> new OutcomeScoring(request);
       case MISTAKE -> new MistakeScoring(request);
       case COURSE -> new CourseScoring(request);
+      case EXAM -> new ExamScoring(request);
     };
   }
 
@@ -55,7 +61,7 @@ enum ScoringPolicy {
       case HEALTH -> Duration.ZERO;
       case OUTCOME, MISTAKE -> OVERTIME;
       // The clock may start with the call from support, and run at half speed after a mitigation.
-      case COURSE -> Callout.SUPPORT_DELAY.plus(OVERTIME.multipliedBy(2));
+      case COURSE, EXAM -> Callout.SUPPORT_DELAY.plus(OVERTIME.multipliedBy(2));
     };
   }
 }

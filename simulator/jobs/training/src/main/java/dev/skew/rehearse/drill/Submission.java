@@ -31,18 +31,24 @@ public record Submission(Scenario scenario, String who, long atNanos, boolean is
     }
   }
 
-  /** Reads the diagnosis of a person, and refuses an ambiguous one with a question. */
+  /** Reads a diagnosis, and refuses an ambiguous one with a question. */
   public Claim claim(String words) throws RefusedException {
-    Claim claim = claimAsWritten(words);
-    Optional<String> question = AmbiguousClaims.question(claim, scenario);
+    return claim(words, /* isByPerson= */ true);
+  }
+
+  /**
+   * @param isByPerson false for a script or a program; only model 5 tells the two apart
+   */
+  public Claim claim(String words, boolean isByPerson) throws RefusedException {
+    Claim claim = read(words);
+    Optional<String> question = AmbiguousClaims.question(claim, scenario, isByPerson);
     if (question.isPresent()) {
       throw new RefusedException(List.of(question.get()));
     }
     return claim;
   }
 
-  /** Reads the diagnosis of a program, which could not answer a question. */
-  public Claim claimAsWritten(String words) throws RefusedException {
+  private Claim read(String words) throws RefusedException {
     requireInTime();
     try {
       return new ClaimReader(scenario).read(who, atNanos, words);

@@ -7,6 +7,7 @@ import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.rehearse.drill.DrillOutcome;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.Medal;
+import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.scenario.Measure;
@@ -100,7 +101,7 @@ final class ReviewText {
           case FAIL -> Paint.BAD;
           case GOLD, SILVER, BRONZE -> Paint.GOOD;
         };
-    opening.result(paint, "Result: " + score.medal().label());
+    opening.result(paint, "Result: " + score.result());
     opening.result(summary(score));
     score.earned().stream()
         .filter(each -> each.mark().medal() != Medal.GOLD && each.mark().medal() != Medal.NONE)
@@ -112,6 +113,13 @@ final class ReviewText {
                         .formatted(
                             each.label(), each.mark().medal().label(), each.mark().evidence())));
     remaining(score).forEach(each -> opening.fix("Next time, also repair this: " + each));
+    if (score.communication().leftUsersUntold()) {
+      opening.step(
+          "Users were affected and got no complete update. Next time, post one:", Remark.EXAMPLE);
+    }
+    if (score.isAssisted() && score.medal() != Medal.FAIL) {
+      opening.step("Play it again without hints. Only an unaided pass shows a skill.");
+    }
     if (!opening.hasActions() && score.medal() == Medal.GOLD) {
       opening.step("No grade to improve. Try another seed or another drill.");
     }

@@ -36,7 +36,7 @@ public final class ScoreDocument {
   /** The medal, the scorecard and the explanation alone. */
   public static Document withoutAdvice(Score score, List<String> explanation) {
     Opening opening = new Opening();
-    opening.result("Result: " + score.medal().label());
+    opening.result("Result: " + score.result());
     List<Block> blocks = scorecard(score);
     blocks.add(explanation(explanation));
     return new Document(TITLE, opening, blocks);

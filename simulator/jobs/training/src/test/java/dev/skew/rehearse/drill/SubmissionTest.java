@@ -56,10 +56,26 @@ class SubmissionTest {
   }
 
   @Test
-  void theAmbiguousClaimOfAScriptCountsAsWritten() {
+  void theAmbiguousClaimOfAScriptIsRefusedLikeThatOfAPerson() throws DrillSyntaxException {
+    DrillScript script =
+        DrillScript.read("script", "1s claim crash\n2s claim pause etcd-0", scenario);
+
+    PlayedDrill drill =
+        PlayedDrill.of(
+            RunRequest.of(scenario, 1), script, AlertingConfig.of(List.of()), RunListener.NONE);
+
+    assertThat(drill.log().claims()).extracting(Claim::words).containsExactly("pause etcd-0");
+    assertThat(drill.score().communication().refusedClaims())
+        .singleElement()
+        .matches(each -> each.refusal().contains("where?"));
+  }
+
+  @Test
+  void inModelFiveTheAmbiguousClaimOfAScriptCountsAsWritten() throws ScenarioException {
+    Scenario frozen = ScenarioReader.read("one.yaml", "{model: 5, " + SCENARIO.substring(1));
     try (DrillSession session =
         new DrillSession(
-            RunRequest.of(scenario, 1), AlertingConfig.of(List.of()), RunListener.NONE)) {
+            RunRequest.of(frozen, 1), AlertingConfig.of(List.of()), RunListener.NONE)) {
       assertThat(session.type("ann", "claim crash").exitCode()).isZero();
       session.setInteractive(true);
       assertThat(session.type("ann", "claim pause").err()).contains("where?");

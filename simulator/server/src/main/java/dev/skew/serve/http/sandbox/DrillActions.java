@@ -26,7 +26,6 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
  */
 record DrillActions(Sandboxes sandboxes) {
 
-  /** Only an interactive client is asked what an ambiguous claim means. */
   CompletionStage<Claim> claim(Call call, String who, String words, boolean isInteractive) {
     return sandboxes
         .query(call.id(), run -> claim(call, run, who, words, isInteractive))
@@ -38,7 +37,7 @@ record DrillActions(Sandboxes sandboxes) {
       Call call, SandboxRun run, String who, String words, boolean isInteractive) {
     Submission submission = submissionOf(run, who);
     try {
-      Claim claim = isInteractive ? submission.claim(words) : submission.claimAsWritten(words);
+      Claim claim = submission.claim(words, isInteractive);
       run.drill().onClaim(claim);
       return storeClaim(call, claim);
     } catch (RefusedException e) {

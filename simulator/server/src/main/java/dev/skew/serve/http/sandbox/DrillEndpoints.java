@@ -55,7 +55,7 @@ public record DrillEndpoints(Sandboxes sandboxes, Executor blocking) {
    *
    * @param claim the fault and its location, such as {@code partition etcd-3,etcd-4}, or {@code
    *     nothing}
-   * @param interactive whether a person submits it, who can be asked what it means
+   * @param interactive whether a person submits it
    */
   record ClaimBody(@Nullable String who, @Nullable String claim, boolean interactive) {}
 

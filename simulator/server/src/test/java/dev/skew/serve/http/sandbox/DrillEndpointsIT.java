@@ -83,7 +83,7 @@ class DrillEndpointsIT {
   }
 
   @Test
-  void onlyAPersonIsAskedWhatAnAmbiguousClaimMeans() {
+  void everyClientIsAskedWhatAnAmbiguousClaimMeans() {
     assertThat(
             post("/shell", Map.of("line", "claim disk etcd", "session", "a", "interactive", true))
                 .toString())
@@ -91,12 +91,10 @@ class DrillEndpointsIT {
     assertThat(post("/drill/claim", Map.of("claim", "crash", "interactive", true)).toString())
         .contains("where?");
 
-    assertThat(shell("claim disk etcd && echo accepted").get("out").asText()).contains("accepted");
-    assertThat(post("/drill/claim", Map.of("claim", "crash")).get("claim").asText())
-        .isEqualTo("claim crash");
+    assertThat(shell("claim disk etcd").get("err").asText()).contains("which nodes of etcd?");
+    assertThat(post("/drill/claim", Map.of("claim", "crash")).toString()).contains("where?");
 
-    assertThat(server.get(sandbox + "/drill").get("claims").findValuesAsText("claim"))
-        .containsExactly("disk etcd", "crash");
+    assertThat(server.get(sandbox + "/drill").get("claims")).isEmpty();
   }
 
   @Test

@@ -25,7 +25,13 @@ sealed interface StorageAction extends Fault {
   record Repair(String keyspace, boolean isPrimaryOnly) implements StorageAction {}
 
   /** Deletes the data of a stopped node. */
-  record Wipe() implements StorageAction {}
+  record Wipe() implements StorageAction {
+
+    @Override
+    public boolean erasesData() {
+      return true;
+    }
+  }
 
   /** {@code nodetool enableautocompaction}. */
   record EnableCompaction() implements StorageAction {}
@@ -56,5 +62,11 @@ sealed interface StorageAction extends Fault {
   record Drain() implements StorageAction {}
 
   /** The node gets an empty volume when it next starts. */
-  record DeleteVolume() implements StorageAction {}
+  record DeleteVolume() implements StorageAction {
+
+    @Override
+    public boolean erasesData() {
+      return true;
+    }
+  }
 }

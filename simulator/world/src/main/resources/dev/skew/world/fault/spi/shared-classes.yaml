@@ -62,7 +62,7 @@
   description: a Byzantine node sends false data
   aliases: [liar, byzantine, lie]
   alerts: [ByzantineNode]
-  hint: check for conflicting responses between nodes (dashboard truth-health)
+  hint: check which node its peers accuse of false responses (promql 'sum by (node) (store_accusations_total)')
   repair: >-
     unless its peers have quarantined it, give it an empty volume (kubectl delete pvc/data-{node} pod/{node}), wait until it
     runs again (kubectl wait pod/{node} --for condition=Ready --timeout 2m), and refill it (nodetool -h {node} repair)

@@ -37,7 +37,13 @@ public sealed interface EtcdAction extends Fault {
   record StopClients(String name) implements EtcdAction {}
 
   /** An operator deletes a data directory. */
-  record Wipe() implements EtcdAction {}
+  record Wipe() implements EtcdAction {
+
+    @Override
+    public boolean erasesData() {
+      return true;
+    }
+  }
 
   record Chown(DataOwner owner) implements EtcdAction {
 

@@ -120,9 +120,21 @@ public sealed interface PostgresAction extends Fault {
 
   record Restart() implements PostgresAction {}
 
-  record Reinit() implements PostgresAction {}
+  record Reinit() implements PostgresAction {
 
-  record Wipe() implements PostgresAction {}
+    @Override
+    public boolean erasesData() {
+      return true;
+    }
+  }
+
+  record Wipe() implements PostgresAction {
+
+    @Override
+    public boolean erasesData() {
+      return true;
+    }
+  }
 
   record PausePooler() implements PostgresAction {}
 

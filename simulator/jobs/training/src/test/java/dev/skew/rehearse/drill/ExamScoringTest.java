@@ -1,0 +1,77 @@
+package dev.skew.rehearse.drill;
+
+import static dev.skew.rehearse.drill.SmallDrill.ETCD;
+import static dev.skew.rehearse.drill.SmallDrill.play;
+import static dev.skew.rehearse.drill.SmallDrill.scenario;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.world.fault.spi.FaultClass;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rules of an exam, on a cluster with two faults. Nothing pages, so claims cost no time. */
+class ExamScoringTest {
+
+  private static final String EXAM = "drill: { exam: true, noise: false }\n";
+  private static final String FAULTS = "3s node pause --nodes etcd-1; 4s node pause --nodes etcd-2";
+  private static final String REPAIR = "7s chaos clear";
+
+  private static final HiddenFault PAUSE = fault(FaultClass.PAUSE, "etcd-1");
+  private static final HiddenFault CRASH = fault(FaultClass.CRASH, "etcd-2");
+
+  private static HiddenFault fault(FaultClass faultClass, String node) {
+    List<FaultClass> classes = List.of(faultClass);
+    return new HiddenFault(
+        node,
+        "",
+        classes,
+        classes,
+        "",
+        "",
+        List.of(Set.of(node)),
+        true,
+        0,
+        Long.MAX_VALUE,
+        Long.MAX_VALUE,
+        0);
+  }
+
+  private static Medal detectionOfCrash(String script) throws DrillSyntaxException {
+    DrillLog log =
+        DrillScript.read("script", script.replace(';', '\n'), scenario(EXAM + ETCD, FAULTS)).log();
+    Scorer scorer = new Scorer(List.of(PAUSE, CRASH), log, Model.DEFAULT, claim -> false);
+    return scorer.examDiagnosis(CRASH, ResponseClock.fromFault(0)).medal();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2m claim pause etcd-1; 25m claim crash etcd-2, GOLD",
+    "121s claim pause etcd-1; 25m claim crash etcd-2, SILVER",
+    "10m claim crash etcd-2, BRONZE",
+    "601s claim pause etcd-1; 602s claim crash etcd-2, FAIL",
+    "1m claim pause etcd-1, FAIL",
+    "1m claim disk etcd-0; 4m claim crash etcd-2, BRONZE"
+  })
+  void detectionEndsWithTheFirstRightDiagnosisIfThisFaultIsEverDiagnosed(String script, Medal medal)
+      throws DrillSyntaxException {
+    assertThat(detectionOfCrash(script)).isEqualTo(medal);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'drill: { exam: true, noise: false }', '', gold",
+    "'drill: { exam: true, noise: false }', ; 6s hint, fail (assisted)",
+    "'drill: { level: 1, noise: false }', ; 6s hint, gold (assisted)"
+  })
+  void aHintMarksTheResultAndFailsAnExam(String drill, String hint, String result)
+      throws DrillSyntaxException {
+    String script = "5s claim pause etcd-1,etcd-2; " + REPAIR + hint;
+
+    Score score = play(scenario(drill + "\n" + ETCD, FAULTS), script, 50).score();
+
+    assertThat(score.result()).isEqualTo(result);
+  }
+}
