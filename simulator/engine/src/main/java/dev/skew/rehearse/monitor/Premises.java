@@ -16,6 +16,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.application.Span;
 import dev.skew.world.host.OperatingSystem;
+import dev.skew.world.host.Packet;
 import dev.skew.world.host.Tickets;
 import dev.skew.world.node.ConfigFile;
 import dev.skew.world.plugin.Plugins;
@@ -93,6 +94,30 @@ public final class Premises {
   /** Whether packets pass between two machines in both directions. */
   public boolean isLinked(NodeId one, NodeId other) {
     return one.equals(other) || cluster.isLinked(one, other);
+  }
+
+  /**
+   * Whether a request and its reply pass the partitions and firewalls between two machines.
+   *
+   * @param from null for the management network
+   */
+  public boolean passes(@Nullable NodeId from, NodeId to, Packet request) {
+    if (from == null) {
+      return !drops(machineOf(to), null, request);
+    }
+    NodeId source = machineOf(from);
+    NodeId target = machineOf(to);
+    return source.equals(target)
+        || (cluster.network().hasPath(source, target)
+            && cluster.network().hasPath(target, source)
+            && !drops(target, source, request)
+            && !drops(source, target, request.reply()));
+  }
+
+  /** Whether a machine's firewall drops an incoming packet, or those in the other direction. */
+  private boolean drops(NodeId machine, @Nullable NodeId peer, Packet incoming) {
+    return cluster.handle(machine) != null
+        && cluster.operatingSystem(machine).firewall().dropsIncoming(peer, incoming);
   }
 
   /**

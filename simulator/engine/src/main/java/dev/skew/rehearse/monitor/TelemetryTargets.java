@@ -22,6 +22,7 @@ import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.host.Packet;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
@@ -204,6 +205,9 @@ public final class TelemetryTargets {
       if (handle == null) {
         return ScrapeResponses.REFUSED;
       }
+      if (isFirewalled(handle)) {
+        return ScrapeAnswer.SILENCE;
+      }
       if (target.job().equals(ScrapeJob.NODE)) {
         return ScrapeResponses.ofMachine(handle);
       }
@@ -215,6 +219,15 @@ public final class TelemetryTargets {
           ? ScrapeAnswer.page(
               answer.afterNanos() + source.scrapeWaitNanos(host.get().orElseThrow(), clock))
           : answer;
+    }
+
+    /** A pod has an address of its own, to which the rules of its machine do not apply. */
+    private boolean isFirewalled(NodeHandle handle) {
+      return handle.equals(cluster.handle(machine))
+          && cluster
+              .operatingSystem(machine)
+              .firewall()
+              .dropsIncoming(null, Packet.to(target.port()));
     }
 
     @Override

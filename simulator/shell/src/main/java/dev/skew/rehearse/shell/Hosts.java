@@ -2,9 +2,12 @@ package dev.skew.rehearse.shell;
 
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.monitor.Premises;
+import dev.skew.world.host.Packet;
+import dev.skew.world.network.Channel;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,8 @@ public final class Hosts {
     /** The attempt times out. */
     SILENT
   }
+
+  public static final int SSH_PORT = 22;
 
   private static final long MANAGEMENT_NANOS = 400_000;
 
@@ -145,11 +150,17 @@ public final class Hosts {
    * @param from the source; null for the bastion, whose network has no faults
    */
   public Reach reach(@Nullable NodeId from, NodeId to) {
+    Map<Channel, Integer> ports = ToolProvider.of(machine(to)).channelPorts();
+    return reach(from, to, ports.getOrDefault(Channel.CLIENT_REQUEST, Packet.NO_PORT));
+  }
+
+  /** The same for another port than that of its clients. */
+  public Reach reach(@Nullable NodeId from, NodeId to, int port) {
     NodeHandle handle = machine(to).handle();
     if (handle == null
         || !handle.isPowered()
         || handle.isPaused()
-        || (from != null && !premises.isLinked(from, to))) {
+        || !premises.passes(from, to, Packet.to(port))) {
       return Reach.SILENT;
     }
     return handle.isUp() ? Reach.ANSWERS : Reach.REFUSES;

@@ -6,6 +6,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +36,37 @@ public final class Firewall {
       @Nullable NodeId source,
       @Nullable NodeId destination,
       double probability,
-      Target target) {
+      Target target,
+      Ports sourcePorts,
+      Ports destinationPorts) {
 
-    /** Whether it matches the packets between a host and a peer. */
+    /** A rule for all protocols and ports. */
+    public Rule(
+        Chain chain,
+        @Nullable NodeId source,
+        @Nullable NodeId destination,
+        double probability,
+        Target target) {
+      this(chain, source, destination, probability, target, Ports.ANY, Ports.ANY);
+    }
+
+    public boolean hasPorts() {
+      return !sourcePorts.isAny() || !destinationPorts.isAny();
+    }
+
+    private boolean matchesPortsOf(Packet packet) {
+      return sourcePorts.matches(packet.sourcePort())
+          && destinationPorts.matches(packet.destinationPort());
+    }
+
+    /** Of all rules, only those for ports apply to the management network. */
+    private boolean matchesManagement(NodeId self) {
+      NodeId own = chain == Chain.INPUT ? destination : source;
+      NodeId other = chain == Chain.INPUT ? source : destination;
+      return hasPorts() && other == null && (own == null || own.equals(self));
+    }
+
+    /** Whether its addresses match the packets between a host and a peer. */
     public boolean matches(NodeId self, NodeId peer) {
       NodeId from = chain == Chain.INPUT ? peer : self;
       NodeId to = chain == Chain.INPUT ? self : peer;
@@ -51,6 +80,7 @@ public final class Firewall {
     private final Rule rule;
     private final Runnable onChange;
     private final Map<NodeId, Long> countedBefore = new TreeMap<>();
+    private long filteredPackets;
 
     private Entry(Rule rule, Runnable onChange) {
       this.rule = rule;
@@ -70,18 +100,47 @@ public final class Firewall {
       return entries.contains(this);
     }
 
-    /** The peers whose packets it drops: those that it matches and no earlier rule accepts. */
+    /**
+     * The peers whose packets it drops whatever their ports: those that it matches and no earlier
+     * rule accepts.
+     */
     public List<NodeId> droppedPeers() {
-      return rule.target() == Target.DROP && isInstalled()
-          ? peersAfter(earlier -> earlier.target() == Target.ACCEPT)
+      return rule.target() == Target.DROP && isInstalled() && !rule.hasPorts()
+          ? peersAfter(
+              earlier ->
+                  earlier.target() == Target.ACCEPT
+                      && (rule.probability() == 1 || !earlier.hasPorts()))
           : List.of();
     }
 
-    /** The packets that have matched since it was installed. */
+    /** The peers whose packets it drops or not, depending on their ports. */
+    public List<NodeId> filteredPeers() {
+      List<NodeId> dropped = droppedPeers();
+      return rule.target() == Target.DROP && isInstalled()
+          ? peersAfter(earlier -> earlier.target() == Target.ACCEPT && !earlier.hasPorts()).stream()
+              .filter(peer -> !dropped.contains(peer))
+              .toList()
+          : List.of();
+    }
+
+    /** Whether it is the first rule to match a packet, and drops it. */
+    public boolean drops(NodeId peer, Packet packet) {
+      return dropping(rule.chain(), peer, packet).filter(this::equals).isPresent();
+    }
+
+    /** Counts a packet that it has dropped for one of the {@link #filteredPeers}. */
+    public void countFiltered() {
+      filteredPackets++;
+    }
+
+    /** The packets that have matched since it was installed; 0 for a rule that accepts ports. */
     public long packets() {
-      return peersAfter(earlier -> earlier.probability() == 1).stream()
-          .mapToLong(peer -> count(peer) - countedBefore.getOrDefault(peer, 0L))
-          .sum();
+      List<NodeId> filtered = filteredPeers();
+      return filteredPackets
+          + peersAfter(earlier -> earlier.probability() == 1 && !earlier.hasPorts()).stream()
+              .filter(peer -> !rule.hasPorts() && !filtered.contains(peer))
+              .mapToLong(peer -> count(peer) - countedBefore.getOrDefault(peer, 0L))
+              .sum();
     }
 
     /** Removes it, if it is still installed. */
@@ -158,8 +217,33 @@ public final class Firewall {
 
   /** Whether a rule drops everything that the host sends to a peer. */
   public boolean blocksOutputTo(NodeId peer) {
-    return chain(Chain.OUTPUT).stream()
-        .anyMatch(each -> each.rule.probability() == 1 && each.droppedPeers().contains(peer));
+    return !peer.equals(setup.id()) && drops(Chain.OUTPUT, peer, Packet.ECHO);
+  }
+
+  /**
+   * Whether it drops every such packet.
+   *
+   * @param peer null for the management network
+   */
+  public boolean drops(Chain chain, @Nullable NodeId peer, Packet packet) {
+    return !entries.isEmpty() && dropping(chain, peer, packet).isPresent();
+  }
+
+  /** Whether it drops a request to the host, or the reply. */
+  public boolean dropsIncoming(@Nullable NodeId peer, Packet request) {
+    return drops(Chain.INPUT, peer, request) || drops(Chain.OUTPUT, peer, request.reply());
+  }
+
+  private Optional<Entry> dropping(Chain chain, @Nullable NodeId peer, Packet packet) {
+    return chain(chain).stream()
+        .filter(each -> each.rule.probability() == 1 && each.rule.matchesPortsOf(packet))
+        .filter(
+            each ->
+                peer == null
+                    ? each.rule.matchesManagement(setup.id())
+                    : each.rule.matches(setup.id(), peer))
+        .findFirst()
+        .filter(each -> each.rule.target() == Target.DROP);
   }
 
   long estimatedBytes() {

@@ -59,6 +59,11 @@ final class ChannelStream implements Dial.Listener {
     return streams.settings(channel);
   }
 
+  /** The lane of its packets on one of its two links. */
+  Lane laneOn(Link path) {
+    return Lane.of(channel, (path == link) == (settings().dialer() == Dialer.SENDER));
+  }
+
   /** The phase of the sender's ticker within the keep-alive period. */
   long keepAlivePhaseNanos() {
     long periodNanos = settings().keepAliveNanos();
@@ -205,7 +210,8 @@ final class ChannelStream implements Dial.Listener {
     lastDialNanos = dispatcher.queue.nowNanos();
     boolean senderDials = settings().dialer() == Dialer.SENDER;
     Dial attempt =
-        new Dial(dispatcher, senderDials ? link : reverse, senderDials ? reverse : link, this);
+        new Dial(
+            dispatcher, senderDials ? link : reverse, senderDials ? reverse : link, channel, this);
     dial = attempt;
     attempt.start(settings().dialTimeoutNanos());
   }
@@ -252,7 +258,7 @@ final class ChannelStream implements Dial.Listener {
       return;
     }
     long now = dispatcher.queue.nowNanos();
-    long arrivalNanos = reverse.transmit(now, HELLO_BYTES);
+    long arrivalNanos = reverse.transmit(now, HELLO_BYTES, laneOn(reverse));
     if (arrivalNanos >= 0 && !reverse.isCorrupted()) {
       dispatcher.queue.schedule(arrivalNanos, ignored -> onHello(connection), null);
     } else {
@@ -277,7 +283,7 @@ final class ChannelStream implements Dial.Listener {
       previous.replace();
     }
     dispatcher.connected(sender(), receiver(), channel);
-    long ackNanos = link.transmitAck(dispatcher.queue.nowNanos());
+    long ackNanos = link.transmitAck(dispatcher.queue.nowNanos(), laneOn(link));
     if (ackNanos >= 0) {
       dispatcher.queue.schedule(ackNanos, ignored -> onHelloAcked(connection), null);
     }

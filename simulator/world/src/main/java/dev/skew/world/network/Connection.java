@@ -25,9 +25,7 @@ public final class Connection extends NewConnection implements FlowOwner {
   Connection(ChannelStream stream, long handshakeNanos) {
     super(stream, handshakeNanos);
     this.replies =
-        stream.channel.hasReplies()
-            ? new TcpFlow(stream.dispatcher, stream.reverse, stream.link, this, this)
-            : null;
+        stream.channel.hasReplies() ? new TcpFlow(stream.reverse, stream.link, this, this) : null;
     this.readTimeout =
         stream.settings().readTimeoutNanos() > 0 ? new ReadTimeoutMonitor(this, stream) : null;
     startReadTimeout();
@@ -35,7 +33,7 @@ public final class Connection extends NewConnection implements FlowOwner {
 
   @Override
   TcpFlow newFlow() {
-    return new TcpFlow(stream.dispatcher, stream.link, stream.reverse, this, this);
+    return new TcpFlow(stream.link, stream.reverse, this, this);
   }
 
   @Nullable TcpFlow replies() {
@@ -191,7 +189,8 @@ public final class Connection extends NewConnection implements FlowOwner {
   /** Resets are not retransmitted; a peer that misses one gets another when it sends. */
   private void sendReset(boolean fromSender) {
     Link path = fromSender ? stream.link : stream.reverse;
-    long arrivalNanos = path.transmit(stream.dispatcher.queue.nowNanos(), RESET_BYTES);
+    long arrivalNanos =
+        path.transmit(stream.dispatcher.queue.nowNanos(), RESET_BYTES, stream.laneOn(path));
     if (arrivalNanos >= 0) {
       stream.dispatcher.queue.schedule(arrivalNanos, ignored -> onReset(!fromSender), null);
     }

@@ -22,7 +22,8 @@ final class Datagrams implements EventTarget {
 
   void send(Link link, MessageDelivered delivery) {
     int bytes = delivery.message().sizeBytes();
-    long arrivalNanos = link.transmit(dispatcher.queue.nowNanos(), bytes);
+    long arrivalNanos =
+        link.transmit(dispatcher.queue.nowNanos(), bytes, Lane.of(delivery.channel(), true));
     boolean hasCopy = link.hasDuplicate();
     long copyNanos = link.duplicateNanos();
     boolean isCopyDamaged = link.isDuplicateCorrupted();

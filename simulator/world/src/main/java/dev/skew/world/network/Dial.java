@@ -42,6 +42,7 @@ final class Dial implements EventTarget {
   private final EndpointDispatcher dispatcher;
   private final Link forward;
   private final Link reverse;
+  private final Channel channel;
   private final Listener listener;
   private boolean done;
   private long deadlineHandle = -1;
@@ -51,7 +52,13 @@ final class Dial implements EventTarget {
    * @param forward the link from the dialer to the listener
    * @param reverse the reverse link
    */
-  Dial(EndpointDispatcher dispatcher, Link forward, Link reverse, Listener listener) {
+  Dial(
+      EndpointDispatcher dispatcher,
+      Link forward,
+      Link reverse,
+      Channel channel,
+      Listener listener) {
+    this.channel = channel;
     this.dispatcher = dispatcher;
     this.forward = forward;
     this.reverse = reverse;
@@ -99,7 +106,8 @@ final class Dial implements EventTarget {
   }
 
   private long arrivalOn(Link link) {
-    long atNanos = link.transmit(dispatcher.queue.nowNanos(), SYN_BYTES);
+    long atNanos =
+        link.transmit(dispatcher.queue.nowNanos(), SYN_BYTES, Lane.of(channel, link == forward));
     return link.isCorrupted() ? Link.LOST : atNanos;
   }
 

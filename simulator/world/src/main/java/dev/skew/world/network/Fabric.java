@@ -37,6 +37,7 @@ final class Fabric {
 
   private final TreeMap<OverlayId, Overlay> overlays = new TreeMap<>();
   private final TreeMap<PartitionId, Partition> partitions = new TreeMap<>();
+  private final List<PacketFilter> filters = new ArrayList<>(0);
   private final Map<String, Integer> overlayNames = new HashMap<>();
   private int overlayNumber;
   private int partitionNumber;
@@ -127,6 +128,9 @@ final class Fabric {
       partitions.values().stream()
           .filter(partition -> selects(partition.cutLinks(), from, to))
           .forEach(partition -> link.cut());
+    }
+    if (!filters.isEmpty()) {
+      refreshFilters(link);
     }
     return link;
   }
@@ -227,7 +231,26 @@ final class Fabric {
     return List.copyOf(partitions.keySet());
   }
 
+  void replaceFilters(List<PacketFilter> removed, List<PacketFilter> added) {
+    removed.forEach(filters::remove);
+    filters.addAll(added);
+    forEachLink(this::refreshFilters);
+  }
+
+  private void refreshFilters(Link link) {
+    link.setFilters(filters.stream().filter(each -> selects(each.links(), link)).toList());
+  }
+
   boolean canReach(NetworkHost from, NetworkHost to) {
+    for (PacketFilter filter : filters) {
+      if (filter.severs() && selects(filter.links(), from, to)) {
+        return false;
+      }
+    }
+    return hasPath(from, to);
+  }
+
+  boolean hasPath(NetworkHost from, NetworkHost to) {
     if (from == to) {
       return true;
     }
@@ -265,7 +288,7 @@ final class Fabric {
 
   List<TouchedLink> affectedLinks() {
     List<TouchedLink> affected = new ArrayList<>();
-    if (!(overlays.isEmpty() && partitions.isEmpty())) {
+    if (!(overlays.isEmpty() && partitions.isEmpty() && filters.isEmpty())) {
       forEachLink(
           link -> {
             if (link.isAffected()

@@ -38,6 +38,7 @@ final class Link extends LinkCounters {
 
   private record Overlay(OverlayId id, NetemStage stage) {}
 
+  private List<PacketFilter> filters = List.of();
   private int cutCount;
   private boolean plain;
   private boolean lossy;
@@ -138,13 +139,18 @@ final class Link extends LinkCounters {
     refresh();
   }
 
+  void setFilters(List<PacketFilter> value) {
+    filters = value.isEmpty() ? List.of() : value;
+    refresh();
+  }
+
   boolean isCut() {
-    return cutCount > 0;
+    return cutCount > 0 || (!filters.isEmpty() && filters.stream().anyMatch(PacketFilter::severs));
   }
 
   /** Whether a partition or overlay affects it. */
   boolean isAffected() {
-    return cutCount > 0 || !overlays.isEmpty();
+    return isCut() || !overlays.isEmpty();
   }
 
   /** Its own profile, followed by those that faults have added. */
@@ -172,7 +178,7 @@ final class Link extends LinkCounters {
 
   /** Whether it can lose packets. */
   boolean isImpaired() {
-    return cutCount > 0 || lossy;
+    return cutCount > 0 || lossy || !filters.isEmpty();
   }
 
   /** Whether a sample of the messages can fare differently from all of them. */
@@ -185,13 +191,13 @@ final class Link extends LinkCounters {
    *
    * @return the arrival time, or a negative cause of loss
    */
-  long transmit(long nowNanos, int bytes) {
+  long transmit(long nowNanos, int bytes, Lane lane) {
     duplicateNanos = NONE;
     corrupted = false;
     if (plain) {
       return nowNanos + plainNanos;
     }
-    if (cutCount > 0) {
+    if (drops(lane)) {
       errors().cutPackets++;
       return CUT;
     }
@@ -204,11 +210,11 @@ final class Link extends LinkCounters {
    *
    * @return the arrival time, or a negative cause of loss
    */
-  long transmitAck(long nowNanos) {
+  long transmitAck(long nowNanos, Lane lane) {
     if (plain) {
       return nowNanos + plainNanos;
     }
-    if (cutCount > 0) {
+    if (drops(lane)) {
       errors().cutPackets++;
       return CUT;
     }
@@ -267,6 +273,16 @@ final class Link extends LinkCounters {
     return duplicateCorrupted;
   }
 
+  private boolean drops(Lane lane) {
+    for (int i = 0; i < filters.size(); i++) {
+      if (filters.get(i).lanes().contains(lane)) {
+        filters.get(i).onDrop().run();
+        return true;
+      }
+    }
+    return cutCount > 0;
+  }
+
   private long passStages(int first, long nowNanos, int bytes, boolean mayDuplicate) {
     long atNanos = nowNanos;
     boolean flipped = false;
@@ -318,7 +334,7 @@ final class Link extends LinkCounters {
       isRateDependent |= LinkLoads.dependsOnRate(more);
       sumNanos += more.latency().meanNanos();
     }
-    plain = isPlain && cutCount == 0;
+    plain = isPlain && cutCount == 0 && filters.isEmpty();
     lossy = isLossy;
     rateDependent = isRateDependent;
     plainNanos = sumNanos;

@@ -64,8 +64,8 @@ abstract class NewConnection implements EventTarget {
     if (!isFirst || !stream.link.isPlain() || !stream.reverse.isPlain()) {
       return false;
     }
-    long arrivalNanos = stream.link.transmit(now, bytes);
-    long ackNanos = stream.reverse.transmitAck(arrivalNanos);
+    long arrivalNanos = stream.link.transmit(now, bytes, stream.laneOn(stream.link));
+    long ackNanos = stream.reverse.transmitAck(arrivalNanos, stream.laneOn(stream.reverse));
     if (bytes > CongestionWindow.INITIAL_BYTES
         || ackNanos - now > RttEstimator.MIN_VARIANCE_NANOS) {
       return false;

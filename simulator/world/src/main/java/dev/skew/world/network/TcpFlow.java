@@ -38,6 +38,7 @@ final class TcpFlow extends SegmentRing implements EventTarget {
   private final TransmissionResult transmission;
   private final Link data;
   private final Link acks;
+  private final Lane lane;
   private final FlowOwner owner;
   final CongestionWindow window;
 
@@ -55,15 +56,12 @@ final class TcpFlow extends SegmentRing implements EventTarget {
   private long lastActivityNanos;
   private boolean closed;
 
-  TcpFlow(
-      EndpointDispatcher dispatcher,
-      Link data,
-      Link acks,
-      FlowOwner owner,
-      NewConnection connection) {
+  TcpFlow(Link data, Link acks, FlowOwner owner, NewConnection connection) {
     super(connection.handshakeNanos);
+    EndpointDispatcher dispatcher = connection.stream.dispatcher;
     this.queue = dispatcher.queue;
     this.transmission = dispatcher.transmission;
+    this.lane = connection.stream.laneOn(data);
     this.data = data;
     this.acks = acks;
     this.owner = owner;
@@ -180,9 +178,10 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     Segment segment = push(Segment.Kind.DATA, null, bytes, packets);
     segment.sentNanos = now;
     lastSentNanos = now;
-    transmission.transmit(data, now, bytes, packets);
+    transmission.transmit(data, lane, now, bytes, packets);
     boolean arrives = transmission.arrived() == packets;
-    long ackNanos = arrives ? acks.transmitAck(transmission.arrivalNanos()) : NOT_SAMPLED;
+    long ackNanos =
+        arrives ? acks.transmitAck(transmission.arrivalNanos(), lane.reverse()) : NOT_SAMPLED;
     if (arrives
         && transmission.arrivalNanos() >= lastArrivalNanos
         && isInTime(ackNanos, wasIdle, now)) {
@@ -322,7 +321,7 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     if (isRetransmission) {
       data.errors().retransmittedPackets += packets;
     }
-    transmission.transmit(data, now, bytes, packets);
+    transmission.transmit(data, lane, now, bytes, packets);
     scheduleArrival(first, end, now, NOT_SAMPLED);
   }
 
@@ -388,7 +387,9 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     if (!isOnFastPath()) {
       long now = queue.nowNanos();
       long ackNanos =
-          arrival.ackNanos() == NOT_SAMPLED ? acks.transmitAck(now) : arrival.ackNanos();
+          arrival.ackNanos() == NOT_SAMPLED
+              ? acks.transmitAck(now, lane.reverse())
+              : arrival.ackNanos();
       scheduleAck(ackNanos, new Ack(now, arrival.sentNanos(), duplicate));
     }
     deliverInOrder();

@@ -10,13 +10,13 @@ final class TransmissionResult {
   private boolean hasGap;
 
   /** Sends packets over a link and records the result. */
-  void transmit(Link link, long now, int bytes, int packets) {
+  void transmit(Link link, Lane lane, long now, int bytes, int packets) {
     arrivalNanos = -1;
     arrived = 0;
     boolean lastArrived = false;
     int packetBytes = packets == 1 ? bytes : Math.min(bytes, TcpFlow.MAX_SEGMENT_BYTES);
     for (int i = 0; i < packets; i++) {
-      long atNanos = link.transmit(now, packetBytes);
+      long atNanos = link.transmit(now, packetBytes, lane);
       lastArrived = atNanos >= 0 && !link.isCorrupted();
       if (lastArrived) {
         arrived++;

@@ -245,7 +245,21 @@ public final class VirtualNetwork {
     return fabric.partitions();
   }
 
-  /** Whether no partition cuts this direction; loss and dead processes do not count. */
+  /** Removes some packet filters, and adds others. */
+  public void replaceFilters(List<PacketFilter> removed, List<PacketFilter> added) {
+    fabric.replaceFilters(removed, added);
+    streams.onLinksChanged();
+  }
+
+  /** Whether no partition cuts this direction. A packet filter can still drop a packet. */
+  public boolean hasPath(NodeId from, NodeId to) {
+    return fabric.hasPath(fabric.host(from), fabric.host(to));
+  }
+
+  /**
+   * Whether no partition cuts this direction, and no filter severs it; loss and dead processes do
+   * not count.
+   */
   public boolean canReach(NodeId from, NodeId to) {
     return fabric.canReach(fabric.host(from), fabric.host(to));
   }

@@ -11,6 +11,7 @@ import dev.skew.rehearse.shell.Jump;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.VirtualFile;
 import dev.skew.rehearse.shell.VirtualFiles;
+import dev.skew.world.host.Packet;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,7 +148,8 @@ final class Logins {
     String failure = "ssh: connect to host " + name + " port " + port + ": Connection ";
     if (machine.handle() == null
         || !machine.handle().isPowered()
-        || (from != null && !hosts.premises().isLinked(from, machine.id()))) {
+        || (from != null
+            && !hosts.premises().passes(from, machine.id(), Packet.to(Hosts.SSH_PORT)))) {
       String seconds =
           settings.stream()
               .filter(each -> each.matches("(?i)ConnectTimeout[= ]\\d{1,3}"))

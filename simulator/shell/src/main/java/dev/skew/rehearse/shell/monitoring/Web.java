@@ -71,7 +71,8 @@ record Web(ToolSpec.Session session, @Nullable NodeId client) {
       }
       return url.host().matches("[\\d.]+") ? Connection.SILENT : Connection.UNKNOWN_HOST;
     }
-    Hosts.Reach reach = session.hosts().reach(url.isLoopback() ? null : client, machine.id());
+    NodeId from = url.isLoopback() ? machine.id() : client;
+    Hosts.Reach reach = session.hosts().reach(from, machine.id(), url.port());
     if (reach == Hosts.Reach.SILENT) {
       return Connection.SILENT;
     }

@@ -45,6 +45,7 @@ import dev.skew.world.fault.Untruth;
 import dev.skew.world.fault.spi.ByzantineSystem;
 import dev.skew.world.fault.spi.Choices;
 import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.network.Channel;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +89,19 @@ public final class EtcdSystem
   @Override
   public List<Integer> listenPorts() {
     return List.of(2379, 2380);
+  }
+
+  @Override
+  public Map<Channel, Integer> channelPorts() {
+    return Map.of(
+        Channel.CLIENT_REQUEST,
+        2379,
+        Channel.RAFT_APPEND,
+        2380,
+        Channel.RAFT_MESSAGE,
+        2380,
+        Channel.RAFT_PIPELINE,
+        2380);
   }
 
   @Override

@@ -11,6 +11,8 @@ import dev.skew.world.fault.SelectorText;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.Words;
 import dev.skew.world.fault.spi.Words.Word;
+import dev.skew.world.host.Firewall;
+import dev.skew.world.host.Ports;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +24,19 @@ final class FirewallCommand {
 
   private static final String USAGE =
       "usage: iptables -A INPUT|OUTPUT [-s|-d NODES] [-m statistic --mode"
-          + " random --probability P] -j DROP, or iptables -F";
+          + " random --probability P | -p tcp --dport|--sport PORTS] -j DROP, or iptables -F";
 
   private final Words words;
   private @Nullable Direction direction;
   private NodeSelector peers = NodeSelector.REST;
   private @Nullable Double probability;
   private boolean drops;
+  private boolean isTcp;
+  private String source = "";
+  private String destination = "";
+  private Ports sourcePorts = Ports.ANY;
+  private Ports destinationPorts = Ports.ANY;
+  private int position;
 
   private FirewallCommand(Words words) {
     this.words = words;
@@ -50,11 +58,23 @@ final class FirewallCommand {
 
   private void option(Word option) {
     switch (option.text()) {
-      case "-A", "--append", "-I", "--insert" -> direction = chain(value(option));
-      case "-m", "--match" -> expect(option, "statistic");
+      case "-A", "--append" -> direction = chain(value(option));
+      case "-I", "--insert" -> {
+        direction = chain(value(option));
+        position = 1;
+      }
+      case "-m", "--match" -> expect(option, "statistic", "tcp", "multiport");
+      case "-p", "--protocol" -> {
+        expect(option, "tcp");
+        isTcp = true;
+      }
+      case "--sport", "--sports", "--source-port" -> sourcePorts = Ports.parse(value(option));
+      case "--dport", "--dports", "--destination-port" ->
+          destinationPorts = Ports.parse(value(option));
       case "--mode" -> expect(option, "random");
       case "--probability" -> probability = Flag.probability(value(option));
-      case "-s", "--source", "-d", "--destination" -> peers = SelectorText.read(value(option));
+      case "-s", "--source" -> source = readPeers(option);
+      case "-d", "--destination" -> destination = readPeers(option);
       case "-j", "--jump" -> {
         expect(option, "DROP");
         drops = true;
@@ -64,6 +84,12 @@ final class FirewallCommand {
     }
   }
 
+  private String readPeers(Word option) {
+    String text = value(option);
+    peers = SelectorText.read(text);
+    return text;
+  }
+
   private String value(Word option) {
     if (!words.hasNext()) {
       throw new IllegalArgumentException(option.text() + " requires a value; " + USAGE);
@@ -71,11 +97,17 @@ final class FirewallCommand {
     return words.next().text();
   }
 
-  private void expect(Word option, String expected) {
+  private void expect(Word option, String... expected) {
     String value = value(option);
-    if (!value.equals(expected)) {
+    if (!List.of(expected).contains(value)) {
       throw new IllegalArgumentException(
-          option.text() + " must be " + expected + ", got " + value + "; " + USAGE);
+          option.text()
+              + " must be "
+              + String.join(" or ", expected)
+              + ", got "
+              + value
+              + "; "
+              + USAGE);
     }
   }
 
@@ -90,6 +122,20 @@ final class FirewallCommand {
   private Fault fault() {
     if (direction == null || !drops) {
       throw new IllegalArgumentException(USAGE);
+    }
+    if (isTcp == (sourcePorts.isAny() && destinationPorts.isAny())) {
+      throw new IllegalArgumentException("-p tcp and --dport or --sport need each other; " + USAGE);
+    }
+    if (isTcp) {
+      return new HostAction.AddRule(
+          direction == Direction.INBOUND ? Firewall.Chain.INPUT : Firewall.Chain.OUTPUT,
+          source,
+          destination,
+          probability == null ? 1 : probability,
+          Firewall.Target.DROP,
+          position,
+          sourcePorts,
+          destinationPorts);
     }
     if (probability != null) {
       Cause cause = direction == Direction.INBOUND ? Cause.AUTO : Cause.FIREWALL;

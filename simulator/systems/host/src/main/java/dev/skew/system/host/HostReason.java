@@ -11,6 +11,10 @@ enum HostReason implements ReasonCode {
       "a firewall can only drop packets, without correlation or bursts; use --cause qdisc or switch"),
   NO_SUCH_RULE("{0} has no rule {1} in that chain; list its rules with iptables -L --line-numbers"),
   TOO_MANY_RULES("{0} already has {1} rules in that chain; delete some first"),
+  LOCKS_OUT(
+      "dropping port {0} would end all logins, which is not supported; name one other node in the rule"),
+  PORT_NOT_SIMULATED(
+      "rules for port {0} are not supported, because its server's connections are not simulated by port; match a node instead"),
   MACHINE_DOWN("the machine of {0} is down, so no process can run on it"),
   NO_SUCH_UNIT("{0} has no unit {1} that can be changed; list its units with systemctl"),
   UNIT_MASKED("the unit of {0} is masked; run systemctl unmask first"),

@@ -11,6 +11,7 @@ import dev.skew.world.host.Firewall;
 import dev.skew.world.host.Firewall.Chain;
 import dev.skew.world.host.Firewall.Rule;
 import dev.skew.world.host.Firewall.Target;
+import dev.skew.world.network.PacketFilter;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ final class Impairment {
   private final List<Runnable> removals = new ArrayList<>();
   private List<Mending> undoActions = List.of();
   private List<Links> applied = List.of();
+  private List<PacketFilter> filters = List.of();
   private boolean isLive;
 
   private Impairment(ActiveFault<?> active, NetworkFault effect) {
@@ -51,6 +53,7 @@ final class Impairment {
     impairment.isLive = true;
     boolean hasExceptions = impairment.rules.keySet().stream().anyMatch(impairment::hasAcceptRule);
     impairment.apply(hasExceptions ? impairment.applied : List.of(links));
+    impairment.refreshFilters();
   }
 
   /** Installs one firewall rule on the selected hosts. */
@@ -127,6 +130,7 @@ final class Impairment {
       applied = current;
       apply(current);
     }
+    refreshFilters();
     List<NodeId> repaired =
         active.nodes().stream()
             .filter(node -> !rules.containsKey(node) && !fixed.containsKey(node))
@@ -134,6 +138,23 @@ final class Impairment {
     if (!repaired.isEmpty()) {
       isLive = repaired.size() < active.nodes().size();
       active.release(repaired);
+    }
+  }
+
+  private void refreshFilters() {
+    List<PacketFilter> current = new ArrayList<>();
+    rules.forEach(
+        (node, entries) ->
+            entries.stream()
+                .flatMap(entry -> new PortFilters(active.get(Cluster.class)).of(node, entry))
+                .forEach(current::add));
+    applyFilters(current);
+  }
+
+  private void applyFilters(List<PacketFilter> current) {
+    if (!filters.isEmpty() || !current.isEmpty()) {
+      active.get(Cluster.class).network().replaceFilters(filters, current);
+      filters = current;
     }
   }
 
@@ -176,6 +197,7 @@ final class Impairment {
   private void end() {
     isLive = false;
     apply(List.of());
+    applyFilters(List.of());
     removals.forEach(Runnable::run);
   }
 }

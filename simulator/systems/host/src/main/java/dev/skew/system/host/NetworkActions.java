@@ -3,6 +3,8 @@ package dev.skew.system.host;
 import static dev.skew.world.fault.spi.FaultType.Layer.NETWORK;
 
 import dev.skew.kernel.Reason;
+import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.host.tools.HostAction.AddRule;
 import dev.skew.system.host.tools.HostAction.Chains;
 import dev.skew.system.host.tools.HostAction.DeleteQdisc;
@@ -18,6 +20,8 @@ import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.host.Firewall;
+import dev.skew.world.host.Packet;
+import dev.skew.world.host.Ports;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +47,8 @@ final class NetworkActions {
           "target", Firewall.Target.values(), Firewall.Target.DROP, "action on matching packets");
   private static final Flag<Integer> POSITION =
       Flag.count("position", 0, "rule number to insert at; 0 appends");
+  private static final Flag<Ports> SOURCE_PORTS = ports("sport", "source");
+  private static final Flag<Ports> DESTINATION_PORTS = ports("dport", "destination");
   private static final Flag<Integer> NUMBER = Flag.count("rule", null, "rule number, from 1");
 
   static final List<FaultType<?>> ALL =
@@ -51,6 +57,8 @@ final class NetworkActions {
               .with(CHAIN, AddRule::chain)
               .with(SOURCE, AddRule::source)
               .with(DESTINATION, AddRule::destination)
+              .with(SOURCE_PORTS, AddRule::sourcePorts)
+              .with(DESTINATION_PORTS, AddRule::destinationPorts)
               .with(PROBABILITY, AddRule::probability)
               .with(TARGET, AddRule::target)
               .with(POSITION, AddRule::position)
@@ -63,12 +71,15 @@ final class NetworkActions {
                           args.get(DESTINATION),
                           args.get(PROBABILITY),
                           args.get(TARGET),
-                          args.get(POSITION)))
+                          args.get(POSITION),
+                          args.get(SOURCE_PORTS),
+                          args.get(DESTINATION_PORTS)))
               .phrase(
                   "add a firewall rule to {target} {chain} packets[ from {source}]"
-                      + "[ to {destination}][, {probability} of the time][, at position {position}]")
+                      + "[ to {destination}][ from port {sport}][ to port {dport}]"
+                      + "[, {probability} of the time][, at position {position}]")
               .validate(NetworkActions::checkAddresses)
-              .refuse(NetworkActions::refuseFullChain)
+              .refuse(active -> refuseFullChain(active).or(() -> refusePorts(active)))
               .apply(NetworkActions::add)
               .drillIf(rule -> rule.probability() < 1, List.of("message-loss")),
           FaultType.on(NETWORK, "firewall", "delete", DeleteRule.class)
@@ -103,6 +114,11 @@ final class NetworkActions {
 
   private NetworkActions() {}
 
+  private static Flag<Ports> ports(String name, String end) {
+    String help = "TCP " + end + " ports, such as 80,8000:8080 (default: any packet)";
+    return new Flag<>(name, "PORTS", Ports::parse, Ports::toString, Ports.ANY, help);
+  }
+
   private static boolean isIn(Cause place, Fault fault) {
     return fault instanceof NetworkFault network
         ? network.cause() == place
@@ -122,6 +138,29 @@ final class NetworkActions {
         node -> HostReason.TOO_MANY_RULES.with(node, MAX_RULES));
   }
 
+  private static Optional<Reason> refusePorts(ActiveFault<AddRule> active) {
+    AddRule rule = active.fault();
+    boolean isInput = rule.chain() == Firewall.Chain.INPUT;
+    Ports own = isInput ? rule.destinationPorts() : rule.sourcePorts();
+    Ports other = isInput ? rule.sourcePorts() : rule.destinationPorts();
+    if (own.isAny() && other.isAny()) {
+      return Optional.empty();
+    }
+    boolean locksOut =
+        rule.target() == Firewall.Target.DROP
+            && (isInput ? rule.source() : rule.destination()).isEmpty()
+            && (own.isAny() || own.names(Hosts.SSH_PORT))
+            && (other.isAny() || other.names(Packet.to(Hosts.SSH_PORT).sourcePort()));
+    if (locksOut) {
+      return Optional.of(HostReason.LOCKS_OUT.with(Hosts.SSH_PORT));
+    }
+    return new PortFilters(active.get(Cluster.class))
+        .unsupportedPorts()
+        .filter(port -> own.names(port) || other.names(port))
+        .findFirst()
+        .map(HostReason.PORT_NOT_SIMULATED::with);
+  }
+
   private static Optional<Reason> refuseMissingRule(ActiveFault<DeleteRule> active) {
     int number = active.fault().number();
     return NodeFaults.refuseFirst(
@@ -134,7 +173,15 @@ final class NetworkActions {
     AddRule add = active.fault();
     NodeId from = named(active, add.source());
     NodeId to = named(active, add.destination());
-    Firewall.Rule rule = new Firewall.Rule(add.chain(), from, to, add.probability(), add.target());
+    Firewall.Rule rule =
+        new Firewall.Rule(
+            add.chain(),
+            from,
+            to,
+            add.probability(),
+            add.target(),
+            add.sourcePorts(),
+            add.destinationPorts());
     Impairment.start(active, add.effect(), rule, add.position());
   }
 

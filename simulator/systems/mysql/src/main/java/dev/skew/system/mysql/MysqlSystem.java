@@ -48,6 +48,7 @@ import dev.skew.system.mysql.status.ReplicaColumns;
 import dev.skew.world.fault.ReplicationFault;
 import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.network.Channel;
 import dev.skew.world.node.NodeProcess;
 import dev.skew.world.replica.MysqlNode;
 import dev.skew.world.replica.ReplicaEvent;
@@ -104,6 +105,11 @@ public final class MysqlSystem implements SimulatedSystem, CauseSource, MysqlTun
   @Override
   public List<Integer> listenPorts() {
     return List.of(3306);
+  }
+
+  @Override
+  public Map<Channel, Integer> channelPorts() {
+    return Map.of(Channel.CLIENT_REQUEST, 3306, Channel.REPLICATION, 3306);
   }
 
   @Override

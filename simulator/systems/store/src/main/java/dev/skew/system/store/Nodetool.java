@@ -16,6 +16,8 @@ import java.util.Set;
 /** Cassandra's {@code nodetool}, for the quorum store. */
 record Nodetool(Hosts hosts) implements Tool {
 
+  private static final int JMX_PORT = 7199;
+
   private static final String USAGE =
       """
       nodetool [-h NODE] status|ring [-r] [KEYSPACE]
@@ -132,7 +134,7 @@ record Nodetool(Hosts hosts) implements Tool {
     Machine machine =
         isLocal && localNode != null ? hosts.machine(localNode) : hosts.named(host).orElse(null);
     long port = args.number("-p", 7199);
-    Hosts.Reach reach = machine == null ? null : hosts.reach(localNode, machine.id());
+    Hosts.Reach reach = machine == null ? null : hosts.reach(localNode, machine.id(), JMX_PORT);
     if (machine != null
         && reach == Hosts.Reach.ANSWERS
         && port == 7199

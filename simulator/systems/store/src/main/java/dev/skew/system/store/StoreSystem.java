@@ -41,6 +41,7 @@ import dev.skew.world.fault.Untruth;
 import dev.skew.world.fault.spi.ByzantineSystem;
 import dev.skew.world.fault.spi.Choices;
 import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.network.Channel;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.quorum.StoreMessage;
@@ -49,6 +50,7 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Releases;
 import dev.skew.world.version.Version;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -87,6 +89,11 @@ public final class StoreSystem
   @Override
   public List<Integer> listenPorts() {
     return List.of(9042, 7000);
+  }
+
+  @Override
+  public Map<Channel, Integer> channelPorts() {
+    return Map.of(Channel.CLIENT_REQUEST, 9042, Channel.STORE, 7000, Channel.GOSSIP, 7000);
   }
 
   @Override

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** The etcd members, each as seen through its own API. */
 public record EtcdCluster(Hosts hosts) {
 
+  private static final int PEER_PORT = 2380;
+
   /**
    * The minimum time for a gRPC connection, request and response, excluding round trips between
    * members.
@@ -209,7 +211,7 @@ public record EtcdCluster(Hosts hosts) {
    */
   Optional<EtcdServer> leaderWithQuorum(NodeId member) {
     NodeId leader = server(member).map(etcdServer -> etcdServer.state().leader()).orElse(null);
-    if (leader == null || hosts.reach(member, leader) != Reach.ANSWERS) {
+    if (leader == null || hosts.reach(member, leader, PEER_PORT) != Reach.ANSWERS) {
       return Optional.empty();
     }
     return server(leader).filter(each -> each.state().isLeader() && hasMajority(each));
@@ -223,7 +225,7 @@ public record EtcdCluster(Hosts hosts) {
 
   private boolean follows(NodeId voter, EtcdServer leader) {
     NodeId leaderId = leader.state().self();
-    return hosts.reach(leaderId, voter) == Reach.ANSWERS
+    return hosts.reach(leaderId, voter, PEER_PORT) == Reach.ANSWERS
         && server(voter)
             .filter(
                 each ->

@@ -145,7 +145,9 @@ record Openssl(EtcdCluster cluster, VirtualFiles files) implements Tool {
     if (!cluster.hasTools(node.get()) || !List.of("2379", "2380").contains(address.group(2))) {
       return Turn.fail(1, "s_client: only ports 2379 and 2380 of etcd are supported in Skew");
     }
-    return switch (cluster.hosts().reach(call.host(), node.get())) {
+    return switch (cluster
+        .hosts()
+        .reach(call.host(), node.get(), Integer.parseInt(address.group(2)))) {
       case SILENT ->
           new Turn.Sleep(
               CONNECT_TIMEOUT, () -> Turn.fail(1, "Connection timed out\nconnect:errno=110"));

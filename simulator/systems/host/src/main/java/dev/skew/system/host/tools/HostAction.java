@@ -6,6 +6,7 @@ import dev.skew.world.fault.NetworkFault;
 import dev.skew.world.fault.Reach;
 import dev.skew.world.fault.UnitAct;
 import dev.skew.world.host.Firewall;
+import dev.skew.world.host.Ports;
 import dev.skew.world.host.Team;
 
 /** The operator actions that the tools of a host record. */
@@ -77,12 +78,17 @@ public interface HostAction extends Fault {
       String destination,
       double probability,
       Firewall.Target target,
-      int position)
+      int position,
+      Ports sourcePorts,
+      Ports destinationPorts)
       implements HostAction {
 
     public AddRule {
       if (target == Firewall.Target.ACCEPT && probability != 1) {
         throw new IllegalArgumentException("--probability requires --target drop");
+      }
+      if (probability != 1 && !(sourcePorts.isAny() && destinationPorts.isAny())) {
+        throw new IllegalArgumentException("--probability is not supported in a rule for ports");
       }
     }
 

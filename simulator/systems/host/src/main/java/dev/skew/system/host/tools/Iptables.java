@@ -14,6 +14,7 @@ import dev.skew.world.fault.Quantities;
 import dev.skew.world.host.Firewall;
 import dev.skew.world.host.Firewall.Chain;
 import dev.skew.world.host.Firewall.Rule;
+import dev.skew.world.host.Ports;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +35,7 @@ record Iptables(Node node, Arguments args) {
           .values("-s --source --src", "-d --destination --dst", "-j --jump", "-m --match")
           .values("--mode", "--probability", "-t --table", "-p --protocol", "-i --in-interface")
           .values("-o --out-interface")
-          .values("--dport --sport --dports --sports --destination-port --source-port")
+          .values("--dport --dports --destination-port", "--sport --sports --source-port")
           .unsupported(
               "--state --ctstate --comment --reject-with", "-N --new-chain -Z --zero -R --replace")
           .exitCode(2);
@@ -48,6 +49,8 @@ record Iptables(Node node, Arguments args) {
       -L [CHAIN] [-n] [-v] [--line-numbers]
       -S [CHAIN]
       -A|-I|-D|-C INPUT|OUTPUT [-s NODE] [-d NODE] -j DROP|ACCEPT
+      -A|-I|-D|-C INPUT|OUTPUT -p tcp --dport|--sport PORT[:PORT] -j DROP|ACCEPT
+      -A INPUT -p tcp -m multiport --dports PORT,PORT -j DROP
       -A INPUT -m statistic --mode random --probability 0.1 -j DROP
       -D CHAIN NUMBER
       -F [CHAIN]
@@ -76,9 +79,6 @@ record Iptables(Node node, Arguments args) {
     List<String> given = COMMANDS.stream().filter(args::has).toList();
     if (given.size() != 1) {
       throw args.error("expected exactly one of " + String.join(", ", COMMANDS));
-    }
-    if (args.has("--dport")) {
-      throw args.error("rules for ports are not supported; match a node with -s or -d");
     }
     String command = given.get(0);
     if (args.value("-t", "").matches("nat|mangle|raw") && command.matches("-[FX]")) {
@@ -152,6 +152,12 @@ record Iptables(Node node, Arguments args) {
     if (rule.probability() != 1 && rule.target() != Firewall.Target.DROP) {
       throw args.error("--probability is supported only with -j DROP");
     }
+    if (rule.hasPorts() && rule.probability() != 1) {
+      throw args.error("--probability is not supported in a rule for ports");
+    }
+    if (rule.hasPorts() && !node.hasCauses()) {
+      throw args.error("rules for ports need hosts.causes; match a node with -s or -d");
+    }
     NodeId peer = rule.source() == null ? rule.destination() : rule.source();
     String probability =
         rule.probability() == 1 ? "" : " --probability " + Quantities.number(rule.probability());
@@ -168,13 +174,27 @@ record Iptables(Node node, Arguments args) {
     return node.run(
         chaos(
             new AddRule(
-                rule.chain(), source, destination, rule.probability(), rule.target(), position)));
+                rule.chain(),
+                source,
+                destination,
+                rule.probability(),
+                rule.target(),
+                position,
+                rule.sourcePorts(),
+                rule.destinationPorts())));
   }
 
   private Rule rule(Chain chain) throws OptionException {
-    requireValue("-m", "statistic");
+    requireValue("-m", "statistic", "tcp", "multiport");
     requireValue("--mode", "random");
-    requireValue("-p", "all");
+    requireValue("-p", "all", "tcp");
+    boolean hasPorts = args.has("--dport") || args.has("--sport");
+    if (hasPorts != args.value("-p", "all").equals("tcp")) {
+      throw args.error(
+          hasPorts
+              ? "--dport and --sport need -p tcp"
+              : "-p tcp is supported only with --dport or --sport");
+    }
     requireValue("-i", "eth0");
     requireValue("-o", "eth0");
     String target = args.value("-j", "");
@@ -187,7 +207,21 @@ record Iptables(Node node, Arguments args) {
         address("-s"),
         address("-d"),
         Text.number(args, args.value("--probability", "1"), 0, 1),
-        Firewall.Target.valueOf(target));
+        Firewall.Target.valueOf(target),
+        ports("--sport"),
+        ports("--dport"));
+  }
+
+  private Ports ports(String option) throws OptionException {
+    String text = args.value(option, "");
+    if (text.contains(",") && !args.values("-m").contains("multiport")) {
+      throw args.error("invalid port/service `" + text + "' specified; a list needs -m multiport");
+    }
+    try {
+      return args.has(option) ? Ports.parse(text) : Ports.ANY;
+    } catch (IllegalArgumentException e) {
+      throw args.error(String.valueOf(e.getMessage()));
+    }
   }
 
   private @Nullable NodeId address(String option) throws OptionException {
@@ -203,11 +237,18 @@ record Iptables(Node node, Arguments args) {
                     "host/network `" + text + "' is not supported; name one node or its address"));
   }
 
-  private void requireValue(String option, String only) throws OptionException {
+  private void requireValue(String option, String... supported) throws OptionException {
     for (String value : args.values(option)) {
-      if (!value.equals(only)) {
+      if (!List.of(supported).contains(value)) {
         throw args.error(
-            option + " " + value + " is not supported; only " + option + " " + only + " is");
+            option
+                + " "
+                + value
+                + " is not supported; only "
+                + option
+                + " "
+                + String.join(" or ", supported)
+                + " is");
       }
     }
   }

@@ -3,6 +3,7 @@ package dev.skew.system.host.tools;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Origin;
+import dev.skew.world.host.Packet;
 import dev.skew.world.topology.NodeId;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,7 +24,18 @@ record Route(Hosts hosts, @Nullable NodeId from, NodeId to) {
 
   /** The round-trip time of an echo request sent now; empty if it is lost. */
   OptionalLong echoNanos() {
-    return hosts.echoNanos(from, to);
+    return roundTripNanos(Packet.ECHO);
+  }
+
+  /** Whether a SYN sent now is answered. */
+  boolean reaches(int port) {
+    return roundTripNanos(Packet.to(port)).isPresent();
+  }
+
+  private OptionalLong roundTripNanos(Packet request) {
+    return hosts.premises().passes(from, to, request)
+        ? hosts.echoNanos(from, to)
+        : OptionalLong.empty();
   }
 
   /** Whether the sender's own firewall drops the request, which the sender notices. */

@@ -4,6 +4,7 @@ import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.world.host.Firewall;
+import dev.skew.world.host.Ports;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -33,10 +34,12 @@ record RuleText(Firewall firewall) {
       String any = isNumeric ? "*" : "any";
       List<String> cells =
           List.of(
-              Long.toString(entry.packets()),
+              rule.hasPorts() && rule.target() == Firewall.Target.ACCEPT
+                  ? Text.UNKNOWN
+                  : Long.toString(entry.packets()),
               Text.UNKNOWN,
               rule.target().name(),
-              isNumeric ? "0" : "all",
+              protocol(rule, isNumeric),
               "--",
               any,
               any,
@@ -48,10 +51,46 @@ record RuleText(Firewall firewall) {
               Integer.toString(++number),
               cells,
               rule.probability() == 1
-                  ? ""
+                  ? listedPorts(rule)
                   : Text.format(" statistic mode random probability %.11f", rule.probability())));
     }
     return out.toString();
+  }
+
+  private static String protocol(Firewall.Rule rule, boolean isNumeric) {
+    if (rule.hasPorts()) {
+      return isNumeric ? "6" : "tcp";
+    }
+    return isNumeric ? "0" : "all";
+  }
+
+  private static String listedPorts(Firewall.Rule rule) {
+    String single = listed("spt", rule.sourcePorts()) + listed("dpt", rule.destinationPorts());
+    return (single.isEmpty() ? "" : " tcp" + single)
+        + several(" multiport sports ", rule.sourcePorts())
+        + several(" multiport dports ", rule.destinationPorts());
+  }
+
+  private static String listed(String label, Ports ports) {
+    boolean isRange = ports.ranges().stream().anyMatch(each -> each.first() < each.last());
+    return single(" " + label + (isRange ? "s:" : ":"), ports);
+  }
+
+  private static String specifiedPorts(Firewall.Rule rule) {
+    String single =
+        single(" --sport ", rule.sourcePorts()) + single(" --dport ", rule.destinationPorts());
+    return (rule.hasPorts() ? " -p tcp" : "")
+        + (single.isEmpty() ? "" : " -m tcp" + single)
+        + several(" -m multiport --sports ", rule.sourcePorts())
+        + several(" -m multiport --dports ", rule.destinationPorts());
+  }
+
+  private static String single(String prefix, Ports ports) {
+    return ports.ranges().size() == 1 ? prefix + ports : "";
+  }
+
+  private static String several(String prefix, Ports ports) {
+    return ports.ranges().size() > 1 ? prefix + ports : "";
   }
 
   private static String row(Arguments args, String number, List<String> cells, String match) {
@@ -97,6 +136,7 @@ record RuleText(Firewall firewall) {
         + rule.chain()
         + (rule.source() == null ? "" : " -s " + Hosts.address(rule.source()) + "/32")
         + (rule.destination() == null ? "" : " -d " + Hosts.address(rule.destination()) + "/32")
+        + specifiedPorts(rule)
         + (rule.probability() == 1
             ? ""
             : Text.format(" -m statistic --mode random --probability %.11f", rule.probability()))

@@ -170,7 +170,7 @@ final class Signals {
         .toList();
   }
 
-  private static String signal(Arguments args) throws OptionException {
+  static String signal(Arguments args) throws OptionException {
     String given = args.value("-s", "TERM").toUpperCase(Locale.ROOT).replaceFirst("^SIG", "");
     String name = NUMBERS.getOrDefault(given, given);
     if (!NUMBERS.containsValue(name)) {
@@ -187,7 +187,7 @@ final class Signals {
         .refuse(node.call().tool() + ": " + daemon);
   }
 
-  private static Turn send(Node node, Task task, String signal) {
+  static Turn send(Node node, Task task, String signal) {
     if (signal.equals("0") || (signal.equals("CONT") && task.state() != 'T')) {
       return Turn.print("");
     }

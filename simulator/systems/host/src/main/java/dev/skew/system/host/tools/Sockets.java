@@ -97,7 +97,7 @@ final class Sockets {
                         0, args.has("-v") ? report(shown, port, isReached, isOpen) + hint : "");
                   };
               return route
-                  .map(each -> connect(each, 1, timeoutSeconds, then))
+                  .map(each -> connect(each, port, 1, timeoutSeconds, then))
                   .orElseGet(() -> then.apply(true));
             })
         .andThen(answer -> Turn.done(answer.withExitCode(open.isEmpty() ? 1 : 0)));
@@ -131,12 +131,16 @@ final class Sockets {
 
   /** Sends SYNs with exponential backoff until one is answered or the time is up. */
   private static Turn connect(
-      Route route, double backoffSeconds, double secondsLeft, Function<Boolean, Turn> then) {
-    if (secondsLeft <= 0 || route.echoNanos().isPresent()) {
+      Route route,
+      int port,
+      double backoffSeconds,
+      double secondsLeft,
+      Function<Boolean, Turn> then) {
+    if (secondsLeft <= 0 || route.reaches(port)) {
       return then.apply(secondsLeft > 0);
     }
     return new Turn.Sleep(
         Text.seconds(Math.min(backoffSeconds, secondsLeft)),
-        () -> connect(route, 2 * backoffSeconds, secondsLeft - backoffSeconds, then));
+        () -> connect(route, port, 2 * backoffSeconds, secondsLeft - backoffSeconds, then));
   }
 }

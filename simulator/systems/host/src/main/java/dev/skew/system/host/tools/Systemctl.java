@@ -36,8 +36,14 @@ record Systemctl(Node node, Arguments args) {
       Options.gnu("systemctl")
           .flags("--failed", "-a --all", "--no-pager", "--no-legend", "--plain", "-l --full")
           .flags("-q --quiet", "--now", "--value", "--no-block")
-          .values("-t --type", "--state", "-n --lines", "-p --property")
-          .unsupported("-H --host --user -o --output -s --signal -f --force");
+          .values(
+              "-t --type",
+              "--state",
+              "-n --lines",
+              "-p --property",
+              "-s --signal",
+              "--kill-whom --kill-who")
+          .unsupported("-H --host --user -o --output -f --force");
 
   /** The maximum number of polls of a job, which covers systemd's stop timeout of 90 s. */
   private static final int JOB_POLLS = 1000;
@@ -46,7 +52,7 @@ record Systemctl(Node node, Arguments args) {
       Node.tool(
           "systemctl",
           "show and control a node's services",
-          "status|is-active|is-failed|is-enabled|show UNIT\nis-system-running\nstart|stop|restart UNIT\nenable|disable|mask|unmask [--now] UNIT\nreset-failed [UNIT]\nlist-units [--failed]\nlist-unit-files\nreboot",
+          "status|is-active|is-failed|is-enabled|show UNIT\nis-system-running\nstart|stop|restart UNIT\nkill [-s SIGNAL] [--kill-whom=main|all] UNIT\nenable|disable|mask|unmask [--now] UNIT\nreset-failed [UNIT]\nlist-units [--failed]\nlist-unit-files\nreboot",
           OPTIONS,
           (node, args) -> new Systemctl(node, args).run());
 
@@ -92,7 +98,27 @@ record Systemctl(Node node, Arguments args) {
           ? Steps.each(Unit.list(node), this::resetFailed)
           : forEach(verb, names, this::resetFailed);
     }
-    return onUnits(verb, names);
+    return verb.equals("kill") ? kill(names) : onUnits(verb, names);
+  }
+
+  private Turn kill(List<String> names) throws OptionException {
+    String signal = Signals.signal(args);
+    String whom = args.value("--kill-whom", "all");
+    if (!List.of("all", "main").contains(whom)) {
+      throw args.error("--kill-whom=" + whom + " is not supported; use main or all");
+    }
+    return forEach("kill", names, unit -> kill(unit, signal, whom.equals("main")));
+  }
+
+  /** The simulated children of a process stop and end with it, so it alone gets the signal. */
+  private Turn kill(Unit unit, String signal, boolean isMainOnly) {
+    Task main = unit.main().orElse(null);
+    if (main == null) {
+      return isMainOnly
+          ? Turn.fail(1, "Failed to kill unit " + unit.service() + ": No main process to kill")
+          : Turn.print("");
+    }
+    return Signals.send(node, main, signal);
   }
 
   private Turn install(String verb, Unit unit) {
