@@ -27,8 +27,6 @@ class AnswerKeyTest {
           2 | network partition --nodes etcd-0 --cause switch          | partition etcd-0        | GOLD
           2 | network partition --nodes etcd-0 --cause switch          | partition etcd-1        | GOLD
           3 | network partition --nodes etcd-0,etcd-1 --cause firewall | firewall etcd-0,etcd-1  | GOLD
-          3 | node pause --nodes etcd-0                                | pause etcd              | BRONZE
-          3 | node pause --nodes etcd-0                                | pause                   | FAIL
           3 | etcd runaway-writer --rate 1KiB                          | etcd-quota              | GOLD
           3 | etcd runaway-writer --rate 1KiB                          | etcd-quota etcd-2       | GOLD
           """)
@@ -38,6 +36,15 @@ class AnswerKeyTest {
             detection(
                 "topology: { nodes: [{ role: etcd, count: " + members + " }] }", fault, claim))
         .isEqualTo(medal);
+  }
+
+  /** Later models refuse these claims. */
+  @ParameterizedTest
+  @CsvSource({"pause etcd, BRONZE", "pause, FAIL"})
+  void inModelFiveAScriptMayNameTheGroupOfAFaultyNode(String claim, Medal medal) throws Exception {
+    String system = "model: 5\ntopology: { nodes: [{ role: etcd, count: 3 }] }";
+
+    assertThat(detection(system, "node pause --nodes etcd-0", claim)).isEqualTo(medal);
   }
 
   @ParameterizedTest

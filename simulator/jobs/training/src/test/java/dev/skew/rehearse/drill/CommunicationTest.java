@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.training.review.ScoreDocument;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -66,17 +68,36 @@ class CommunicationTest {
 
   @ParameterizedTest
   @CsvSource({
-    "failing-service mail, GOLD",
-    "failing-service, BRONZE",
-    "failing-service network, BRONZE"
+    "claim dns orders, true",
+    "status-update --impact major --status identified --next 5m Sorry, false"
   })
-  void aProviderMustBeNamed(String claim, Medal medal) throws Exception {
+  void theAdviceNamesAMissingUpdate(String command, boolean isAdvised) throws Exception {
+    Opening opening = ScoreDocument.of(score(DNS_CLAIM, "90s " + command)).opening();
+
+    assertThat(
+            opening.actions().stream().anyMatch(each -> each.command().startsWith("status-update")))
+        .isEqualTo(isAdvised);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "6, failing-service mail, GOLD",
+    "6, failing-service, FAIL",
+    "5, failing-service, BRONZE",
+    "5, failing-service network, BRONZE"
+  })
+  void aProviderMustBeNamed(int model, String claim, Medal medal) throws Exception {
     String yaml =
         DNS_CLAIM
             .replace("{ name: mail }", "{ name: mail, external: {} }")
             .replace("dns --name orders", "fail --service mail --status 503");
 
-    assertThat(score(yaml, "90s claim " + claim).faults().get(0).detection().medal())
+    assertThat(
+            score("model: " + model + "\n" + yaml, "90s claim " + claim)
+                .faults()
+                .get(0)
+                .detection()
+                .medal())
         .isEqualTo(medal);
   }
 

@@ -197,12 +197,12 @@ class DrillOutcomeIT {
             31s claim partition etcd-0
             32s claim partition etcd-2
             33s claim partition etcd-1
-            34s claim disk etcd
-            34s claim crash etcd
-            34s claim clock etcd
-            34s claim liar etcd
-            34s claim delay etcd
-            34s claim loss etcd
+            34s claim disk etcd-0
+            34s claim crash etcd-0
+            34s claim clock etcd-0
+            34s claim liar etcd-0
+            34s claim delay etcd-0
+            34s claim loss etcd-0
             45s ssh etcd-1 sudo tc qdisc del dev eth0 root
             """);
 

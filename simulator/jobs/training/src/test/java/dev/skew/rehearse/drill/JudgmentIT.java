@@ -97,7 +97,7 @@ class JudgmentIT {
           claim crash etcd-1; claim power etcd-1                      | gold
           claim crash etcd-1                                          | bronze
           claim pause etcd-1; claim machine-down etcd-1               | silver
-          claim machine-down etcd-1; claim pause etcd-1; claim disk   | bronze
+          claim machine-down etcd-1; claim pause etcd-1; claim disk etcd-1 | bronze
           claim pause etcd-1; claim crash etcd-1                      | fail
           hint; claim machine-down etcd-1                             | gold
           hint; hint; hint; claim machine-down etcd-1                 | bronze
@@ -154,7 +154,7 @@ class JudgmentIT {
   @ParameterizedTest
   @CsvSource({
     "bad-release orders, gold",
-    "bad-release, bronze",
+    "bad-release, fail",
     "slow-service orders, bronze",
     "failing-service web, fail"
   })

@@ -30,7 +30,7 @@ class ScorerTest {
           """
           100s claim pause etcd-0                                   | GOLD   | 0        | 0s after the fault started
           110s hint; 200s claim pause etcd-0                        | SILVER | 130      | plus 30s for hints
-          110s claim disk; 111s claim disk; 120s claim pause etcd-0 | GOLD   | 80       | plus 1m for incorrect claims
+          110s claim disk etcd-4; 111s claim disk etcd-4; 120s claim pause etcd-0 | GOLD   | 80       | plus 1m for incorrect claims
           110s hint; 700s claim pause etcd-0                        | BRONZE | 630      | hints never lower it below bronze
           110s hint; 701s claim pause etcd-0                        | FAIL   | 631      | plus 30s for hints
           99s claim pause etcd-0                                    | FAIL   | Infinity | not detected
@@ -53,11 +53,11 @@ class ScorerTest {
           602s claim pause etcd-0                          | SILVER | 301      | count half)
           205s hint; 210s claim pause etcd-0               | GOLD   | 40       | plus 30s for a hint
           205s hint; 206s hint; 210s claim pause etcd-0    | SILVER | 40       | lowered for 1 further hint
-          205s claim disk; 210s claim pause etcd-0         | SILVER | 10       | lowered for 1 incorrect claim
+          205s claim disk etcd-4; 210s claim pause etcd-0         | SILVER | 10       | lowered for 1 incorrect claim
           210s claim crash etcd-0                          | BRONZE | 10       | diagnosis was "claim pause etcd-0"
           210s claim crash etcd-0; 220s claim pause etcd-0 | GOLD   | 20       | 20s after the page
           205s hint; 206s hint; 210s claim crash etcd-0    | FAIL   | 40       | lowered for 1 further hint
-          210s claim disk                                  | FAIL   | Infinity | not detected
+          210s claim disk etcd-4                                  | FAIL   | Infinity | not detected
           """)
   void inACourseEachMistakeCostsALevel(String script, Medal medal, double seconds, String evidence)
       throws Exception {
@@ -83,7 +83,7 @@ class ScorerTest {
       int second, int toFirst, int toSecond, int whileFirstUndetected) throws Exception {
     Scorer scorer =
         scorer(
-            second + "s claim disk; 210s claim pause etcd-0; 220s claim pause etcd-1",
+            second + "s claim disk etcd-4; 210s claim pause etcd-0; 220s claim pause etcd-1",
             FIRST,
             LATER);
 
@@ -100,8 +100,8 @@ class ScorerTest {
           1s claim nothing                         | false | GOLD   | 0 | that no fault occurred
           1s claim nothing                         | true  | SILVER | 1 | operator actions caused an outage
           1s hint; 2s claim nothing                | false | SILVER | 1 | after 1 false positive or hint
-          1s hint; 2s claim disk; 3s claim nothing | false | BRONZE | 2 | after 2 false positives or hints
-          1s claim nothing; 2s claim disk          | false | FAIL   | 1 | the last claim was a false positive
+          1s hint; 2s claim disk etcd-4; 3s claim nothing | false | BRONZE | 2 | after 2 false positives or hints
+          1s claim nothing; 2s claim disk etcd-4          | false | FAIL   | 1 | the last claim was a false positive
           ''                                       | false | FAIL   | 0 | was not submitted
           """)
   void withoutAFaultTheLastClaimMustSaySo(
@@ -161,7 +161,8 @@ class ScorerTest {
   @CsvSource({"pause, 130", "crash, 120"})
   void aFaultCountsAsClaimedWithItsCauseOrElseItsFirstSymptom(String last, int second)
       throws Exception {
-    DrillLog log = log("110s claim disk; 120s claim crash etcd-0; 130s claim " + last + " etcd-0");
+    DrillLog log =
+        log("110s claim disk etcd-4; 120s claim crash etcd-0; 130s claim " + last + " etcd-0");
 
     assertThat(FIRST.claimedNanos(log.claims(), List.of(FIRST))).hasValue(second * SECOND);
   }
