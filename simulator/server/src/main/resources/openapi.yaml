@@ -2219,6 +2219,44 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
 
+  /api/course/readiness:
+    get:
+      tags: [Drills]
+      operationId: getReadiness
+      summary: Get people by skills
+      description: Everyone with progress in the course or with a trainee's account, sorted by name. A trainee gets only their own row.
+      security: [{ server: [] }, { trainee: [] }]
+      responses:
+        "200":
+          description: The report. With the header `Accept` set to `text/csv`, one line for each person and skill.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Readiness" }
+            text/csv:
+              schema: { type: string }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+
+  /api/course/readiness/{trainee}:
+    parameters:
+      - { name: trainee, in: path, required: true, description: The trainee's name., schema: { type: string }, example: ada }
+    get:
+      tags: [Drills]
+      operationId: getTraineeReadiness
+      summary: Get the skills of one person
+      description: The same report with one row. An unknown trainee has tried nothing.
+      security: [{ server: [] }, { trainee: [] }]
+      responses:
+        "200":
+          description: The report. With the header `Accept` set to `text/csv`, one line for each person and skill.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Readiness" }
+            text/csv:
+              schema: { type: string }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+
   /api/sandboxes/{id}/drill:
     parameters: [{ $ref: "#/components/parameters/id" }]
     get:
@@ -7751,12 +7789,12 @@ components:
       properties:
         lessons: { type: array, items: { $ref: "#/components/schemas/FinishedLesson" } }
         trainee: { type: string }
-        passed: { type: integer, description: Number of drills with a medal. }
+        passed: { type: integer, description: "Number of drills with a medal, including team and assisted results." }
         gameDays: { type: integer, description: Number of hosted drills in which they took part. }
         next: { type: string, description: The first drill without a medal or else the one with the weakest result. }
         results:
           type: array
-          description: One entry for each attempted drill, with the latest attempt last.
+          description: One entry for each attempted drill, with the latest attempt last. As `best`, a solo pass ranks above an assisted one, and that above a team's.
           items:
             type: object
             required: [drill, attempts, best, last]
@@ -7781,6 +7819,78 @@ components:
         timeToResolve: { type: [number, "null"] }
         team: { type: boolean, description: Present if it was a hosted drill. Its `id` then continues after that of the sandbox. }
         abandoned: { type: boolean, description: Present if it was given up or deleted before its end. }
+        assisted: { type: boolean, description: "Whether there was a hint, or another person acted in a solo attempt. Absent if it was abandoned, or recorded by 1.1.0 or earlier." }
+        toldUsers: { type: boolean, description: Whether users got a complete status update. Present with `assisted`. }
+    ReadinessStatus:
+      type: string
+      description: Only `shown` counts. The report's `statuses` explain each value.
+      enum: [shown, due, repeat, help-unknown, assisted, team, no-update, no-skill, failed, untried]
+    Readiness:
+      type: object
+      required: [title, asOf, notice, namesSkills, skills, statuses, people]
+      properties:
+        title: { type: string, description: That of the course. }
+        asOf: { type: string, format: date-time }
+        notice: { type: string, description: "Says that this is evidence from simulations, not a certificate." }
+        namesSkills: { type: boolean, description: "False if the course names no skills, so that each drill stands for one." }
+        skills:
+          type: array
+          items:
+            type: object
+            required: [name, description, drills]
+            properties:
+              name: { type: string }
+              description: { type: string }
+              drills: { type: array, items: { type: string } }
+        statuses:
+          type: array
+          description: From the strongest evidence to none.
+          items:
+            type: object
+            required: [status, words, meaning]
+            properties:
+              status: { $ref: "#/components/schemas/ReadinessStatus" }
+              words: { type: string }
+              meaning: { type: string }
+        people: { type: array, items: { $ref: "#/components/schemas/PersonReadiness" } }
+    PersonReadiness:
+      type: object
+      required: [trainee, shown, skills, next, attempts]
+      properties:
+        trainee: { type: string }
+        shown: { type: integer, description: Number of skills with the status `shown`. }
+        skills:
+          type: array
+          description: The strongest evidence for each skill, in the order of the report's `skills`.
+          items:
+            type: object
+            required: [skill, status]
+            properties:
+              skill: { type: string }
+              status: { $ref: "#/components/schemas/ReadinessStatus" }
+              evidence: { $ref: "#/components/schemas/Attempt" }
+              lastPracticed: { type: string, format: date-time }
+        next:
+          type: array
+          description: A drill for each skill that is missing or due, the most useful first, or else for the one shown longest ago.
+          items:
+            type: object
+            required: [skill, drill, reason]
+            properties:
+              skill: { type: string }
+              drill: { type: string }
+              reason: { type: string }
+        attempts:
+          type: array
+          description: The latest first.
+          items:
+            type: object
+            required: [attempt, status, shows]
+            properties:
+              attempt: { $ref: "#/components/schemas/Attempt" }
+              status: { $ref: "#/components/schemas/ReadinessStatus" }
+              shows: { type: array, items: { type: string }, description: The skills that it has shown. }
+              sandbox: { type: string, description: ID of the sandbox with its debrief. Absent once that is deleted. }
     Role: { type: string, enum: [trainee, trainer, admin] }
     Me:
       type: object

@@ -4,6 +4,8 @@ import dev.skew.observe.sql.SqlAnswer.Column;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps spreadsheets from evaluating text in CSV output, by prefixing it with an apostrophe. */
 public final class CsvText {
@@ -20,6 +22,20 @@ public final class CsvText {
   /** Escapes a header or a text value. CSV quoting is left to the caller. */
   public static String escape(String text) {
     return FORMULA.matcher(text).find() ? "'" + text : text;
+  }
+
+  /** One record of RFC 4180, with its line break. All values but numbers are escaped. */
+  public static String line(List<? extends @Nullable Object> values) {
+    return values.stream().map(CsvText::field).collect(Collectors.joining(",", "", "\r\n"));
+  }
+
+  private static String field(@Nullable Object value) {
+    String text = value == null ? "" : value.toString();
+    if (!(value instanceof Number)) {
+      text = escape(text);
+    }
+    boolean isPlain = text.chars().noneMatch(each -> ",\"\r\n".indexOf(each) >= 0);
+    return isPlain ? text : '"' + text.replace("\"", "\"\"") + '"';
   }
 
   /** A select list that escapes all column names and all values that are not numbers. */

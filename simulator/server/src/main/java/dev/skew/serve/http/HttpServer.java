@@ -42,6 +42,7 @@ import dev.skew.serve.http.sandbox.FinalScores;
 import dev.skew.serve.http.sandbox.ForkEndpoints;
 import dev.skew.serve.http.sandbox.HistoryEndpoints;
 import dev.skew.serve.http.sandbox.LessonEndpoints;
+import dev.skew.serve.http.sandbox.ReadinessEndpoints;
 import dev.skew.serve.http.sandbox.RoomEndpoints;
 import dev.skew.serve.http.sandbox.RunArchiver;
 import dev.skew.serve.http.sandbox.RunbookEndpoints;
@@ -165,6 +166,7 @@ public final class HttpServer {
                 new ShellEndpoints(pacer, scores, sql, probe).all(streams),
                 new HistoryEndpoints(sandboxes, factory, runner, version, blocking).all(),
                 new IncidentEndpoints(system, jobs, database, scenarios, factory, blocking).all(),
+                new ReadinessEndpoints(archiver.team(), sandboxes, personal.people(), course).all(),
                 new TeamEndpoints(archiver.team(), scenarios).all(),
                 new ForkEndpoints(sandboxes, factory, runner, blocking).all(),
                 new StoryEndpoints(sandboxes, factory, blocking).all(),

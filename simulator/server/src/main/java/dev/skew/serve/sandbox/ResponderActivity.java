@@ -10,6 +10,7 @@ import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.runbook.Tick;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.training.lesson.LessonState;
+import dev.skew.training.room.Message;
 import dev.skew.training.room.Room;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -107,6 +108,23 @@ public record ResponderActivity(
       }
     }
     return claims;
+  }
+
+  /** Who has typed, claimed, posted or written. Skipping to the end does not count. */
+  public List<String> authors() {
+    return Stream.of(
+            lines.stream().map(Line::who),
+            sayings.stream().map(ClaimOrHint::who),
+            remarks.stream().map(Remark::who),
+            room().messages().stream()
+                .filter(
+                    each ->
+                        each.kind() != Message.Kind.FINISHED
+                            && each.kind() != Message.Kind.FINISH_CANCELED)
+                .map(Message::who))
+        .flatMap(names -> names)
+        .distinct()
+        .toList();
   }
 
   /** The number of entries that a score lists. */

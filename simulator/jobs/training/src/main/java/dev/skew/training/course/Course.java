@@ -22,9 +22,14 @@ import java.util.stream.Stream;
  *
  * @param name identifies it in the progress of trainees; empty for the built-in course
  * @param drills at least one, easiest level first
+ * @param skills may be empty
  */
 public record Course(
-    String name, String title, List<CourseDrill> drills, List<CourseLesson> lessons) {
+    String name,
+    String title,
+    List<CourseDrill> drills,
+    List<CourseLesson> lessons,
+    List<Skill> skills) {
 
   /** The files of a model are read on first use. */
   private static final Map<Model, Course> BUILT_IN = new ConcurrentHashMap<>();
@@ -35,6 +40,12 @@ public record Course(
     }
     drills = drills.stream().sorted(Comparator.comparing(CourseDrill::level)).toList();
     lessons = List.copyOf(lessons);
+    skills = List.copyOf(skills);
+  }
+
+  /** A course that names no skills. */
+  public Course(String name, String title, List<CourseDrill> drills, List<CourseLesson> lessons) {
+    this(name, title, drills, lessons, List.of());
   }
 
   /** A course without lessons. */
@@ -87,13 +98,16 @@ public record Course(
   }
 
   private static Course read(Model model) {
+    List<CourseDrill> drills =
+        Catalog.onClassPath(model.trainingDirectory()).list(EntryKind.RESPONDER).stream()
+            .map(responder -> read(model, responder))
+            .toList();
     return new Course(
         "",
         "On-call course",
-        Catalog.onClassPath(model.trainingDirectory()).list(EntryKind.RESPONDER).stream()
-            .map(responder -> read(model, responder))
-            .toList(),
-        CourseLesson.builtIn(model));
+        drills,
+        CourseLesson.builtIn(model),
+        SkillReader.builtIn(model, drills));
   }
 
   private static CourseDrill read(Model model, Catalog.Entry responder) {

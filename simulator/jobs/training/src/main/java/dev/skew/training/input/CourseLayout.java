@@ -8,9 +8,13 @@ import dev.skew.monitoring.files.FileTree;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.course.Skill;
+import dev.skew.training.course.SkillReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -117,7 +121,8 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
     YamlValue manifest = YamlValue.read(InputFiles.text(file, "a course"), KIND, problems);
     if (manifest != null) {
       Map<String, YamlValue> fields =
-          manifest.fields("name", "title", "rules", "routing", "profile", "runbooks", "dashboards");
+          manifest.fields(
+              "name", "title", "rules", "routing", "profile", "runbooks", "dashboards", "skills");
       for (String key : List.of("name", "title")) {
         YamlValue value = fields.get(key);
         if (value != null) {
@@ -131,6 +136,20 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
       override(shared, file, manifest);
     }
     throwIfAny(problems);
+  }
+
+  /** The skills that the manifest names, given all drills of the course. */
+  List<Skill> skills(List<CourseDrill> drills) {
+    List<Skill> skills = new ArrayList<>();
+    for (Path file : manifests(root)) {
+      Problems problems = new Problems(file.toString());
+      YamlValue manifest = YamlValue.read(InputFiles.text(file, "a course"), KIND, problems);
+      if (manifest != null) {
+        skills.addAll(SkillReader.read(manifest, drills));
+      }
+      throwIfAny(problems);
+    }
+    return skills;
   }
 
   static boolean hasManifest(Path root) {

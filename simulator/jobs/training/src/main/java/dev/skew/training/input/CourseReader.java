@@ -29,6 +29,7 @@ import dev.skew.training.course.CourseLesson;
 import dev.skew.training.course.DrillFiles;
 import dev.skew.training.course.GrafanaDashboard;
 import dev.skew.training.course.Responder;
+import dev.skew.training.course.Skill;
 import dev.skew.training.input.CourseLayout.Part;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +83,8 @@ public final class CourseReader {
     CourseReader reader = at(path, messages);
     List<CourseDrill> drills = List.copyOf(reader.drills(path, model).values());
     List<CourseLesson> lessons = List.copyOf(reader.readLessons(path, model, drills).values());
-    return new Course(reader.layout.name(), reader.layout.title(), drills, lessons);
+    return new Course(
+        reader.layout.name(), reader.layout.title(), drills, lessons, reader.skills(path, drills));
   }
 
   /** The same drills by their files, without notes on rules and routing. */
@@ -90,7 +92,14 @@ public final class CourseReader {
       Path path, @Nullable Model model, InputMessages messages) {
     CourseReader reader = at(path, messages);
     reader.printsNotes = false;
-    return reader.drills(path, model);
+    Map<Path, CourseDrill> drills = reader.drills(path, model);
+    reader.skills(path, List.copyOf(drills.values())); // reports their problems
+    return drills;
+  }
+
+  /** Skills name other drills too, so a course of one file has none. */
+  private List<Skill> skills(Path source, List<CourseDrill> drills) {
+    return Files.isDirectory(source) ? layout.skills(drills) : List.of();
   }
 
   /** The lessons of the course with these drills by their files, without notes. */

@@ -18,15 +18,18 @@ import dev.skew.training.progress.FinishedLesson;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.ProgressFile;
 import dev.skew.training.progress.Syllabus;
+import dev.skew.training.readiness.Readiness;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs drills in this process and keeps progress in a file. */
 public final class LocalTraining implements Training {
@@ -66,6 +69,12 @@ public final class LocalTraining implements Training {
   @Override
   public List<Progress> trainees() {
     return Progress.in(course.name(), read().values());
+  }
+
+  @Override
+  public Readiness readiness(@Nullable String trainee, Instant now) {
+    return Readiness.of(
+        course, trainee == null ? trainees() : List.of(progress(trainee)), Set.of(), now);
   }
 
   private Map<String, Progress> read() {

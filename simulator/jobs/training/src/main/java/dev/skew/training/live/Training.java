@@ -9,8 +9,11 @@ import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.Syllabus;
+import dev.skew.training.readiness.Readiness;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the lessons and drills of a course and stores progress, in this process or on a server. */
 public interface Training {
@@ -56,6 +59,14 @@ public interface Training {
   Progress progress(String trainee);
 
   List<Progress> trainees();
+
+  /**
+   * The skills that people have shown.
+   *
+   * @param trainee null for everyone whom the user may see
+   * @param now a server uses its own time instead
+   */
+  Readiness readiness(@Nullable String trainee, Instant now);
 
   Drill start(AttemptRequest request);
 

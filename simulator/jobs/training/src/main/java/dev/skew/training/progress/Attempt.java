@@ -1,16 +1,23 @@
 package dev.skew.training.progress;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.drill.Remark;
+import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.drill.ScoreReader;
+import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Scenario;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.text.Normalizer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeToResolve in seconds; null if the incident was not resolved
  * @param isAbandoned whether it was given up or deleted before its end
  * @param isTeam whether the trainee took part in a hosted drill
+ * @param conduct null if it was abandoned, or recorded by release 1.1.0 or earlier
  */
 public record Attempt(
     String id,
@@ -39,7 +47,19 @@ public record Attempt(
     @Nullable Double timeToMitigate,
     @Nullable Double timeToResolve,
     boolean isAbandoned,
-    boolean isTeam) {
+    boolean isTeam,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Conduct conduct) {
+
+  /**
+   * How an attempt was played.
+   *
+   * @param assisted whether there was a hint, or another person acted in a solo attempt
+   * @param toldUsers whether users got a complete status update
+   */
+  public record Conduct(boolean assisted, boolean toldUsers) {}
+
+  /** How long a person is taken to remember an incident, and to keep a skill without using it. */
+  public static final Duration MEMORY = Duration.ofDays(90);
 
   public static final String NAME_RULE =
       "1 to 40 letters, digits, spaces, dots, underscores or hyphens, or an email address";
@@ -56,9 +76,12 @@ public record Attempt(
   private static final List<String> MEDALS = List.of("gold", "silver", "bronze", "fail");
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** By medal, then by time to resolve. */
+  /** Passes come first, and among them solo, assisted and team results, by medal and time. */
   static final Comparator<Attempt> BEST_FIRST =
-      Comparator.<Attempt>comparingInt(each -> MEDALS.indexOf(each.medal()))
+      Comparator.<Attempt, Boolean>comparing(each -> !each.passes())
+          .thenComparing(Attempt::isTeam)
+          .thenComparing(Attempt::wasAssisted)
+          .thenComparingInt(each -> MEDALS.indexOf(each.medal()))
           .thenComparing(Attempt::timeToResolve, Comparator.nullsLast(Comparator.naturalOrder()));
 
   /** The second release stored no course or cause. */
@@ -73,6 +96,8 @@ public record Attempt(
   /** An attempt that ends now, with a score in the JSON format of the HTTP API. */
   public static Attempt of(
       String id, String trainee, String course, Scenario drill, long seed, JsonNode score) {
+    Score read = ScoreReader.read(score.toString());
+    boolean toldUsers = read.communication().remarks().stream().anyMatch(Remark::tellsUsers);
     return new Attempt(
         id,
         trainee,
@@ -85,7 +110,28 @@ public record Attempt(
         seconds(score.path("timeToMitigate")),
         seconds(score.path("timeToResolve")),
         false,
-        false);
+        false,
+        new Conduct(read.isAssisted(), toldUsers));
+  }
+
+  /** This result, of an attempt in which another person has helped. That fails an exam. */
+  public Attempt withHelp(Scenario played) {
+    boolean isExam = played.drill().filter(DrillPart::exam).isPresent();
+    Conduct helped = new Conduct(true, conduct != null && conduct.toldUsers());
+    return new Attempt(
+        id,
+        trainee,
+        course,
+        drill,
+        seed,
+        cause,
+        ended,
+        isExam ? "fail" : medal,
+        timeToMitigate,
+        timeToResolve,
+        isAbandoned,
+        isTeam,
+        helped);
   }
 
   /**
@@ -107,14 +153,15 @@ public record Attempt(
         timeToMitigate,
         timeToResolve,
         isAbandoned,
-        true);
+        true,
+        conduct);
   }
 
-  /** An attempt that is given up now. Its cause does not count as seen. */
+  /** An attempt that is given up now. Only its seed tells the cause. */
   public static Attempt abandoned(
       String id, String trainee, String course, String drill, long seed) {
     return new Attempt(
-        id, trainee, course, drill, seed, "", Instant.now(), "fail", null, null, true, false);
+        id, trainee, course, drill, seed, "", Instant.now(), "fail", null, null, true, false, null);
   }
 
   /** Reads what {@link #writeTo} writes. */
@@ -131,7 +178,10 @@ public record Attempt(
         seconds(json.path("timeToMitigate")),
         seconds(json.path("timeToResolve")),
         json.path("abandoned").asBoolean(),
-        json.path("team").asBoolean());
+        json.path("team").asBoolean(),
+        json.path("assisted").isBoolean()
+            ? new Conduct(json.path("assisted").asBoolean(), json.path("toldUsers").asBoolean())
+            : null);
   }
 
   private static String text(JsonNode json, String field) {
@@ -182,6 +232,51 @@ public record Attempt(
     return !medal.equals("fail");
   }
 
+  /** False also if the record does not say. */
+  public boolean wasAssisted() {
+    return conduct != null && conduct.assisted();
+  }
+
+  /** Whether it is known to be the result of a team, or assisted. */
+  public boolean hadHelp() {
+    return isTeam || wasAssisted();
+  }
+
+  /** What sets it apart from an attempt that was played to its end alone and unaided. */
+  public Optional<String> qualifier() {
+    if (isAbandoned) {
+      return Optional.of("abandoned");
+    }
+    if (hadHelp()) {
+      return Optional.of(isTeam ? "team" : "assisted");
+    }
+    return conduct == null && passes() ? Optional.of("help unknown") : Optional.empty();
+  }
+
+  /** The medal with its qualifier. */
+  public String result() {
+    return medal + qualifier().map(each -> " (" + each + ")").orElse("");
+  }
+
+  /** Its cause. If the record has none, the seed selects it; empty if the drill has only one. */
+  public String causeIn(Scenario scenario) {
+    return cause.isEmpty() ? scenario.cause(seed).orElse("") : cause;
+  }
+
+  /** When it is longer ago than {@link #MEMORY}. */
+  public Instant forgotten() {
+    return ended.plus(MEMORY);
+  }
+
+  boolean hasFaded() {
+    return !Instant.now().isBefore(forgotten());
+  }
+
+  /** The ID of its sandbox, if it was played on a server. */
+  public String sandbox() {
+    return isTeam ? id.replaceFirst("-[0-9a-f-]{36}$", "") : id;
+  }
+
   public void writeTo(JsonObject json) {
     json.put("id", id)
         .put("trainee", trainee)
@@ -198,6 +293,9 @@ public record Attempt(
     }
     if (isAbandoned) {
       json.put("abandoned", true);
+    }
+    if (conduct != null) {
+      json.put("assisted", conduct.assisted()).put("toldUsers", conduct.toldUsers());
     }
   }
 }

@@ -13,8 +13,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -25,8 +28,10 @@ import org.jspecify.annotations.Nullable;
  * A trainee's progress. Select a course with {@link #in} before asking for results.
  *
  * @param results one for each attempted drill, ordered by latest attempt
+ * @param history all attempts, oldest first
  */
-public record Progress(String trainee, List<Result> results, List<FinishedLesson> lessons) {
+public record Progress(
+    String trainee, List<Result> results, List<FinishedLesson> lessons, List<Attempt> history) {
 
   /** Few enough for a server to keep their history in its cache. */
   private static final int SYSTEMS_PER_DAY = 4;
@@ -53,13 +58,14 @@ public record Progress(String trainee, List<Result> results, List<FinishedLesson
   public Progress {
     results = List.copyOf(results);
     lessons = List.copyOf(lessons);
+    history = List.copyOf(history);
   }
 
   public static Progress none(String trainee) {
-    return new Progress(trainee, List.of(), List.of());
+    return new Progress(trainee, List.of(), List.of(), List.of());
   }
 
-  /** Reads what {@link #writeTo} writes, which omits the causes and the game days of each drill. */
+  /** Reads what {@link #writeTo} writes, without the history, the causes and the game days. */
   public static Progress read(JsonNode json) {
     return new Progress(
         json.path("trainee").asText(),
@@ -74,7 +80,8 @@ public record Progress(String trainee, List<Result> results, List<FinishedLesson
                         List.of(),
                         0))
             .toList(),
-        json.path("lessons").valueStream().map(FinishedLesson::read).toList());
+        json.path("lessons").valueStream().map(FinishedLesson::read).toList(),
+        List.of());
   }
 
   public Progress with(Attempt attempt) {
@@ -87,12 +94,16 @@ public record Progress(String trainee, List<Result> results, List<FinishedLesson
             .orElse(
                 new Result(
                     1, attempt, attempt, List.of(attempt.cause()), attempt.isTeam() ? 1 : 0)));
-    return new Progress(trainee, all, lessons);
+    return new Progress(
+        trainee, all, lessons, Stream.concat(history.stream(), Stream.of(attempt)).toList());
   }
 
   public Progress with(FinishedLesson lesson) {
     return new Progress(
-        trainee, results, Stream.concat(lessons.stream(), Stream.of(lesson)).distinct().toList());
+        trainee,
+        results,
+        Stream.concat(lessons.stream(), Stream.of(lesson)).distinct().toList(),
+        history);
   }
 
   public boolean hasFinished(Outline lesson) {
@@ -109,7 +120,8 @@ public record Progress(String trainee, List<Result> results, List<FinishedLesson
     return new Progress(
         trainee,
         results.stream().filter(each -> each.best().course().equals(course)).toList(),
-        lessons.stream().filter(each -> each.course().equals(course)).toList());
+        lessons.stream().filter(each -> each.course().equals(course)).toList(),
+        history.stream().filter(each -> each.course().equals(course)).toList());
   }
 
   /** The part that belongs to a course, of each trainee who has one. */
@@ -120,7 +132,9 @@ public record Progress(String trainee, List<Result> results, List<FinishedLesson
         .toList();
   }
 
-  /** A fresh seed. It selects a cause that the trainee has not seen, while there is one. */
+  /**
+   * A fresh seed. It selects a cause that the trainee has not seen, or else has forgotten, if any.
+   */
   public long freshSeed(Scenario drill) {
     return withUnseenCause(drill, Attempt::freshSeed);
   }
@@ -140,12 +154,28 @@ public record Progress(String trainee, List<Result> results, List<FinishedLesson
   }
 
   private long withUnseenCause(Scenario drill, LongSupplier seeds) {
-    List<String> seen = of(drill.name()).map(Result::causes).orElse(List.of());
-    boolean hasSeenAll = seen.containsAll(PlannedEntry.causes(drill.timeline()));
+    Map<String, Attempt> seen = latestByCause(drill);
+    List<String> causes = PlannedEntry.causes(drill.timeline());
+    List<String> unseen = causes.stream().filter(cause -> !seen.containsKey(cause)).toList();
+    List<String> wanted =
+        unseen.isEmpty()
+            ? causes.stream()
+                .filter(cause -> Objects.requireNonNull(seen.get(cause)).hasFaded())
+                .toList()
+            : unseen;
     return LongStream.generate(seeds)
-        .filter(seed -> hasSeenAll || !seen.contains(drill.cause(seed).orElseThrow()))
+        .filter(seed -> wanted.isEmpty() || wanted.contains(drill.cause(seed).orElseThrow()))
         .findFirst()
         .orElseThrow();
+  }
+
+  /** The latest attempt with each cause of a drill, of any kind and with any result. */
+  public Map<String, Attempt> latestByCause(Scenario drill) {
+    Map<String, Attempt> latest = new TreeMap<>();
+    history.stream()
+        .filter(each -> each.drill().equals(drill.name()))
+        .forEach(each -> latest.put(each.causeIn(drill), each));
+    return latest;
   }
 
   /** The causes of all attempts. */

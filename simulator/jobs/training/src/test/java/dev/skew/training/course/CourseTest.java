@@ -62,7 +62,9 @@ class CourseTest {
               files
                   .map(file -> file.getFileName().toString())
                   .filter(
-                      name -> !Set.of("index.txt", "lessons", "online-shop.yaml").contains(name)))
+                      name ->
+                          !Set.of("index.txt", "lessons", "online-shop.yaml", "skills.yml")
+                              .contains(name)))
           .containsExactlyInAnyOrderElementsOf(
               course.drills().stream()
                   .flatMap(drill -> Stream.of(drill.name() + ".yaml", drill.name() + ".sh"))

@@ -33,7 +33,8 @@ class AttemptRequestTest {
             null,
             null,
             false,
-            false);
+            false,
+            null);
     AttemptRequest request = new AttemptRequest("ada", null, false, null);
 
     assertThat(request.assign(COURSE, NEWCOMER.with(earlier)).cause()).contains("pricing");
@@ -65,7 +66,8 @@ class AttemptRequestTest {
                 null,
                 null,
                 false,
-                false));
+                false,
+                null));
 
     assertThat(
             List.of(

@@ -28,7 +28,8 @@ import java.util.function.Function;
 record CourseDocuments(Syllabus course) {
 
   private static final List<String> TRAINEE_COLUMNS =
-      List.of("TRAINEE", "LEVEL 1", "LEVEL 2", "LEVEL 3", "GOLD", "ATTEMPTS", "LAST DRILL");
+      List.of(
+          "TRAINEE", "LEVEL 1", "LEVEL 2", "LEVEL 3", "HELPED", "GOLD", "ATTEMPTS", "LAST DRILL");
 
   /** The drills of each level, with the trainee's best results. */
   Document progress(Progress progress) {
@@ -55,7 +56,10 @@ record CourseDocuments(Syllabus course) {
         "Trainees",
         new Opening(),
         Paragraph.onlyIf(trainees.isEmpty(), "No trainee has finished a drill yet."),
-        Table.of(TRAINEE_COLUMNS, trainees, this::traineeRow).unwrapped());
+        Table.of(TRAINEE_COLUMNS, trainees, this::traineeRow).unwrapped(),
+        Paragraph.onlyIf(
+            !trainees.isEmpty(),
+            "HELPED counts the drills passed only in a team or assisted, which GOLD leaves out. For skills, use --readiness."));
   }
 
   private Section level(Level level, Progress progress) {
@@ -85,19 +89,27 @@ record CourseDocuments(Syllabus course) {
         seconds == null
             ? ""
             : " in " + DisplayText.shortClock((long) Math.ceil(seconds) * SimTime.SECOND);
-    return Text.of(best.passes() ? Tone.GOOD : Tone.BAD, best.medal())
-        .then(time + ", " + Sentences.count(result.attempts(), "attempt"));
+    Text medal =
+        best.passes() && best.hadHelp()
+            ? Text.of(best.medal())
+            : Text.of(best.passes() ? Tone.GOOD : Tone.BAD, best.medal());
+    String kind = best.qualifier().map(each -> " (" + each + ")").orElse("");
+    return medal.then(time + ", " + Sentences.count(result.attempts(), "attempt") + kind);
   }
 
   private Table.Row traineeRow(Progress progress) {
     List<Progress.Result> results = progress.results();
-    long golds = results.stream().filter(each -> each.best().medal().equals("gold")).count();
+    List<Attempt> best = results.stream().map(Progress.Result::best).toList();
+    long helped = best.stream().filter(each -> each.passes() && each.hadHelp()).count();
+    long golds =
+        best.stream().filter(each -> each.medal().equals("gold") && !each.hadHelp()).count();
     int attempts = results.stream().mapToInt(Progress.Result::attempts).sum();
     return Table.Row.of(
         progress.trainee(),
         fraction(progress, Level.BASIC),
         fraction(progress, Level.INTERMEDIATE),
         fraction(progress, Level.ADVANCED),
+        String.valueOf(helped),
         String.valueOf(golds),
         String.valueOf(attempts),
         lastDrill(results));

@@ -13,6 +13,8 @@ import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.Syllabus;
+import dev.skew.training.readiness.Readiness;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,12 @@ record RemoteTraining(RemoteSandbox server, boolean mayAbandon, @Nullable String
   public List<Progress> trainees() {
     JsonNode all = server.get("/api/course/trainees").path("trainees");
     return all.valueStream().map(Progress::read).toList();
+  }
+
+  @Override
+  public Readiness readiness(@Nullable String trainee, Instant now) {
+    String person = trainee == null ? "" : "/" + RemoteSandbox.segment(trainee);
+    return Readiness.read(server.get("/api/course/readiness" + person));
   }
 
   @Override

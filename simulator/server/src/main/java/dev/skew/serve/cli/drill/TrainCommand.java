@@ -55,7 +55,7 @@ import picocli.CommandLine.Parameters;
     line = "skew train github-2023")
 @OptionGroup(title = "Everyday options", names = "--list --surprise --seed")
 @OptionGroup(title = "Generated incidents", names = "--fault --save --no-project")
-@OptionGroup(title = "Progress", names = "--trainee --progress --overview")
+@OptionGroup(title = "Progress", names = "--trainee --progress --overview --readiness --format")
 @OptionGroup(
     title = "Monitoring of the simulated system",
     names = "--rules --routing --profile --history")
@@ -115,6 +115,7 @@ public final class TrainCommand extends CliCommand {
 
   @Mixin private TraineeOptions trainee = new TraineeOptions();
 
+  @Mixin private ReadinessOptions readiness = new ReadinessOptions();
   @Mixin private MonitoringOptions monitoring = new MonitoringOptions();
 
   @Mixin private ProjectOption project = new ProjectOption();
@@ -122,6 +123,7 @@ public final class TrainCommand extends CliCommand {
   @Override
   public Integer call() throws IOException {
     trainee.validate(server != null);
+    readiness.validate();
     Path source = arguments.isEmpty() ? projectSystem() : source();
     if (source != null && server == null && IncidentSource.isScenario(source)) {
       if (!arguments.isEmpty()) {
@@ -137,13 +139,12 @@ public final class TrainCommand extends CliCommand {
               + " requires a scenario without a drill section, and no --server");
     }
     monitoring.requireAbsent("a course has its own rules, routing and profile");
-    String name =
-        arguments.size() > (source == null ? 0 : 1) ? arguments.get(arguments.size() - 1) : null;
-    if (Stream.of(name != null, isSurprise, showsList, showsOverview).filter(each -> each).count()
-        > 1) {
-      throw new BadInputException("specify only one of DRILL, --surprise, --list and --overview");
-    }
+    String name = drillName(source);
     Training training = openTraining(source);
+    if (readiness.isWanted()) {
+      readiness.print(training, trainee.isNamed() ? trainee.name() : null, console);
+      return ExitCode.MET;
+    }
     CourseText text = new CourseText(console, training.syllabus());
     if (showsOverview) {
       text.overview(training.trainees());
@@ -171,11 +172,29 @@ public final class TrainCommand extends CliCommand {
     return exitCode(debrief);
   }
 
+  /** The drill among the arguments, which no option may contradict. */
+  private @Nullable String drillName(@Nullable Path source) {
+    String name =
+        arguments.size() > (source == null ? 0 : 1) ? arguments.get(arguments.size() - 1) : null;
+    if (Stream.of(name != null, isSurprise, showsList, showsOverview, readiness.isWanted())
+            .filter(each -> each)
+            .count()
+        > 1) {
+      throw new BadInputException(
+          "specify only one of DRILL, --surprise, --list, --overview and --readiness");
+    }
+    return name;
+  }
+
+  private boolean needsCourse() {
+    return isSurprise || showsList || showsOverview || readiness.isWanted() || token != null;
+  }
+
   private int generate(Path source) throws IOException {
-    if (arguments.size() > 1 || isSurprise || showsList || showsOverview || token != null) {
+    if (arguments.size() > 1 || needsCourse()) {
       throw new BadInputException(
           source
-              + " is a scenario, not a course; remove DRILL, --surprise, --list, --overview and --token");
+              + " is a scenario, not a course; remove DRILL, --surprise, --list, --overview, --readiness and --token");
     }
 
     IncidentSource incidents = IncidentSource.read(source, null, monitoring.overrides(), console);
@@ -258,7 +277,7 @@ public final class TrainCommand extends CliCommand {
 
   /** Null if there is no project, or an option refers to a course. */
   private @Nullable Path projectSystem() {
-    if (server != null || token != null || isSurprise || showsList || showsOverview) {
+    if (server != null || needsCourse()) {
       return null;
     }
     return project

@@ -11,7 +11,6 @@ import dev.skew.serve.cli.console.Console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints SQL results as a text table, JSON or CSV (RFC 4180). */
@@ -87,19 +86,6 @@ record SqlResultPrinter(Console console) {
   }
 
   private void printCsvLine(List<? extends @Nullable Object> values) {
-    console
-        .out()
-        .print(
-            values.stream().map(SqlResultPrinter::csvValue).collect(Collectors.joining(","))
-                + "\r\n");
-  }
-
-  private static String csvValue(@Nullable Object value) {
-    String text = value == null ? "" : value.toString();
-    if (!(value instanceof Number)) {
-      text = CsvText.escape(text);
-    }
-    boolean isPlain = text.chars().noneMatch(each -> ",\"\r\n".indexOf(each) >= 0);
-    return isPlain ? text : '"' + text.replace("\"", "\"\"") + '"';
+    console.out().print(CsvText.line(values));
   }
 }

@@ -11,6 +11,7 @@ import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.sandbox.StoredCommand;
 import dev.skew.serve.sandbox.StoredRoom;
 import dev.skew.serve.team.Team;
 import dev.skew.training.DrillJob;
@@ -18,11 +19,13 @@ import dev.skew.training.DrillReport;
 import dev.skew.training.DrillRequest;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.room.PersonNames;
+import dev.skew.training.room.Room;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 /** Scores a finished sandbox once and stores the result, so that no upgrade changes its medals. */
 public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
@@ -61,9 +64,17 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
     return sandboxes
         .query(id, run -> run.request().scenario())
         .thenApply(
-            drill ->
-                Attempt.of(
-                    id, training.trainee(), training.course(), drill, sandbox.plan().seed(), json))
+            drill -> {
+              Attempt result =
+                  Attempt.of(
+                      id,
+                      training.trainee(),
+                      training.course(),
+                      drill,
+                      sandbox.plan().seed(),
+                      json);
+              return wasHelped(sandbox, training) ? result.withHelp(drill) : result;
+            })
         .thenCombine(namesInProgress(sandbox.activity().team()), training::credit)
         .thenCompose(
             attempts ->
@@ -71,6 +82,19 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
                     attempts.stream()
                         .map(each -> team.add(each).toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new)));
+  }
+
+  /** Whether anyone but the trainee has acted or written in a solo attempt. */
+  private static boolean wasHelped(Description sandbox, AttemptSettings training) {
+    if (training.isHosted()) {
+      return false;
+    }
+    return sandbox.commands().stream().anyMatch(StoredCommand::byTrainer)
+        || Stream.concat(
+                sandbox.commands().stream().map(StoredCommand::by),
+                sandbox.activity().authors().stream())
+            .filter(who -> !who.isEmpty() && !who.equals(Room.ON_CALL))
+            .anyMatch(who -> !PersonNames.same(who, training.trainee()));
   }
 
   /** A guest adds to their earlier progress, however they have spelled their name this time. */

@@ -108,7 +108,8 @@ class ConnectCommandIT {
               null,
               null,
               false,
-              false));
+              false,
+              null));
     }
 
     Terminal.Answer played =

@@ -57,6 +57,10 @@ class TrainCommandIT {
         .containsPattern("member-down .* in \\d+:\\d\\d, 1 attempt");
     assertThat(train("", "--list", "--trainee", "bob").out()).contains("bob has passed 0 of");
     assertThat(train("", "--overview").out()).containsPattern("Ada L +0/\\d+ +1/");
+    assertThat(train("", "--readiness").out())
+        .contains("not a certificate", "shown: quorum", "Next: checkout-errors, for triage.")
+        .containsPattern("communication +no update \\d{4}-");
+    assertThat(train("", "--readiness", "--format", "csv").out()).contains("Ada L,quorum,shown,");
   }
 
   @Test
@@ -83,6 +87,7 @@ class TrainCommandIT {
   void badInputIsRejectedBeforeTheDrill() throws IOException {
     assertThat(train("", "member-dwn").err()).contains("unknown drill", "member-down");
     assertThat(train("", "member-down", "--surprise").err()).contains("only one of");
+    assertThat(train("", "--list", "--format", "csv").err()).contains("requires --readiness");
     assertThat(train("", "--trainee", "a/b").err()).contains("--trainee must be");
     assertThat(train("", "--trainee", "Deleted Person").err()).contains("reserved");
 

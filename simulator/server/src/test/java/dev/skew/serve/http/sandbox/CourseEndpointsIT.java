@@ -155,6 +155,8 @@ class CourseEndpointsIT {
       JsonNode progress = asTrainer(second, "/api/course/trainees/Zo%C3%AB%20K");
       assertThat(progress.get("passed").asInt()).isOne();
       assertThat(progress.at("/results/0/attempts").asInt()).isOne();
+      assertThat(asTrainer(second, "/api/course/readiness").at("/people/0/attempts/0/shows"))
+          .hasToString("[\"quorum\"]");
       assertThat(progress.at("/results/0/best/seed")).isEqualTo(course.get("seed"));
       assertThat(asTrainer(second, "/api/course/trainees").get("trainees"))
           .containsExactly(progress);

@@ -1,0 +1,123 @@
+package dev.skew.training.readiness;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.training.progress.Attempt;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The row of one person.
+ *
+ * @param skills in the order of the course
+ * @param next what to practice, the most useful first; never empty
+ * @param attempts the latest first
+ */
+public record PersonReadiness(
+    String trainee, List<Standing> skills, List<Advice> next, List<Entry> attempts) {
+
+  /**
+   * The strongest evidence for one skill.
+   *
+   * @param evidence the latest attempt with that status; null if the skill is untried
+   * @param lastPracticed the end of the latest attempt with any status; null if there is none
+   */
+  public record Standing(
+      String skill, Status status, @Nullable Attempt evidence, @Nullable Instant lastPracticed) {
+
+    /** The status with its date. */
+    public String words() {
+      return evidence == null
+          ? status.words()
+          : status.words() + " " + Readiness.day(evidence.ended());
+    }
+
+    private void writeTo(JsonObject json) {
+      json.put("skill", skill).put("status", status.label());
+      if (evidence != null) {
+        evidence.writeTo(json.putObject("evidence"));
+      }
+      json.putIfPresent("lastPracticed", Optional.ofNullable(lastPracticed).map(Instant::toString));
+    }
+
+    private static Standing read(JsonNode json) {
+      return new Standing(
+          json.path("skill").asText(),
+          Status.read(json.path("status")),
+          json.has("evidence") ? Attempt.read(json.path("evidence")) : null,
+          json.has("lastPracticed") ? Instant.parse(json.path("lastPracticed").asText()) : null);
+    }
+  }
+
+  /**
+   * A drill to play for a skill.
+   *
+   * @param reason one or two sentences
+   */
+  public record Advice(String skill, String drill, String reason) {
+
+    private void writeTo(JsonObject json) {
+      json.put("skill", skill).put("drill", drill).put("reason", reason);
+    }
+
+    private static Advice read(JsonNode json) {
+      return new Advice(
+          json.path("skill").asText(), json.path("drill").asText(), json.path("reason").asText());
+    }
+  }
+
+  /**
+   * An attempt, with what it counts as.
+   *
+   * @param shows the names of the skills that it has shown
+   * @param sandbox the ID of the sandbox with its debrief; empty if that is not stored
+   */
+  public record Entry(Attempt attempt, Status status, List<String> shows, String sandbox) {
+
+    public Entry {
+      shows = List.copyOf(shows);
+    }
+
+    private void writeTo(JsonObject json) {
+      attempt.writeTo(json.putObject("attempt"));
+      json.put("status", status.label()).put("shows", shows).putUnlessEmpty("sandbox", sandbox);
+    }
+
+    private static Entry read(JsonNode json) {
+      return new Entry(
+          Attempt.read(json.path("attempt")),
+          Status.read(json.path("status")),
+          json.path("shows").valueStream().map(JsonNode::asText).toList(),
+          json.path("sandbox").asText(""));
+    }
+  }
+
+  public PersonReadiness {
+    skills = List.copyOf(skills);
+    next = List.copyOf(next);
+    attempts = List.copyOf(attempts);
+  }
+
+  /** The number of skills that are shown, and not due. */
+  public long shown() {
+    return skills.stream().filter(each -> each.status() == Status.SHOWN).count();
+  }
+
+  void writeTo(JsonObject json) {
+    json.put("trainee", trainee)
+        .put("shown", shown())
+        .putObjects("skills", skills, (out, each) -> each.writeTo(out))
+        .putObjects("next", next, (out, each) -> each.writeTo(out))
+        .putObjects("attempts", attempts, (out, each) -> each.writeTo(out));
+  }
+
+  static PersonReadiness read(JsonNode json) {
+    return new PersonReadiness(
+        json.path("trainee").asText(),
+        json.path("skills").valueStream().map(Standing::read).toList(),
+        json.path("next").valueStream().map(Advice::read).toList(),
+        json.path("attempts").valueStream().map(Entry::read).toList());
+  }
+}

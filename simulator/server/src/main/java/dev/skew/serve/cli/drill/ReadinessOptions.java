@@ -1,0 +1,69 @@
+package dev.skew.serve.cli.drill;
+
+import dev.skew.runs.document.TerminalWriter;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.LocalJob;
+import dev.skew.training.live.Training;
+import dev.skew.training.readiness.Readiness;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code skew train} that print the skills of people. */
+final class ReadinessOptions {
+
+  enum Format {
+    TEXT,
+    JSON,
+    CSV;
+
+    /** The spelling in help and completion. */
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  @Option(
+      names = "--readiness",
+      description = "Show which skills each trainee has shown, and what to practice next.")
+  private boolean isWanted;
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description = "Format of --readiness: text (default), json or csv.")
+  private @Nullable Format format;
+
+  boolean isWanted() {
+    return isWanted;
+  }
+
+  void validate() {
+    if (format != null && !isWanted) {
+      throw new BadInputException("--format requires --readiness");
+    }
+  }
+
+  /**
+   * @param trainee null for everyone whom the user may see
+   */
+  void print(Training training, @Nullable String trainee, Console console) {
+    Readiness report = training.readiness(trainee, Instant.now());
+    UnaryOperator<String> debriefs =
+        id ->
+            training instanceof RemoteTraining remote
+                ? HostedDrill.address(remote.server(), id)
+                : id;
+    switch (Objects.requireNonNullElse(format, Format.TEXT)) {
+      case TEXT ->
+          TerminalWriter.write(ReadinessDocument.of(report, debriefs), LocalJob.printer(console));
+      case JSON -> console.printJson(report::writeTo);
+      case CSV -> console.out().print(report.csv());
+    }
+  }
+}
