@@ -40,6 +40,17 @@ test("a trainee plays a course drill and appears in the overview", async ({ open
   await page.getByRole("tab", { name: "All trainees" }).click();
   await page.getByRole("rowheader", { name: trainee }).waitFor();
   await screenshot(page, "course-trainees");
+
+  await page.getByRole("tab", { name: "Readiness" }).click();
+  await page.getByText("not a certificate").waitFor();
+  const row = page.getByRole("row", { name: trainee });
+  await row.getByRole("button", { name: /^no update / }).waitFor();
+  await screenshot(page, "course-readiness");
+  expect(await a11yViolations(page)).toEqual([]);
+  await row.getByRole("button", { name: /^shown \d{4}-/ }).click();
+  await page.getByRole("dialog").getByText("shown: quorum").waitFor();
+  await page.getByRole("dialog").getByRole("link", { name: "Open debrief" }).click();
+  await page.getByText("Time to resolve").waitFor();
 });
 
 soakTest("a surprise drill is anonymous, and its terminal has the usual keys", async ({ open }) => {

@@ -1,17 +1,43 @@
+import type { Schema } from "../../api/client";
 import { duration } from "../../base/time";
 import { Medal } from "../../widgets/medal";
-import type { Progress } from "./course";
+import { hadHelp, type Progress } from "./course";
 
-/** The best medal in a drill with its time to resolve, and whether the last attempt was abandoned. */
-export function BestResult(props: { result: Progress["results"][number] }) {
-  const { best, last, attempts } = props.result;
+type Attempt = Schema<"Attempt">;
+
+function qualifier(attempt: Attempt): string {
+  if (attempt.abandoned) {
+    return " (abandoned)";
+  }
+  return attempt.assisted === undefined && !attempt.team && attempt.medal !== "fail"
+    ? " (help unknown)"
+    : "";
+}
+
+/** A medal with its time to resolve. One that was earned with help says so first, without color. */
+export function AttemptResult({ attempt }: { attempt: Attempt }) {
   return (
     <>
-      <Medal medal={best.medal} />
+      {hadHelp(attempt) ? (
+        `${attempt.team ? "team" : "assisted"}: ${attempt.medal}`
+      ) : (
+        <Medal medal={attempt.medal} />
+      )}
       <span className="dim">
-        {best.timeToResolve !== null && ` in ${duration(Math.ceil(best.timeToResolve))}`}
-        {last.abandoned && (attempts === 1 ? " (abandoned)" : " (last attempt abandoned)")}
+        {attempt.timeToResolve !== null && ` in ${duration(Math.ceil(attempt.timeToResolve))}`}
+        {qualifier(attempt)}
       </span>
+    </>
+  );
+}
+
+/** The best result in a drill, and whether the last attempt was abandoned. */
+export function BestResult(props: { result: Progress["results"][number] }) {
+  const { best, last } = props.result;
+  return (
+    <>
+      <AttemptResult attempt={best} />
+      {last.abandoned && !best.abandoned && <span className="dim"> (last attempt abandoned)</span>}
     </>
   );
 }

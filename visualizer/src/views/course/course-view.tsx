@@ -5,6 +5,7 @@ import { ErrorMessage } from "../../widgets/error-message";
 import { useCourse } from "../../state/course";
 import styles from "./course.module.css";
 import { Drills } from "./drills";
+import { ReadinessTab } from "./readiness";
 import { Trainees } from "./trainees";
 
 /** The on-call course, for a trainee and for a trainer. */
@@ -12,6 +13,7 @@ export default function CourseView() {
   const { data, error, refetch } = useCourse();
   const [search, setSearch] = useSearchParams();
   const isTrainee = useMe()?.role === "trainee";
+  const tabs = isTrainee ? ["readiness"] : ["readiness", "trainees"];
   if (error) {
     return <ErrorMessage problem={error} retry={refetch} />;
   }
@@ -24,26 +26,28 @@ export default function CourseView() {
           often the cause change with every attempt.
         </p>
       </header>
-      {isTrainee ? (
-        <div>{data && <Drills levels={data.levels} />}</div>
-      ) : (
-        <Tabs
-          value={search.get("tab") === "trainees" ? "trainees" : "drills"}
-          onChange={(tab) => {
-            setSearch(tab === "trainees" ? { tab } : {});
-          }}
-          keepMounted={false}
-        >
-          <Tabs.List>
-            <Tabs.Tab value="drills">Lessons and drills</Tabs.Tab>
-            <Tabs.Tab value="trainees">All trainees</Tabs.Tab>
-          </Tabs.List>
-          <Tabs.Panel value="drills">{data && <Drills levels={data.levels} />}</Tabs.Panel>
+      <Tabs
+        value={tabs.find((each) => each === search.get("tab")) ?? "drills"}
+        onChange={(tab) => {
+          setSearch(tab === null || tab === "drills" ? {} : { tab });
+        }}
+        keepMounted={false}
+      >
+        <Tabs.List>
+          <Tabs.Tab value="drills">Lessons and drills</Tabs.Tab>
+          <Tabs.Tab value="readiness">Readiness</Tabs.Tab>
+          {!isTrainee && <Tabs.Tab value="trainees">All trainees</Tabs.Tab>}
+        </Tabs.List>
+        <Tabs.Panel value="drills">{data && <Drills levels={data.levels} />}</Tabs.Panel>
+        <Tabs.Panel value="readiness">
+          <ReadinessTab />
+        </Tabs.Panel>
+        {!isTrainee && (
           <Tabs.Panel value="trainees">
             {data && <Trainees levels={data.levels} lessons={data.lessons} />}
           </Tabs.Panel>
-        </Tabs>
-      )}
+        )}
+      </Tabs>
     </div>
   );
 }

@@ -90,3 +90,15 @@ export function passedIn(progress: Progress | undefined, level: Level): number {
     ({ name }) => (resultOf(progress, name)?.best.medal ?? "fail") !== "fail",
   ).length;
 }
+
+export function hadHelp(attempt: Schema<"Attempt">): boolean {
+  return attempt.team === true || attempt.assisted === true;
+}
+
+/** Says how many of some drills were passed only in a team or assisted; empty if none. */
+export function withHelp(progress: Progress | undefined, drills: Level["drills"]): string {
+  const count = drills
+    .map(({ name }) => resultOf(progress, name)?.best)
+    .filter((best) => best && best.medal !== "fail" && hadHelp(best)).length;
+  return count === 0 ? "" : ` (${count} with help)`;
+}

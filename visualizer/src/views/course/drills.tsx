@@ -21,6 +21,7 @@ import {
   useAbandonCheck,
   useAttempt,
   useUnfinishedAttempt,
+  withHelp,
 } from "./course";
 import styles from "./course.module.css";
 import { Lessons } from "./lessons";
@@ -57,7 +58,8 @@ export function Drills(props: { levels: readonly Level[] }) {
         <span role="status" className="dim">
           {trainee === ""
             ? "Enter your name to keep your progress."
-            : (error?.message ?? `${progress?.passed ?? 0} of ${drills.length} drills passed`)}
+            : (error?.message ??
+              `${progress?.passed ?? 0} of ${drills.length} drills passed${withHelp(progress, drills)}`)}
           {gameDays > 0 && `, ${plural(gameDays, "game day")}`}
         </span>
       </div>
@@ -71,6 +73,7 @@ export function Drills(props: { levels: readonly Level[] }) {
               side={
                 <span className="dim">
                   {passedIn(progress, level)} of {level.drills.length} passed
+                  {withHelp(progress, level.drills)}
                 </span>
               }
             >
@@ -123,8 +126,8 @@ function Briefing(props: { drill: Schema<"Briefing">; who: { trainee?: string } 
       <Paragraphs text={briefing} />
       <p className="dim">
         For gold, submit the correct diagnosis within 5 minutes of the page and restore the system
-        within 10, without a wrong claim, data loss or harm. An exam allows 2 minutes for the
-        first diagnosis, and no hints.
+        within 10, without a wrong claim, data loss or harm. An exam allows 2 minutes for the first
+        diagnosis, and no hints.
       </p>
       <StartButton request={{ ...props.who, drill: name }} isPrimary>
         Start this drill

@@ -4,8 +4,17 @@ import { hasFinished, type Lesson } from "../../state/lessons";
 import { Empty } from "../../widgets/empty";
 import { Panel } from "../../widgets/panel";
 import { ErrorMessage } from "../../widgets/error-message";
+import { AttemptButton } from "./attempt-details";
 import { BestResult } from "./best-result";
-import { type Level, passedIn, type Progress, resultOf, useTrainees } from "./course";
+import {
+  hadHelp,
+  type Level,
+  passedIn,
+  type Progress,
+  resultOf,
+  useTrainees,
+  withHelp,
+} from "./course";
 import styles from "./course.module.css";
 
 /** The trainer's overview of each trainee's progress and best results. */
@@ -46,7 +55,7 @@ function Summary({ levels, lessons, trainees }: Overview & { lessons: readonly L
               Level {level}
             </th>
           ))}
-          <th scope="col">Gold</th>
+          <th scope="col">Solo gold</th>
           <th scope="col">Attempts</th>
           <th scope="col">Game days</th>
           <th scope="col">Last drill (UTC)</th>
@@ -64,9 +73,12 @@ function Summary({ levels, lessons, trainees }: Overview & { lessons: readonly L
             {levels.map((level) => (
               <td key={level.level}>
                 {passedIn(each, level)} of {level.drills.length}
+                {withHelp(each, level.drills)}
               </td>
             ))}
-            <td>{each.results.filter(({ best }) => best.medal === "gold").length}</td>
+            <td>
+              {each.results.filter(({ best }) => best.medal === "gold" && !hadHelp(best)).length}
+            </td>
             <td>{each.results.reduce((sum, { attempts }) => sum + attempts, 0)}</td>
             <td>{each.gameDays ?? 0}</td>
             <td>{each.results.slice(-1).map(({ last }) => date(last.ended))}</td>
@@ -114,7 +126,9 @@ function Best(props: { result: Progress["results"][number] | undefined }) {
   }
   return (
     <td title={plural(props.result.attempts, "attempt")}>
-      <BestResult result={props.result} />
+      <AttemptButton attempt={props.result.best}>
+        <BestResult result={props.result} />
+      </AttemptButton>
     </td>
   );
 }

@@ -4,9 +4,10 @@ import type { Problem } from "../../api/problem";
 import { ErrorMessage } from "../../widgets/error-message";
 import { Ledger } from "./ledger";
 import { Maturity } from "./maturity";
+import { Members } from "./members";
 import styles from "./team.module.css";
 
-/** The team's maturity score and truth debt. */
+/** The team's people, maturity score and truth debt. */
 export default function TeamView() {
   const { data, error, refetch } = useQuery<ApiResponse<"/api/maturity">, Problem>({
     queryKey: ["maturity"],
@@ -19,6 +20,7 @@ export default function TeamView() {
     <div className={styles.team}>
       <title>Team · Skew</title>
       <h1 className="sr-only">Team</h1>
+      <Members />
       <Maturity score={data} />
       <Ledger />
     </div>

@@ -1,0 +1,17 @@
+import { useQuery } from "@tanstack/react-query";
+import { callApi, type Schema } from "../api/client";
+import type { Problem } from "../api/problem";
+
+export type Readiness = Schema<"Readiness">;
+
+/** The rows that the user may see or, with a name, that of one person. */
+export function useReadiness(trainee?: string) {
+  return useQuery<Readiness, Problem>({
+    queryKey: ["course", "readiness", trainee],
+    queryFn: ({ signal }) =>
+      trainee === undefined
+        ? callApi("/api/course/readiness", { signal })
+        : callApi("/api/course/readiness/{trainee}", { path: { trainee }, signal }),
+    staleTime: 0,
+  });
+}
