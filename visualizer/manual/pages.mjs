@@ -25,7 +25,7 @@ const SECTIONS = {
   Alerts:
     "audit thresholds recorded-traffic rule-tests tuning coverage assumptions distributed-failures alerts routing backtest search promql ci checks/ verdicts/",
   Training:
-    "lessons drills debrief courses generated-incidents agents shell kubectl psql patronictl runbooks page cluster-view follow-a-write assessments",
+    "lessons drills debrief courses readiness generated-incidents agents shell kubectl psql patronictl runbooks page cluster-view follow-a-write assessments",
   Incidents:
     "steps import action-items timelines incident-metrics incidents ../scenarios/incidents/README",
   Telemetry: "telemetry dashboards sql",
