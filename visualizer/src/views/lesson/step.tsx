@@ -31,6 +31,7 @@ export function Step({ status, run }: StepProps) {
       </h2>
       <SafeText text={page.text} explainsTerms />
       {page.run !== "" && <Command page={page} />}
+      {status.slip && <Slip key={status.slip.text} slip={status.slip} />}
       <div ref={task} className={styles.task} data-stage={stage} aria-live="polite">
         <Task status={status} run={run} />
       </div>
@@ -55,10 +56,37 @@ function Command({ page }: { page: Status["page"] }) {
   );
 }
 
+/** What the learner has done that the lesson does not expect, and the way back. */
+function Slip({ slip }: { slip: NonNullable<Status["slip"]> }) {
+  const move = useLessonMove();
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    box.current?.scrollIntoView({ block: "nearest" });
+  }, []);
+  return (
+    <div ref={box} role="alert" className={styles.slip}>
+      <p>{slip.text}</p>
+      {move.error && <p>{move.error.message}</p>}
+      <Button
+        size="xs"
+        variant="default"
+        loading={move.isPending}
+        onClick={() => {
+          move.mutate({ action: "back", step: slip.step });
+        }}
+      >
+        Undo it: go back to step {slip.step}
+      </Button>
+    </div>
+  );
+}
+
 function Task({ status, run }: StepProps) {
   switch (status.stage) {
     case "act":
-      return (
+      return status.feedback !== "" ? (
+        <p>{status.feedback}</p>
+      ) : (
         <p>
           Your turn. Type in the terminal, or click a command to paste it, and press Enter. If you
           already did this in an earlier step, go back to that step.

@@ -7755,7 +7755,14 @@ components:
         steps: { type: array, items: { type: string }, description: The titles of all steps. }
         step: { type: integer, description: "The current one, from 1." }
         stage: { type: string, enum: [act, wait, answer, passed, finished, stuck], description: What the step needs next. }
-        feedback: { type: string, description: Why a move was refused or the step is stuck; otherwise empty. }
+        feedback: { type: string, description: "Why a move was refused, what remains of the step's actions, or why it is stuck; otherwise empty." }
+        slip:
+          type: object
+          description: What the learner has done that the lesson does not expect. It does not block a step, and is absent if there is none.
+          required: [text, step]
+          properties:
+            text: { type: string, description: Plain text. }
+            step: { type: integer, description: Going back to this step undoes it. }
         rewinds: { type: integer, description: How often the learner has gone back. }
         page:
           type: object

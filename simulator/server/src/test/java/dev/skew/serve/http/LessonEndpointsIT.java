@@ -31,6 +31,10 @@ class LessonEndpointsIT {
       learner.type("date");
       learner.move("next", 1, "");
       learner.type("chaos node crash --nodes etcd-0; wait");
+      learner.type("chaos node pause --nodes etcd-2");
+      JsonNode slip = server.get(token, lesson + "/lesson").get("slip");
+      assertThat(slip.get("text").asText()).contains("etcd-2");
+      assertThat(slip.get("step").asInt()).isEqualTo(2);
       assertThat(learner.move("back", 2, "")).isEqualTo("act");
       assertThat(server.get(token, lesson).get("virtualSeconds").asInt()).isEqualTo(20);
       learner.type("chaos node crash --nodes etcd-2; wait");

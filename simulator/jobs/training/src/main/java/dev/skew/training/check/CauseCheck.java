@@ -179,8 +179,14 @@ public record CauseCheck(
     if (play.result() == Play.Result.GOLD) {
       results.add("the reference responder wins gold");
     } else {
+      List<TypedCommand> typed =
+          played.answers().stream()
+              .map(each -> new TypedCommand(each.typed().line(), each.answer()))
+              .toList();
       failures.add(
-          "the reference responder does not win gold: " + String.join("; ", play.reasons()));
+          "the reference responder does not win gold: "
+              + String.join("; ", play.reasons())
+              + TypedCommand.failuresIn(typed));
     }
   }
 

@@ -1,14 +1,21 @@
 package dev.skew.training.check;
 
+import static java.util.stream.Collectors.joining;
+
+import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.training.course.CourseLesson;
+import dev.skew.training.lesson.Answers;
+import dev.skew.training.lesson.Change;
 import dev.skew.training.lesson.LessonMove;
 import dev.skew.training.lesson.LessonStep;
 import dev.skew.training.lesson.LessonTools;
 import dev.skew.training.lesson.Question;
+import dev.skew.training.lesson.Reference;
 import dev.skew.training.lesson.Stage;
 import dev.skew.training.lesson.Tutor;
 import dev.skew.training.live.LocalLesson;
 import dev.skew.world.fault.nemesis.FaultEvent;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -16,7 +23,7 @@ import java.util.stream.Stream;
 /** Plays a lesson with its own commands, and checks that no step passes without them. */
 public final class LessonCheck {
 
-  private static final String WRONG_ANSWER = "none of these";
+  private static final String WRONG_ANSWER = "not this";
 
   private final LocalLesson play;
   private final Consumer<String> transcript;
@@ -32,7 +39,7 @@ public final class LessonCheck {
    * @param transcript receives each command with its output
    */
   public static Optional<String> failureOf(CourseLesson lesson, Consumer<String> transcript) {
-    try (LocalLesson play = new LocalLesson(lesson, () -> {})) {
+    try (LocalLesson play = new LocalLesson(lesson, () -> {}, Reference.NONE)) {
       return new LessonCheck(play, transcript).playAll();
     }
   }
@@ -70,31 +77,59 @@ public final class LessonCheck {
   }
 
   private Optional<String> playCommands(LessonStep step) {
-    StringBuilder shown = new StringBuilder();
-    step.run().lines().forEach(line -> shown.append(type(line)));
+    List<TypedCommand> typed = step.run().lines().map(this::type).toList();
+    String shown = typed.stream().map(each -> each.answer().text()).collect(joining());
     if (stage() == Stage.WAIT) {
       type(LessonTools.WAIT);
     }
-    return switch (stage()) {
-      case ACT ->
-          Optional.of(
-              "run does not meet typed, printed or did; it printed: %.300s"
-                  .formatted(shown.toString().strip()));
-      case WAIT ->
-          Optional.of("a promql query of the step returns nothing within 10 minutes after run");
-      case STUCK -> Optional.of(play.status().feedback());
-      case ANSWER -> playAnswers(step, shown.toString());
-      case PASSED, FINISHED -> Optional.empty();
-    };
+    Optional<String> failure =
+        switch (stage()) {
+          case ACT -> Optional.of("run does not meet typed, printed or did; " + outcome(shown));
+          case WAIT ->
+              Optional.of(
+                  step.question().filter(Question.Stored.class::isInstance).isPresent()
+                      ? "within 10 minutes after run, a promql query of the step returns nothing, or the node of its answer has no such key"
+                      : "a promql query of the step returns nothing within 10 minutes after run");
+          case STUCK -> Optional.of(play.status().feedback());
+          case ANSWER -> playAnswers(step, shown);
+          case PASSED, FINISHED -> Optional.empty();
+        };
+    return failure.map(each -> each + TypedCommand.failuresIn(typed));
+  }
+
+  /** What the commands of the step have changed and printed. */
+  private String outcome(String shown) {
+    Tutor tutor = play.tutor();
+    String changes =
+        tutor.run().changesFrom(tutor.state().start().commands()).stream()
+            .filter(Change::altersSystem)
+            .map(Change::line)
+            .collect(joining("; "));
+    return "it %s, and printed%s"
+        .formatted(
+            changes.isEmpty() ? "changed nothing" : "did %.300s".formatted(changes),
+            shown.isBlank() ? " nothing" : ": %.300s".formatted(shown.strip()));
+  }
+
+  /** A fixed number can be reasoned. Any other answer is a name or a value to be looked up. */
+  private static boolean isShown(Question question, List<String> answers, String shown) {
+    return answers.stream()
+        .anyMatch(
+            each ->
+                (question instanceof Question.Fixed && Answers.isNumber(each))
+                    || Answers.canonical(shown).contains(Answers.canonical(each)));
   }
 
   private Optional<String> playAnswers(LessonStep step, String shown) {
     Question question = step.question().orElseThrow();
-    String right = Tutor.canonical(question.answers(play.tutor().run()).get(0));
+    List<String> answers = question.answers(play.tutor().run());
+    String right = Answers.canonical(answers.get(0));
     if (question.choices().isEmpty()
         && !step.run().isEmpty()
-        && !Tutor.canonical(shown).contains(right)) {
-      return Optional.of("the output of run does not show the answer, " + right);
+        && !isShown(question, answers, shown)) {
+      return Optional.of(
+          "the output of run does not show the answer, %s; correct it, or use choices for an answer that is reasoned"
+              .formatted(right));
     }
     Stream<String> wrongChoices =
         question.choices().stream().filter(each -> !each.isRight()).map(Question.Choice::letter);
@@ -113,10 +148,10 @@ public final class LessonCheck {
     return play.move(LessonMove.answer(number(), answer)).stage().hasPassed();
   }
 
-  private String type(String line) {
-    String output = play.type(line).text();
-    transcript.accept("$ " + line + "\n" + output);
-    return output;
+  private TypedCommand type(String line) {
+    ShellAnswer answer = play.type(line);
+    transcript.accept("$ " + line + "\n" + answer.text());
+    return new TypedCommand(line, answer);
   }
 
   private Stage stage() {

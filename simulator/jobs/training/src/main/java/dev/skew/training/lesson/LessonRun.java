@@ -3,14 +3,17 @@ package dev.skew.training.lesson;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.run.Run;
-import dev.skew.rehearse.runbook.Condition;
+import dev.skew.rehearse.scene.ServerGroup;
+import dev.skew.rehearse.shell.session.Bastion;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The run of a lesson at one moment. Confined to the run's thread; reading does not affect the run.
@@ -20,6 +23,7 @@ import java.util.stream.IntStream;
  */
 public record LessonRun(
     Monitoring monitoring,
+    Premises premises,
     long nowNanos,
     boolean isOver,
     List<TimedCommand> commands,
@@ -28,21 +32,52 @@ public record LessonRun(
   /** The interval at which an effect is evaluated. */
   static final Duration STEP = Duration.ofSeconds(5);
 
-  /** When a command from this index on first matched an action and succeeded. */
-  OptionalLong performedNanos(Condition.Performed action, int firstIndex) {
-    return IntStream.range(firstIndex, commands.size())
-        .filter(index -> hasPerformed(Run.commandId(index), action))
-        .mapToLong(index -> commands.get(index).atNanos())
-        .findFirst();
+  public static LessonRun of(Bastion bastion) {
+    Run run = bastion.run();
+    return new LessonRun(
+        bastion.monitoring(),
+        bastion.site().premises(),
+        run.nowNanos(),
+        run.isFinished(),
+        run.commands().subList(0, run.performedCount()),
+        bastion.faultEvents());
   }
 
-  private boolean hasPerformed(String id, Condition.Performed action) {
-    List<FaultEvent> own =
-        events.stream()
-            .filter(each -> each.entry().equals(id) && action.matches(each.line()))
-            .toList();
-    return own.stream().anyMatch(FaultEvent.Injected.class::isInstance)
-        && own.stream().noneMatch(LessonRun::isFailure);
+  LessonState.Start now() {
+    return new LessonState.Start(nowNanos, commands.size());
+  }
+
+  /** What the commands from this index on have done, in order. */
+  public List<Change> changesFrom(int firstIndex) {
+    return changes(firstIndex, commands.size());
+  }
+
+  /** The same up to an index, which is excluded. */
+  List<Change> changes(int firstIndex, int endIndex) {
+    Map<String, List<FaultEvent>> byCommand =
+        events.stream().collect(Collectors.groupingBy(FaultEvent::entry));
+    List<Change> changes = new ArrayList<>();
+    for (int index = firstIndex; index < Math.min(endIndex, commands.size()); index++) {
+      List<FaultEvent> own = byCommand.getOrDefault(Run.commandId(index), List.of());
+      for (FaultEvent event : own) {
+        if (event instanceof FaultEvent.Injected injected
+            && own.stream()
+                .noneMatch(each -> isFailure(each) && each.command().equals(event.command()))) {
+          changes.add(Change.of(commands.get(index).atNanos(), injected));
+        }
+      }
+    }
+    return changes;
+  }
+
+  /** The values that a running server has applied for a key. */
+  List<String> values(String node, String key) {
+    return ServerGroup.of(premises).stream()
+        .flatMap(group -> group.inspect(key, nowNanos).entrySet().stream())
+        .filter(each -> each.getKey().name().equals(node))
+        .flatMap(each -> each.getValue().copy().stream())
+        .flatMap(copy -> copy.values().stream())
+        .toList();
   }
 
   private static boolean isFailure(FaultEvent event) {

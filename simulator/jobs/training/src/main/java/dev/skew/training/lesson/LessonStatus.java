@@ -5,13 +5,16 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * What a learner sees of a lesson.
  *
  * @param steps the titles of all steps
  * @param step the number of the current one, from 1
- * @param feedback the response to the last move, or why the step cannot be checked; may be empty
+ * @param feedback the response to the last move, what remains of the step's actions, or why the
+ *     step cannot be checked; may be empty
+ * @param slip what the learner has done that the lesson does not expect
  */
 public record LessonStatus(
     Outline lesson,
@@ -20,6 +23,7 @@ public record LessonStatus(
     Stage stage,
     Page page,
     String feedback,
+    Optional<Slip> slip,
     int rewinds) {
 
   /**
@@ -49,13 +53,15 @@ public record LessonStatus(
         Stage.valueOf(json.path("stage").asText().toUpperCase(Locale.ROOT)),
         JsonText.mapper().convertValue(json.path("page"), Page.class),
         json.path("feedback").asText(),
+        Optional.ofNullable(json.get("slip"))
+            .map(each -> new Slip(each.path("text").asText(), each.path("step").asInt())),
         json.path("rewinds").asInt());
   }
 
   public LessonStatus withFeedback(String text) {
     return text.isEmpty()
         ? this
-        : new LessonStatus(lesson, steps, step, stage, page, text, rewinds);
+        : new LessonStatus(lesson, steps, step, stage, page, text, slip, rewinds);
   }
 
   public void writeTo(JsonObject json) {
@@ -66,5 +72,7 @@ public record LessonStatus(
         .putRaw("page", JsonText.of(page))
         .put("feedback", feedback)
         .put("rewinds", rewinds);
+    slip.ifPresent(
+        each -> json.putObject("slip").put("text", each.text()).put("step", each.step()));
   }
 }

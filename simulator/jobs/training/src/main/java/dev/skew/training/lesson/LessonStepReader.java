@@ -40,10 +40,7 @@ final class LessonStepReader {
             "choices",
             "answer",
             "then");
-    Goal goal = fields.get("done").map(LessonStepReader::goal).orElse(Goal.NONE);
-    if (fields.get("done").isEmpty() && fields.get("ask").isEmpty()) {
-      step.reject("requires done or ask; otherwise it would pass by itself");
-    }
+    Goal goal = goal(fields);
     String run =
         goal.needsAction()
             ? fields.required("run", "the command for a learner who asks for it")
@@ -53,7 +50,7 @@ final class LessonStepReader {
         fields.required("text", "what the learner should know and do"),
         view(fields),
         run,
-        run.isEmpty() ? "" : fields.required("explain", "what the command in run means"),
+        run.isEmpty() ? "" : fields.text("explain"),
         goal,
         question(fields),
         fields.text("then"));
@@ -82,17 +79,43 @@ final class LessonStepReader {
     return "dashboards?dashboard=" + name;
   }
 
-  private static Goal goal(YamlValue done) {
+  private static Goal goal(LessonFields step) {
+    String run = step.text("run");
+    Optional<YamlValue> done = step.get("done");
+    if (done.isPresent()) {
+      return goal(done.get(), run);
+    }
+    if (step.get("ask").isPresent()) {
+      return Goal.NONE;
+    }
+    if (run.isEmpty()) {
+      step.map().reject("requires run, done or ask; otherwise it would pass by itself");
+      return Goal.NONE;
+    }
+    return Goal.of(run);
+  }
+
+  private static Goal goal(YamlValue done, String run) {
     LessonFields fields = LessonFields.of(done, "typed", "printed", "did", "promql");
     String did = fields.text("did").replaceAll("\\s+", " ");
-    if (!did.isEmpty() && !startsCommand(did)) {
-      fields.reject("did", "must be the start of a chaos command, such as chaos network partition");
+    boolean isChaos = startsCommand(did);
+    boolean isPartOfRun =
+        !did.isEmpty()
+            && !did.startsWith("chaos")
+            && run.lines().anyMatch(line -> Goal.contains(line, did));
+    if (!did.isEmpty() && !isChaos && !isPartOfRun) {
+      fields.reject(
+          "did",
+          "must be a part of a command in run, or the start of a chaos command, such as chaos network partition");
     }
     Goal goal =
         new Goal(
             fields.text("typed"),
             fields.text("printed"),
-            did.isEmpty() ? Optional.empty() : Optional.of(new Condition.Performed(did)),
+            did.isEmpty() || isPartOfRun
+                ? Optional.empty()
+                : Optional.of(new Condition.Performed(did)),
+            isPartOfRun ? Optional.of(new Goal.Derived(did, did)) : Optional.empty(),
             fields.query("promql"));
     if (!goal.needsAction() && fields.get("promql").isEmpty()) {
       done.reject("requires typed, printed, did or promql");
@@ -125,7 +148,17 @@ final class LessonStepReader {
   }
 
   private static Optional<Question> measured(String text, YamlValue answer) {
-    LessonFields fields = LessonFields.of(answer, "promql", "label");
+    LessonFields fields = LessonFields.of(answer, "promql", "label", "node", "key");
+    if (fields.get("node").isPresent() || fields.get("key").isPresent()) {
+      if (fields.get("promql").isPresent() || fields.get("label").isPresent()) {
+        answer.reject("requires either promql, or node and key");
+      }
+      return Optional.of(
+          new Question.Stored(
+              text,
+              fields.required("node", "the server whose value is the answer"),
+              fields.required("key", "the key whose value is the answer")));
+    }
     fields.required("promql", "a query whose result is the answer");
     return fields
         .query("promql")
@@ -135,7 +168,7 @@ final class LessonStepReader {
   private static Question fixed(String text, YamlValue answer) {
     List<String> accepted =
         (answer.isList() ? answer.items() : List.of(answer)).stream().map(YamlValue::text).toList();
-    if (accepted.isEmpty() || accepted.stream().map(Tutor::canonical).anyMatch(String::isEmpty)) {
+    if (accepted.isEmpty() || accepted.stream().map(Answers::canonical).anyMatch(String::isEmpty)) {
       answer.reject("must be a text, or a list of texts that are all right");
     }
     return new Question.Fixed(text, accepted);

@@ -20,13 +20,27 @@ public final class LessonText {
 
   /** The current step, and what it needs next. */
   public static String step(LessonStatus status) {
-    return "\nStep %d of %d: %s\n\n%s\n%s"
+    return "\nStep %d of %d: %s\n\n%s\n%s%s"
         .formatted(
             status.step(),
             status.steps().size(),
             plain(status.steps().get(status.step() - 1)),
             plain(status.page().text()),
+            slip(status),
             stage(status));
+  }
+
+  /** The learner's slip with the way back; empty if there is none. */
+  public static String slip(LessonStatus status) {
+    return status
+        .slip()
+        .map(
+            each ->
+                "\n%s\nType back%s to undo it.\n"
+                    .formatted(
+                        LINE.matcher(each.text().replaceAll("\\p{Cc}", " ")).replaceAll("$1\n"),
+                        each.step() == status.step() ? "" : " " + each.step()))
+        .orElse("");
   }
 
   /** What the current step needs next. */

@@ -42,7 +42,7 @@ public record LessonTools(Supplier<Tutor> tutor) {
     Stage stage = tutor.get().stage();
     return stage == Stage.WAIT
         ? await(MAX_WAIT)
-        : Turn.print(stage.advice() + " To let time pass anyway, type sleep 30.");
+        : Turn.print(tutor.get().advice() + " To let time pass anyway, type sleep 30.");
   }
 
   private Turn await(Duration left) {
@@ -52,8 +52,10 @@ public record LessonTools(Supplier<Tutor> tutor) {
     return left.isZero()
         ? Turn.fail(
             1,
-            "wait: no effect after %d minutes; type hint, or go back to try the step again"
-                .formatted(MAX_WAIT.toMinutes()))
+            "wait: no effect after %d minutes; type hint, or go back to try the step again%s"
+                .formatted(
+                    MAX_WAIT.toMinutes(),
+                    tutor.get().status().slip().map(each -> "\n" + each.text()).orElse("")))
         : new Turn.Sleep(LessonRun.STEP, () -> await(left.minus(LessonRun.STEP)));
   }
 

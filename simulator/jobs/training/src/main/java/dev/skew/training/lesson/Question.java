@@ -40,6 +40,14 @@ public sealed interface Question {
     }
   }
 
+  /** A question about the value that a server has for a key. */
+  record Stored(String text, String node, String key) implements Question {
+    @Override
+    public List<String> answers(LessonRun run) {
+      return run.values(node, key);
+    }
+  }
+
   /**
    * A question about the state of the system. Each series of the query gives a right answer.
    *

@@ -1,19 +1,13 @@
 package dev.skew.training.lesson;
 
 import dev.skew.observe.promql.PromqlQueryException;
-import dev.skew.rehearse.runbook.TypedText;
 import dev.skew.rehearse.shell.ShellAnswer;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
 
 /** Judges the current step of a lesson at one moment. Its caller keeps the state and the run. */
-public record Tutor(Lesson lesson, LessonState state, LessonRun run) {
-
-  /** The port of an {@code instance} label, which a learner may leave out. */
-  private static final Pattern PORT = Pattern.compile("^([a-z][\\w.-]*):\\d+$");
+public record Tutor(Lesson lesson, LessonState state, LessonRun run, Reference reference) {
 
   /**
    * The outcome of a move.
@@ -33,6 +27,14 @@ public record Tutor(Lesson lesson, LessonState state, LessonRun run) {
     return assess().stage;
   }
 
+  /** What the step needs next. */
+  String advice() {
+    Assessment found = assess();
+    return found.stage == Stage.ACT && !found.problem.isEmpty()
+        ? found.problem
+        : found.stage.advice();
+  }
+
   public LessonStatus status() {
     Assessment found = assess();
     return new LessonStatus(
@@ -42,6 +44,7 @@ public record Tutor(Lesson lesson, LessonState state, LessonRun run) {
         found.stage,
         page(found.stage),
         found.problem,
+        found.stage == Stage.FINISHED ? Optional.empty() : new Slips(this, found.stage).find(),
         state.rewinds());
   }
 
@@ -66,53 +69,62 @@ public record Tutor(Lesson lesson, LessonState state, LessonRun run) {
   private Reply answer(String typed) {
     Stage stage = stage();
     if (stage != Stage.ANSWER) {
-      return refuse(stage.advice());
+      return refuse(advice());
     }
     Question question = step().question().orElseThrow();
-    Optional<Question.Choice> chosen = choice(typed);
-    if (chosen.isEmpty() && !question.choices().isEmpty()) {
+    return question.choices().isEmpty() ? answerInWords(question, typed) : choose(question, typed);
+  }
+
+  private Reply answerInWords(Question question, String typed) {
+    Answers.Verdict verdict = Answers.judge(typed, question.answers(run), question.text());
+    String advice =
+        verdict.isUnclear()
+            ? "That can be read in several ways. Give one answer, without other words."
+            : "Not quite. Look again, or ask for the command.";
+    return verdict
+        .accepted()
+        .map(accepted -> new Reply(state.withAnswer(accepted), ""))
+        .orElseGet(() -> refuse(advice));
+  }
+
+  /** A choice is given by its letter, or by words that fit no other. */
+  private Reply choose(Question question, String typed) {
+    String letter = Answers.canonical(typed).replaceAll("[()]", "");
+    List<Question.Choice> chosen =
+        lettered(letter)
+            .map(List::of)
+            .orElseGet(
+                () ->
+                    question.choices().stream()
+                        .filter(each -> isGivenBy(typed, each, question))
+                        .toList());
+    if (chosen.size() != 1) {
       return refuse("Answer with the letter of a choice.");
     }
-
-    String given = chosen.map(Question.Choice::letter).orElse(typed);
-    return question.answers(run).stream()
-        .filter(each -> areSame(each, given))
-        .findFirst()
-        .map(accepted -> new Reply(state.withAnswer(accepted), ""))
-        .orElseGet(
-            () ->
-                refuse(
-                    "Not quite. "
-                        + chosen
-                            .map(Question.Choice::why)
-                            .orElse("Look again, or ask for the command.")));
+    Question.Choice choice = chosen.get(0);
+    return choice.isRight()
+        ? new Reply(state.withAnswer(choice.letter()), "")
+        : refuse("Not quite. " + choice.why());
   }
 
-  private Optional<Question.Choice> choice(String typed) {
+  private static boolean isGivenBy(String typed, Question.Choice choice, Question question) {
+    return Answers.judge(typed, List.of(choice.text()), question.text()).accepted().isPresent();
+  }
+
+  private Optional<Question.Choice> lettered(String letter) {
     return step().question().stream()
         .flatMap(each -> each.choices().stream())
-        .filter(each -> areSame(each.letter(), typed) || areSame(each.text(), typed))
+        .filter(each -> each.letter().equals(letter))
         .findFirst();
-  }
-
-  private static boolean areSame(String one, String other) {
-    return canonical(one).equals(canonical(other));
-  }
-
-  /** An answer without what a learner may vary: case, spacing, quotes, a period and a port. */
-  public static String canonical(String answer) {
-    String plain = TypedText.normalize(answer.replaceAll("[\"'`]", "")).replaceFirst("\\.$", "");
-    return PORT.matcher(plain).replaceFirst("$1");
   }
 
   private Reply next() {
     Stage stage = stage();
     if (!stage.hasPassed()) {
-      return refuse(stage.advice());
+      return refuse(advice());
     }
     boolean isLast = state.step() == lesson.steps().size();
-    LessonState.Start now = new LessonState.Start(run.nowNanos(), run.commands().size());
-    return new Reply(isLast ? state.finished() : state.withNextStep(now), "");
+    return new Reply(isLast ? state.finished() : state.withNextStep(run.now()), "");
   }
 
   private Reply back(int step) {
@@ -133,14 +145,14 @@ public record Tutor(Lesson lesson, LessonState state, LessonRun run) {
           ? new Assessment(
               Stage.STUCK,
               "The simulation has ended, because its time ran out or it violated an invariant.")
-          : new Assessment(stage, "");
+          : new Assessment(stage, stage == Stage.ACT ? actions().remainder() : "");
     } catch (PromqlQueryException e) {
       return new Assessment(Stage.STUCK, "A query of this lesson failed: " + e.getMessage());
     }
   }
 
   private Stage stageOfStep() {
-    OptionalLong acted = actedNanos();
+    OptionalLong acted = actions().doneNanos();
     if (acted.isEmpty()) {
       return Stage.ACT;
     }
@@ -153,19 +165,8 @@ public record Tutor(Lesson lesson, LessonState state, LessonRun run) {
     return step().question().get().answers(run).isEmpty() ? Stage.WAIT : Stage.ANSWER;
   }
 
-  /** When the last action of the goal was done; the start of the step if it has none. */
-  private OptionalLong actedNanos() {
-    Goal goal = step().goal();
-    if (goal.needsLine() && state.lineNanos() == null) {
-      return OptionalLong.empty();
-    }
-    long typedNanos = Objects.requireNonNullElse(state.lineNanos(), state.start().atNanos());
-    if (goal.did().isEmpty()) {
-      return OptionalLong.of(typedNanos);
-    }
-    return run.performedNanos(goal.did().get(), state.start().commands()).stream()
-        .map(at -> Math.max(at, typedNanos))
-        .findFirst();
+  private StepActions actions() {
+    return new StepActions(step().goal(), state, run, reference);
   }
 
   private LessonStatus.Page page(Stage stage) {
@@ -191,9 +192,9 @@ public record Tutor(Lesson lesson, LessonState state, LessonRun run) {
   /** Repeats the accepted answer, to which the texts after it refer. */
   private String conclusion() {
     String answer =
-        choice(state.answer())
+        lettered(state.answer())
             .map(each -> each.text() + "\n\n" + each.why())
-            .orElseGet(() -> PORT.matcher(state.answer()).replaceFirst("$1"));
+            .orElseGet(() -> Answers.withoutPort(state.answer()));
     return ((answer.isEmpty() ? "" : "Your answer: " + answer) + "\n\n" + step().then()).strip();
   }
 }

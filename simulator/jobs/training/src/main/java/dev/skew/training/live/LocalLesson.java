@@ -1,9 +1,8 @@
 package dev.skew.training.live;
 
-import dev.skew.rehearse.run.Run;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Completion;
-import dev.skew.rehearse.shell.session.Bastion;
 import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
@@ -14,6 +13,8 @@ import dev.skew.training.lesson.LessonRun;
 import dev.skew.training.lesson.LessonState;
 import dev.skew.training.lesson.LessonStatus;
 import dev.skew.training.lesson.LessonTools;
+import dev.skew.training.lesson.Reference;
+import dev.skew.training.lesson.Rehearsal;
 import dev.skew.training.lesson.Tutor;
 import dev.skew.training.progress.Notice;
 import dev.skew.training.progress.NoticeWatch;
@@ -21,19 +22,29 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A lesson in this process. Virtual time passes only while a command waits. */
 public final class LocalLesson implements Training.OpenLesson, Session {
 
   private final CourseLesson lesson;
   private final Runnable onFinished;
+  private @Nullable Reference reference;
   private LessonState state;
   private SingleUserShell sandbox;
   private LocalShellSession session;
 
   public LocalLesson(CourseLesson lesson, Runnable onFinished) {
+    this(lesson, onFinished, null);
+  }
+
+  /**
+   * @param reference null to rehearse the lesson when that is first needed
+   */
+  public LocalLesson(CourseLesson lesson, Runnable onFinished, @Nullable Reference reference) {
     this.lesson = lesson;
     this.onFinished = onFinished;
+    this.reference = reference;
     this.state = lesson.lesson().initialState();
     replay(lesson.lesson().setup());
   }
@@ -53,17 +64,16 @@ public final class LocalLesson implements Training.OpenLesson, Session {
   }
 
   public synchronized Tutor tutor() {
-    Bastion bastion = sandbox.bastion();
-    Run run = bastion.run();
     return new Tutor(
-        lesson.lesson(),
-        state,
-        new LessonRun(
-            bastion.monitoring(),
-            run.nowNanos(),
-            run.isFinished(),
-            run.commands().subList(0, run.performedCount()),
-            bastion.faultEvents()));
+        lesson.lesson(), state, LessonRun.of(sandbox.bastion()), step -> reference().of(step));
+  }
+
+  private synchronized Reference reference() {
+    if (reference == null) {
+      Scenario scenario = sandbox.bastion().monitoring().scenario();
+      reference = Rehearsal.play(lesson.lesson(), scenario, lesson.alerting(), lesson.runbooks());
+    }
+    return reference;
   }
 
   @Override

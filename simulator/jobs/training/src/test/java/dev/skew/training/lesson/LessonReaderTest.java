@@ -20,13 +20,13 @@ class LessonReaderTest {
           start: 20s             | seed: one              | 4  | whole number
           start: 20s             | setup: [{ at: 2m, fault: chaos network heal }] | 4 | between 0s and 60s
           start: 20s             | setup: [{ fault: chaos nod crash }] | 4 | nod
-          done: { typed: date }  | then: Well done.       | 6  | would pass by itself
-          done: { typed: date }  | done: { typd: date }   | 10 | typed
+                    done: { typed: date }  | done: { typd: date }   | 10 | typed
           done: { typed: date }  | done: { promql: up( }  | 10 | not valid PromQL
           run: ssh etcd-1 date   | view: cluster          | 6  | requires run
           did: chaos node crash  | did: kubectl delete    | 15 | start of a chaos command
           did: chaos node crash  | did: chaos node cras   | 15 | start of a chaos command
           wrong: They cannot.    | right: They cannot.    | 22 | a right one and a wrong one
+          label: instance        | key: color             | 17 | either promql, or node and key
           ask: Can they write?   | view: map              | 20 | must be one of
           ask: Can they write?   | dashboard: etdc        | 20 | must be one of .*etcd
           """)
@@ -50,6 +50,14 @@ class LessonReaderTest {
   void aStepCannotOpenADashboardAndAnotherView() {
     assertThatThrownBy(() -> Lesson.read("small.yml", withKeys("view: alerts", "dashboard: etcd")))
         .hasMessageContaining("cannot name another view");
+  }
+
+  @Test
+  void aStepNeedsACommandAConditionOrAQuestion() {
+    String idle = SmallLesson.TEXT + "  - { title: Rest, text: Do nothing. }\n";
+
+    assertThatThrownBy(() -> Lesson.read("small.yml", idle))
+        .hasMessageFindingMatch("small.yml:24:.*would pass by itself");
   }
 
   private static String withKeys(String... keys) {

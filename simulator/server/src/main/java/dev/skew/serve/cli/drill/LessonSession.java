@@ -52,7 +52,7 @@ final class LessonSession implements Session {
     try {
       Optional<String> reply = runOwn(line);
       int exitCode = reply.isPresent() ? 0 : lesson.shell().run(line, output, isInterrupted);
-      output.accept(ShellAnswer.of(reply.orElseGet(() -> news(lesson.status()))));
+      output.accept(ShellAnswer.of(reply.orElseGet(this::afterCommand)));
       return exitCode;
     } catch (BadInputException unreachable) {
       output.accept(ShellAnswer.failure(1, String.valueOf(unreachable.getMessage())));
@@ -85,6 +85,13 @@ final class LessonSession implements Session {
     return LessonText.plain(status.feedback()) + news(status);
   }
 
+  private String afterCommand() {
+    LessonStatus status = lesson.status();
+    boolean isPartlyDone =
+        status.stage() == Stage.ACT && !status.feedback().equals(shown.feedback());
+    return (isPartlyDone ? LessonText.plain(status.feedback()) : "") + news(status);
+  }
+
   /** What has changed since the learner last saw the lesson. */
   private String news(LessonStatus status) {
     LessonStatus before = shown;
@@ -92,7 +99,8 @@ final class LessonSession implements Session {
     if (status.step() != before.step() || status.rewinds() != before.rewinds()) {
       return currentStep();
     }
-    return status.stage() == before.stage() ? "" : LessonText.stage(status);
+    return (status.slip().equals(before.slip()) ? "" : LessonText.slip(status))
+        + (status.stage() == before.stage() ? "" : LessonText.stage(status));
   }
 
   /** An apostrophe in an answer opens no quote. */

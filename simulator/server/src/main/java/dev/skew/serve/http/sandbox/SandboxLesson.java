@@ -5,6 +5,7 @@ import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.sandbox.LessonSettings;
 import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
@@ -12,21 +13,43 @@ import dev.skew.training.lesson.Lesson;
 import dev.skew.training.lesson.LessonRun;
 import dev.skew.training.lesson.LessonState;
 import dev.skew.training.lesson.LessonTools;
+import dev.skew.training.lesson.Reference;
+import dev.skew.training.lesson.Rehearsal;
 import dev.skew.training.lesson.Tutor;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Connects the tutor of a lesson with the run and the journal of its sandbox. */
-record SandboxLesson(Sandboxes sandboxes, String id, LessonSettings settings, Lesson lesson) {
+record SandboxLesson(
+    Sandboxes sandboxes, String id, LessonSettings settings, Lesson lesson, Source source) {
+
+  private static final int MAX_REFERENCES = 256;
+
+  /** The learners of a lesson share one rehearsal. Each entry has only a few commands. */
+  private static final Map<Source, Reference> REFERENCES = new ConcurrentHashMap<>();
+
+  /** The inputs that tell one lesson from another. */
+  record Source(String course, String lesson, String scenario, int model) {}
 
   /** Empty unless the sandbox of a request is a lesson. */
   static Optional<SandboxLesson> of(Sandboxes sandboxes, Call call) {
-    return Optional.ofNullable(call.sandbox().plan().lesson())
-        .map(settings -> new SandboxLesson(sandboxes, call.id(), settings, settings.read()));
+    SandboxDefinition plan = call.sandbox().plan();
+    return Optional.ofNullable(plan.lesson())
+        .map(
+            settings ->
+                new SandboxLesson(
+                    sandboxes,
+                    call.id(),
+                    settings,
+                    settings.read(),
+                    new Source(
+                        settings.course(), settings.text(), plan.scenarioText(), plan.model())));
   }
 
   /** Use it on the run's thread only. */
@@ -36,7 +59,30 @@ record SandboxLesson(Sandboxes sandboxes, String id, LessonSettings settings, Le
         lesson,
         Objects.requireNonNullElse(activity.lesson(), lesson.initialState()),
         new LessonRun(
-            run.monitoring(), run.nowNanos(), run.isOver(), run.request().commands(), events));
+            run.monitoring(),
+            run.premises(),
+            run.nowNanos(),
+            run.isOver(),
+            run.request().commands(),
+            events),
+        step -> reference(run).of(step));
+  }
+
+  private Reference reference(SandboxRun run) {
+    Reference reference = REFERENCES.get(source);
+    if (reference == null) {
+      reference =
+          Rehearsal.play(
+              lesson,
+              run.request().scenario(),
+              run.setup().alerting(),
+              run.checklists().runbooks());
+      if (REFERENCES.size() >= MAX_REFERENCES) {
+        REFERENCES.clear();
+      }
+      REFERENCES.put(source, reference);
+    }
+    return reference;
   }
 
   void addToolsTo(Shell shell, SandboxRun run) {

@@ -1,0 +1,26 @@
+package dev.skew.training.lesson;
+
+import java.util.List;
+import java.util.Optional;
+
+/** What the commands of a lesson do when they are typed as written. */
+@FunctionalInterface
+public interface Reference {
+
+  /** For a play that types those commands itself, and so needs no comparison. */
+  Reference NONE = step -> Optional.empty();
+
+  /**
+   * One change of the system.
+   *
+   * @param line the line of {@code run} that makes it
+   */
+  record Expected(String line, Change change) {}
+
+  /**
+   * May simulate the lesson, so ask only once the learner has done something.
+   *
+   * @param step from 1
+   */
+  Optional<List<Expected>> of(int step);
+}

@@ -1,0 +1,139 @@
+package dev.skew.training.lesson;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Compares what a learner has changed with what the lesson's own commands change. A change that can
+ * derail the lesson is named until the learner goes back. A harmless attempt is named only while
+ * its step still lacks the right one.
+ *
+ * @param stage that of the current step
+ */
+record Slips(Tutor tutor, Stage stage) {
+
+  private static final int MAX_NAMED = 2;
+
+  private record Finding(int step, String sentence, boolean derails) {}
+
+  Optional<Slip> find() {
+    List<Finding> findings =
+        Stream.concat(
+                IntStream.rangeClosed(1, current()).boxed().flatMap(this::inStep),
+                otherRoute().stream())
+            .toList();
+    if (findings.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> sentences = findings.stream().map(Finding::sentence).distinct().toList();
+    String latest =
+        String.join(
+            " ", sentences.subList(Math.max(0, sentences.size() - MAX_NAMED), sentences.size()));
+    boolean derails = findings.stream().anyMatch(Finding::derails);
+    return Optional.of(
+        new Slip(
+            latest + (derails ? " The lesson may no longer go as it says." : ""),
+            findings.get(0).step()));
+  }
+
+  private Stream<Finding> inStep(int step) {
+    List<Change> made = madeIn(step);
+    return made.isEmpty()
+        ? Stream.empty()
+        : tutor.reference().of(step).stream()
+            .map(all -> all.stream().map(Reference.Expected::change).toList())
+            .flatMap(
+                expected ->
+                    made.stream().flatMap(each -> judge(step, each, made, expected).stream()));
+  }
+
+  private Optional<Finding> judge(
+      int step, Change change, List<Change> made, List<Change> expected) {
+    Goal goal = tutor.lesson().steps().get(step - 1).goal();
+    // The server to which a write is sent can be among its settings.
+    Predicate<Change> isSameAim = change.sparesServers() ? change::resembles : change::hasTargetsOf;
+    if (expected.stream()
+        .anyMatch(
+            each ->
+                goal.acceptsFor(each, change) || (goal.names(change) && isSameAim.test(each)))) {
+      return Optional.empty();
+    }
+    // A did without nodes leaves the choice to the learner, but allows no second fault.
+    boolean isChoice =
+        goal.names(change)
+            && made.stream().noneMatch(each -> expected.stream().anyMatch(each::hasEffectOf));
+    boolean isOtherRepair = !change.isHarmful() && expected.stream().anyMatch(change::staysWithin);
+    if (!isChoice && !isOtherRepair && !change.sparesServers()) {
+      return Optional.of(new Finding(step, sentence(step, change, expected), true));
+    }
+    boolean isAttempt = isOtherRepair || expected.stream().anyMatch(change::isKindOf);
+    boolean isLacking = stage == Stage.ACT || (stage == Stage.WAIT && isChoice && !isOtherRepair);
+    return step == current() && isAttempt && isLacking
+        ? Optional.of(new Finding(step, sentence(step, change, expected), false))
+        : Optional.empty();
+  }
+
+  private String sentence(int step, Change change, List<Change> expected) {
+    OptionalInt later =
+        IntStream.rangeClosed(step + 1, tutor.lesson().steps().size())
+            .filter(each -> expectedIn(each).anyMatch(one -> change.hasEffectOf(one.change())))
+            .findFirst();
+    Optional<Change> meant =
+        Stream.concat(
+                expected.stream().filter(change::isKindOf),
+                expected.stream().filter(change::staysWithin))
+            .findFirst();
+    if (meant.isEmpty()) {
+      return later.isPresent()
+          ? "In step %d, you did what belongs to step %d: %s."
+              .formatted(step, later.getAsInt(), change.inWords())
+          : "Step %d does not ask for this: %s.".formatted(step, change.inWords());
+    }
+    if (!change.hasTargetsOf(meant.get())
+        && !change.targets().isEmpty()
+        && !change.sparesServers()) {
+      return "In step %d, you acted on %s, but the step is about %s."
+          .formatted(
+              step, String.join(", ", change.targets()), String.join(", ", meant.get().targets()));
+    }
+    return "In step %d, you did this: %s. The step asks for this: %s."
+        .formatted(step, change.inWords(), meant.get().inWords());
+  }
+
+  /** The step's action, made by a line that lacks what the step requires of that same line. */
+  private Optional<Finding> otherRoute() {
+    Goal goal = tutor.step().goal();
+    boolean isMissed =
+        stage == Stage.ACT
+            && !goal.typed().isEmpty()
+            && tutor.state().lineNanos() == null
+            && madeIn(current()).stream().anyMatch(goal::names)
+            && expectedIn(current())
+                .anyMatch(
+                    each -> goal.names(each.change()) && Goal.contains(each.line(), goal.typed()));
+    String sentence = "In step %d, it matters how you do it: the command must contain \"%s\".";
+    return isMissed
+        ? Optional.of(new Finding(current(), sentence.formatted(current(), goal.typed()), true))
+        : Optional.empty();
+  }
+
+  private Stream<Reference.Expected> expectedIn(int step) {
+    return tutor.reference().of(step).stream().flatMap(List::stream);
+  }
+
+  private List<Change> madeIn(int step) {
+    List<LessonState.Start> starts = tutor.state().starts();
+    int end = step < current() ? starts.get(step).commands() : Integer.MAX_VALUE;
+    return tutor.run().changes(starts.get(step - 1).commands(), end).stream()
+        .filter(Change::altersSystem)
+        .toList();
+  }
+
+  private int current() {
+    return tutor.state().step();
+  }
+}
