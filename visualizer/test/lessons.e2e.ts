@@ -8,16 +8,16 @@ const button = (page: Page, name: string | RegExp) => panel(page).getByRole("but
 
 /** For each lesson, the answer to each step: a text, the index of a choice, or none. */
 const WEEK: Record<string, (string | number | null)[]> = {
-  "Read a page and a dashboard": [null, "ErrorBudgetBurn", 1, "orders", null],
-  "Find and roll back a change": ["stock", "v2.1.0", 2, null, null],
-  "Find out why a pod restarts": ["cart", "OOMKilled", 0, null],
-  "Logs, traces and a first query": ["500", "/checkout", "payments", 1, null],
-  "Mitigate, escalate and tell users": ["reviews", 2, null, null, null],
-  "How a cluster elects a leader": ["etcd-0", 1, null, "etcd-2", 1, null],
-  "Quorum writes under a partition": [null, 2, null, null, null, "2", "blue"],
-  "Replication lag and failover": [1, null, 2, "mysql-2", 0],
+  "Read a page and a dashboard": [null, "ErrorBudgetBurn", 1, 1, null],
+  "Find and roll back a change": [2, 0, 2, null, null],
+  "Find out why a pod restarts": [1, 2, 0, null],
+  "Logs, traces and a first query": ["500", "/checkout", 2, 1, null],
+  "Mitigate, escalate and tell users": [1, 2, null, null, null],
+  "How a cluster elects a leader": ["etcd-0", null, 1, null, "etcd-3", "green", 1, null],
+  "Quorum writes under a partition": [null, 2, null, "green", null, 2, "2", "blue", 2, "amber"],
+  "Replication lag and failover": [1, null, "paid", 2, null, 1, 0, "packed"],
   "A clock that loses a write": [null, 2, null, "A", 1, 0, 1],
-  "Lossy links, timeouts and a retry storm": [1, "p99", 2, null, "database", null],
+  "Lossy links, timeouts and a retry storm": [1, 1, 2, null, 2, null],
 };
 
 /** For each lesson, the step whose screenshot is taken in every look. */
@@ -70,6 +70,12 @@ test("a learner errs, goes back, returns later and finishes a lesson", async ({ 
 
   await focusTerminal(page);
   await enter(page, "chaos node crash --nodes all; sleep 40; echo $((6 * 7))", /^42/);
+  await panel(page).getByRole("alert").getByText("Step 1 does not ask for this").waitFor();
+  await screenshot(page, "lesson-slip");
+  await button(page, "Undo it: go back to step 1").click();
+  await screen(page).getByText(/^42/).waitFor({ state: "detached" });
+  await focusTerminal(page);
+  await enter(page, "sleep 40; echo $((6 * 7))", /^42/);
   await button(page, "Go back…").click();
   await page.getByRole("menuitem", { name: "1. Find the leader" }).click();
   await screen(page).getByText(/^42/).waitFor({ state: "detached" });
@@ -78,16 +84,16 @@ test("a learner errs, goes back, returns later and finishes a lesson", async ({ 
 
   for (const [index, given] of (WEEK[title] ?? []).entries()) {
     await pass(page, index + 1, given);
-    if (index === 4) {
+    if (index === 6) {
       for (const name of ["Members down", "Leader changes in 15 minutes"]) {
         await page.getByRole("article", { name }).getByText("1", { exact: true }).waitFor();
       }
       await screenshot(page, "lesson-etcd-dashboard");
     }
     await button(page, /^(Continue|Finish the lesson)$/).click();
-    if (index === 2) {
+    if (index === 3) {
       await page.getByRole("button", { name: "Next message" }).click();
-      await page.getByText("The election timer of etcd-2 runs out").waitFor();
+      await page.getByText("The election timer of etcd-4 runs out").waitFor();
     }
     if (index === 0) {
       await panel(page).getByText("Step 2 of").waitFor();

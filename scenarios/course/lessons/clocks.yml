@@ -34,7 +34,7 @@ steps:
     run: ssh store-2 "sudo systemctl stop ntp && sudo date -s '-10 minutes'"
     explain: '`date -s` sets the clock. A restored virtual machine or a wrong time server can do the same by accident.'
     done:
-      did: chaos time jump
+      did: chaos time jump --by -10m --nodes store-2
       promql: time() - (node_time_seconds{instance=~"store-2.*"} offset 15s) > 400
     ask: Next, a program on store-2 changes the profile to B. What happens to that write?
     choices:
@@ -67,10 +67,10 @@ steps:
     run: |
       cqlsh store-1 -e "CONSISTENCY ALL; SELECT value, WRITETIME(value) FROM profiles.data WHERE key = 'alice';"
     explain: '`CONSISTENCY ALL` waits for every replica, so none can be hiding a newer value. `WRITETIME` is the timestamp, in microseconds since 1970.'
-    done: { printed: ' A |' }
+    done: { typed: select }
     ask: Which value does the store return?
-    answer: A
-    then: B was confirmed and lost. No request failed, so no chart of errors moved. A higher consistency level would not have saved it, because every replica applies the same rule.
+    answer: { node: store-1, key: 'profiles:alice' }
+    then: B was confirmed, but no read returns it. No request failed, so no chart of errors moved. A higher consistency level would not have saved it, because every replica applies the same rule.
 
   - title: Find whose clock it was
     view: cluster
@@ -86,7 +86,7 @@ steps:
       cqlsh store-2 -e "INSERT INTO profiles.data (key, value) VALUES ('alice', 'C');"
       cqlsh store-1 -e "CONSISTENCY ALL; SELECT value, WRITETIME(value) FROM profiles.data WHERE key = 'alice';"
     explain: The coordinator is still store-2, but `cqlsh` now runs on the bastion.
-    done: { did: chaos store put --value C, printed: ' C |' }
+    done: { did: chaos store put --value C --node store-2, printed: ' C |' }
     ask: C has survived. Whose clock stamps a write?
     choices:
       - { wrong: That of the coordinator., why: 'Then C would be lost too, because the clock of store-2 is still behind.' }
@@ -117,7 +117,7 @@ steps:
     run: ssh store-2 sudo systemctl restart ntp
     explain: Setting the clock by hand would be half a repair, because it drifts again without NTP.
     done:
-      did: chaos time
+      did: chaos time --nodes store-2
       promql: max(abs(node_time_seconds - timestamp(node_time_seconds))) < 0.1
     ask: All clocks agree again. Suppose that this one had been ten minutes ahead when it stamped B. Would your next write be safe?
     choices:

@@ -35,7 +35,7 @@ steps:
       between them. In the terminal, the up arrow brings back your last command.
     run: promql 'sum by (http_route) (rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[1m])) > 0'
     explain: This version also filters. The braces keep only statuses that begin with 5, and `> 0` hides the routes without such requests.
-    ask: Name one route that fails, with its slash.
+    ask: Name one route that fails.
     answer:
       promql: rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[1m]) > 0
       label: http_route
@@ -50,7 +50,10 @@ steps:
     explain: The part in `$( )` only picks the first ID of the list for you. In the trace, each call is indented below its caller.
     done: { typed: traces, printed: POST /orders }
     ask: Which service does orders call in the deepest span that fails?
-    answer: payments
+    choices:
+      - { wrong: web, why: web is the caller of orders. Look at the lines that are indented below orders. }
+      - { wrong: stock, why: That call succeeds. Look for a span with an error. }
+      - { right: payments, why: 'That span fails, and has no call below it.' }
     then: It looks as if the payment provider were at fault. Check that before you wake anyone.
 
   - title: Read the log
@@ -83,6 +86,6 @@ steps:
     run: kubectl set env deployment/orders PAYMENTS_TIMEOUT-
     explain: Without the variable, orders uses its default of two seconds again. A rollback works too.
     done:
-      did: chaos kube
+      did: chaos kube --object deployment/orders
       promql: sum(rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[75s])) == 0
     then: Metrics said how much, a trace said where, and a log said why. In a drill, this is `claim bad-setting orders`.

@@ -68,7 +68,10 @@ steps:
     run: dashboard services
     explain: A dashboard shows the rate, the errors and the duration of requests. Follow the calls with errors until you reach a service whose own calls have none.
     ask: Which service is the last one in the chain that fails?
-    answer: orders
+    choices:
+      - { wrong: web, why: 'web has errors, but so do its calls to orders. Follow them further.' }
+      - { right: orders, why: 'Calls to it fail, and none of its own calls do.' }
+      - { wrong: ingress, why: 'It is the first in the chain, and passes on the errors of web.' }
     then: The ingress and web only pass on the errors of orders. Restarting them would have changed nothing.
 
   - title: Open the runbook

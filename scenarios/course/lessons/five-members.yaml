@@ -4,7 +4,7 @@ duration: 3m
 
 topology:
   nodes:
-    - { role: etcd, count: 5, version: 3.4.23 }
+    - { role: etcd, count: 5 }
     - { role: client }
 
 workloads:

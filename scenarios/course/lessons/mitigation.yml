@@ -16,7 +16,10 @@ steps:
     run: dashboard services
     explain: The section *Dependencies* has a row for each pair of a caller and the service that it calls.
     ask: Which service does web wait for?
-    answer: reviews
+    choices:
+      - { wrong: cart, why: The calls to cart are quick. Compare the p99 of the rows that begin with web. }
+      - { right: reviews, why: Its p99 is far above that of the other calls. }
+      - { wrong: The ingress, why: 'The ingress calls web, so it is the one that waits for web.' }
     then: Another company runs reviews. You can neither restart it nor roll it back.
 
   - title: Choose your words
@@ -46,7 +49,7 @@ steps:
     run: kubectl set env deployment/web REVIEWS_TIMEOUT=200ms
     explain: web then shows the product without reviews after a fifth of a second. This is safe only because the call is optional.
     done:
-      did: chaos kube
+      did: chaos kube --object deployment/web
       promql: |
         sum(rate(http_server_request_duration_seconds_sum{http_route="/products"}[75s]))
           / sum(rate(http_server_request_duration_seconds_count{http_route="/products"}[75s])) < 0.5

@@ -18,7 +18,10 @@ steps:
     explain: '`get` lists the objects of one kind, such as pods, deployments or events. The name of a pod begins with that of its deployment.'
     done: { typed: kubectl get po }
     ask: Which deployment has pods that keep restarting?
-    answer: cart
+    choices:
+      - { wrong: web, why: 'Its pods are ready, and show 0 under RESTARTS.' }
+      - { right: cart, why: Its pods have a count under RESTARTS. }
+      - { wrong: orders, why: 'Its pods are ready, and show 0 under RESTARTS.' }
     then: '`CrashLoopBackOff` means that a pod has failed repeatedly, so Kubernetes waits longer before each new start. It does not say why.'
 
   - title: Ask why
@@ -28,7 +31,10 @@ steps:
     run: kubectl describe pods -l app=cart | grep -A2 'Last State'
     explain: '`-l app=cart` selects the pods of cart. `|` passes the output to `grep`, which keeps each matching line and the two after it.'
     ask: What is the reason under *Last State*?
-    answer: OOMKilled
+    choices:
+      - { wrong: CrashLoopBackOff, why: 'That is the present state of a pod that waits. *Last State* is below it.' }
+      - { wrong: Error, why: 'That would mean that the program had ended by itself, with a failure.' }
+      - { right: OOMKilled, why: 'Its exit code, 137, also says that the process was killed.' }
     then: OOM means out of memory. The process needed more than its limit, so the kernel killed it.
 
   - title: Compare the revisions
@@ -59,7 +65,7 @@ steps:
     run: kubectl rollout undo deployment/cart
     explain: A revision includes limits, settings and health checks, so a rollback restores those too.
     done:
-      did: chaos kube
+      did: chaos kube --object deployment/cart
       promql: min_over_time(kube_deployment_status_replicas_available{deployment="cart"}[75s]) >= 2
     then: |
       Both pods are ready. Use `get` to find what is unhealthy, and `describe` to find out why. If pods

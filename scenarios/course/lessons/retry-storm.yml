@@ -33,10 +33,12 @@ steps:
       dashboard message-flow
     explain: '`sleep` lets that many seconds pass. Half of the requests are quicker than p50, and 99 of 100 are quicker than p99.'
     done:
-      did: chaos network loss
+      did: chaos network loss --nodes database-0 --duration 1m
       promql: histogram_quantile(0.99, sum by (le) (rate(http_request_duration_seconds_bucket[1m]))) > 0.25
     ask: Which figure shows the loss, p50 or p99?
-    answer: p99
+    choices:
+      - { wrong: p50, why: 'Most requests lose no packet, so the one in the middle is as quick as before.' }
+      - { right: p99, why: The slowest requests are those that waited for a packet to be sent again. }
     then: A lossy link shows in the slowest requests first. The typical request hides it.
 
   - title: Predict again
@@ -62,7 +64,7 @@ steps:
     run: chaos service slow --service database --factor 8 --duration 15s
     explain: Each request takes eight times as long. The fault ends by itself after 15 seconds.
     done:
-      did: chaos service slow
+      did: chaos service slow --service database --duration 15s
       promql: min_over_time(layer:requests_retried:ratio_rate1m{layer="database"}[1m]) > 0.5
     then: The fault ended over a minute ago, and the outage continues. This is a retry storm.
 
@@ -77,7 +79,10 @@ steps:
     run: dashboard retry-storm
     explain: Look under *Storm Components*. `dashboard timeouts` shows which calls time out.
     ask: Which service has the highest amplification?
-    answer: database
+    choices:
+      - { wrong: gateway, why: It gets each request of a user once. }
+      - { wrong: orders, why: 'It gets up to three attempts for each request, and multiplies them again.' }
+      - { right: database, why: 'It gets the retries of both callers, multiplied.' }
 
   - title: End the storm
     dashboard: time

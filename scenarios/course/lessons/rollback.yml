@@ -18,8 +18,11 @@ steps:
     run: dashboard services
     explain: '*Changes* lists the recent releases and their age. A suspect must fit the errors in both time and place.'
     ask: Which service's release explains the errors?
-    answer: stock
-    then: The release of mailer is newer, but it came after the first errors, and mailer has none.
+    choices:
+      - { wrong: mailer, why: 'Its release is the newest, but mailer has no errors.' }
+      - { wrong: orders, why: 'It fails because its calls to stock do, and it has had no release.' }
+      - { right: stock, why: 'It has errors, and they began with its release.' }
+    then: The release of mailer is newer, but it came after the first errors.
 
   - title: Read its history
     text: |
@@ -33,7 +36,9 @@ steps:
     explain: The highest revision runs now. Add `--revision 2` to see the image and the settings of that one.
     done: { typed: rollout history, printed: /stock }
     ask: Which version ran before the errors began?
-    answer: [v2.1.0, 2.1.0]
+    choices:
+      - { right: v2.1.0, why: 'It is revision 1, the one before the release.' }
+      - { wrong: v2.2.0, why: 'That is the highest revision, which runs now and fails.' }
 
   - title: Decide
     text: Most checkouts fail, and you do not know which line of code is wrong.
@@ -55,7 +60,7 @@ steps:
       kubectl rollout status deployment/stock
     explain: '`undo` returns to the previous revision, or to an older one with `--to-revision`. `status` waits until the change is complete.'
     done:
-      did: chaos kube undo
+      did: chaos kube undo --object deployment/stock
       promql: sum(rate(http_server_request_duration_seconds_count{http_response_status_code=~"5.."}[75s])) == 0
     then: The errors have ended. A repair is done when the metrics say so, and not when the command returns.
 
@@ -64,7 +69,8 @@ steps:
       In a drill, you also submit your diagnosis, as `claim CLASS COMPONENT`. Name the cause and not
       the symptom.
 
-      Type `claim --for stock` to list the classes, and then claim the one that fits.
+      Type `claim --for stock` to list the classes, and then claim the one that fits. Any claim is
+      recorded, but only the right one passes this step.
     run: claim bad-release stock
     explain: '`bad-release` says that a new version caused the incident. `claim` alone lists the components.'
     done: { typed: claim bad-release stock }
