@@ -153,7 +153,7 @@ public final class HttpServer {
                 new SandboxEndpoints(sandboxes, archiver, scenarios, factory, course).all(),
                 control(sandboxes, pacer),
                 new ApplicableFaultEndpoints(sandboxes, blocking).all(),
-                training(archiver, factory, course),
+                training(archiver, factory, personal.people(), course),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
                 new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all(),
                 new DraftEndpoints(scenarios, factory, settings.historySources(), blocking).all(),
@@ -166,7 +166,6 @@ public final class HttpServer {
                 new ShellEndpoints(pacer, scores, sql, probe).all(streams),
                 new HistoryEndpoints(sandboxes, factory, runner, version, blocking).all(),
                 new IncidentEndpoints(system, jobs, database, scenarios, factory, blocking).all(),
-                new ReadinessEndpoints(archiver.team(), sandboxes, personal.people(), course).all(),
                 new TeamEndpoints(archiver.team(), scenarios).all(),
                 new ForkEndpoints(sandboxes, factory, runner, blocking).all(),
                 new StoryEndpoints(sandboxes, factory, blocking).all(),
@@ -184,10 +183,12 @@ public final class HttpServer {
   }
 
   private static List<Endpoint> training(
-      RunArchiver archiver, SandboxFactory factory, Course course) {
-    return Stream.concat(
-            new CourseEndpoints(archiver, factory, course).all().stream(),
-            new LessonEndpoints(archiver, factory, course).all().stream())
+      RunArchiver archiver, SandboxFactory factory, People people, Course course) {
+    return Stream.of(
+            new CourseEndpoints(archiver, factory, course).all(),
+            new ReadinessEndpoints(archiver.team(), archiver.sandboxes(), people, course).all(),
+            new LessonEndpoints(archiver, factory, course).all())
+        .flatMap(List::stream)
         .toList();
   }
 

@@ -181,6 +181,6 @@ final class Assessor {
   }
 
   private String days(Instant since) {
-    return Sentences.count((int) Math.max(0, Duration.between(since, now).toDays()), "day");
+    return Sentences.count(Math.max(0, Duration.between(since, now).toDays()), "day");
   }
 }
