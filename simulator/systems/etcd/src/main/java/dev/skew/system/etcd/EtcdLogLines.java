@@ -116,7 +116,9 @@ final class EtcdLogLines {
       return "became " + changed.to().label() + " at term " + changed.term();
     }
     if (notice instanceof RaftNotice.TermChanged changed) {
-      return "received a message with higher term " + changed.to() + " at term " + changed.from();
+      return changed.isReceived()
+          ? "received a message with higher term " + changed.to() + " at term " + changed.from()
+          : "started term " + changed.to() + " and voted for itself";
     }
     if (notice instanceof RaftNotice.LeaderChanged changed) {
       return leader(changed.from(), changed.to()) + " at term " + changed.term();
@@ -134,7 +136,8 @@ final class EtcdLogLines {
       return verdict + decided.candidate() + " at term " + decided.term();
     }
     if (notice instanceof RaftNotice.VoteIgnored ignored) {
-      return "ignored vote request from " + ignored.candidate() + ": leader lease has not expired";
+      return "ignored %s request from %s: leader lease has not expired"
+          .formatted(ignored.preVote() ? "pre-vote" : "vote", ignored.candidate());
     }
     return other(notice);
   }

@@ -16,7 +16,9 @@ final class LeaseRule {
     if (!leased || forced) {
       return false;
     }
-    draft.emit(new RaftNotice.VoteIgnored(candidate, campaign.term(), remaining));
+    draft.emit(
+        new RaftNotice.VoteIgnored(
+            candidate, campaign.term(), remaining, campaign instanceof RaftMessage.PreVoteRequest));
     return true;
   }
 

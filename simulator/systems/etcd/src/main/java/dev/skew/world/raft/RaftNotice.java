@@ -26,8 +26,18 @@ public sealed interface RaftNotice extends RaftEffect {
     }
   }
 
-  /** The term increased. */
-  record TermChanged(long from, long to) implements RaftNotice {
+  /**
+   * The term increased.
+   *
+   * @param isReceived whether a message had the term, rather than the member starting it; the trace
+   *     has this in the preceding event
+   */
+  record TermChanged(long from, long to, boolean isReceived) implements RaftNotice {
+
+    /** A term that the member starts itself. */
+    public TermChanged(long from, long to) {
+      this(from, to, false);
+    }
 
     @Override
     public String kind() {
@@ -97,7 +107,13 @@ public sealed interface RaftNotice extends RaftEffect {
   }
 
   /** A vote request was ignored because the leader's lease is still valid (thesis §4.2.3). */
-  record VoteIgnored(NodeId candidate, long term, int remainingTicks) implements RaftNotice {
+  record VoteIgnored(NodeId candidate, long term, int remainingTicks, boolean preVote)
+      implements RaftNotice {
+
+    /** A request for a binding vote. */
+    public VoteIgnored(NodeId candidate, long term, int remainingTicks) {
+      this(candidate, term, remainingTicks, false);
+    }
 
     @Override
     public String kind() {

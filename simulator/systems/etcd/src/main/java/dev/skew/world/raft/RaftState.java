@@ -101,7 +101,7 @@ public abstract sealed class RaftState permits Draft {
     draft.commit = Math.max(hardState.commit(), log.snapshot().index());
     draft.applied = log.snapshot().index();
     draft.randomSeed = random.nextLong();
-    RoleRule.reset(draft, draft.term);
+    RoleRule.reset(draft);
     return draft;
   }
 

@@ -12,7 +12,10 @@ final class RoleRule {
   private RoleRule() {}
 
   static void becomeFollower(Draft draft, long term, @Nullable NodeId leader) {
-    reset(draft, term);
+    if (draft.term != term) {
+      enterTerm(draft, term, /* isReceived= */ true);
+    }
+    reset(draft);
     draft.leader = leader;
     setRole(draft, Role.FOLLOWER);
   }
@@ -20,7 +23,8 @@ final class RoleRule {
   /** Raises the term and votes for itself. */
   static void becomeCandidate(Draft draft) {
     check(!draft.isLeader(), "a leader cannot become a candidate in term %d", draft.term);
-    reset(draft, draft.term + 1);
+    enterTerm(draft, draft.term + 1, /* isReceived= */ false);
+    reset(draft);
     draft.vote = draft.self;
     setRole(draft, Role.CANDIDATE);
   }
@@ -39,7 +43,7 @@ final class RoleRule {
         draft.role != Role.FOLLOWER,
         "a follower cannot become leader in term %d without a campaign",
         draft.term);
-    reset(draft, draft.term);
+    reset(draft);
     draft.leader = draft.self;
     setRole(draft, Role.LEADER);
     int self = draft.peer(draft.self);
@@ -51,12 +55,7 @@ final class RoleRule {
   }
 
   /** Resets volatile state on every transition except to pre-candidate. */
-  static void reset(Draft draft, long term) {
-    if (draft.term != term) {
-      draft.emit(new RaftNotice.TermChanged(draft.term, term));
-      draft.term = term;
-      draft.vote = null;
-    }
+  static void reset(Draft draft) {
     draft.leader = null;
     draft.electionElapsed = 0;
     draft.heartbeatElapsed = 0;
@@ -68,6 +67,12 @@ final class RoleRule {
     draft.reads = List.of();
     draft.postponedReads = List.of();
     resetProgress(draft);
+  }
+
+  private static void enterTerm(Draft draft, long term, boolean isReceived) {
+    draft.emit(new RaftNotice.TermChanged(draft.term, term, isReceived));
+    draft.term = term;
+    draft.vote = null;
   }
 
   private static void resetProgress(Draft draft) {
