@@ -23,7 +23,7 @@ final class ServedDocuments {
     List<String> roots = new ArrayList<>(List.of("api/v1"));
     for (JsonNode group : add(cluster.get("apis")).get("groups")) {
       add(cluster.get("apis/" + group.get("name").asText()));
-      roots.add("apis/" + group.at("/preferredVersion/groupVersion").asText());
+      group.get("versions").forEach(each -> roots.add("apis/" + each.get("groupVersion").asText()));
     }
     for (String root : roots) {
       for (JsonNode resource : add(cluster.get(root)).get("resources")) {

@@ -54,7 +54,11 @@ public record FieldDoc(
           .collect(Collectors.toUnmodifiableMap(parts -> parts[0], parts -> parts[1]));
 
   public static FieldDoc of(Kind kind) {
-    Descriptor structure = ProtobufTypes.find(kind.apiVersion(), kind.title()).orElseThrow();
+    return of(kind, kind.apiVersion());
+  }
+
+  public static FieldDoc of(Kind kind, String apiVersion) {
+    Descriptor structure = ProtobufTypes.find(apiVersion, kind.title()).orElseThrow();
     return new FieldDoc(
         kind.title(), Shape.SINGLE, kind.title(), explanation(kind.title()), structure);
   }

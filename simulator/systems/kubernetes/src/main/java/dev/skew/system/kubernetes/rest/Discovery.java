@@ -70,7 +70,7 @@ record Discovery(ObjectView view) {
   /** The JSON documents, by path. */
   private Map<String, Object> documents() {
     Map<String, Object> byPath = new TreeMap<>();
-    List<Object> groups = new ArrayList<>();
+    Map<String, List<ApiVersion>> versionsByGroup = new LinkedHashMap<>();
     Map<String, Object> openApiIndex = new TreeMap<>();
     for (Map.Entry<ApiVersion, List<Document>> entry : resources().entrySet()) {
       ApiVersion api = entry.getKey();
@@ -78,10 +78,11 @@ record Discovery(ObjectView view) {
 
       openApiIndex.put(api.root(), map("serverRelativeURL", "/openapi/v3/" + api.root()));
       if (!api.isCore()) {
-        groups.add(group(api));
-        byPath.put("apis/" + api.group(), group(api));
+        versionsByGroup.computeIfAbsent(api.group(), group -> new ArrayList<>()).add(api);
       }
     }
+    versionsByGroup.forEach((name, versions) -> byPath.put("apis/" + name, group(versions)));
+    List<?> groups = versionsByGroup.values().stream().map(Discovery::group).toList();
     byPath.put("api", coreVersions());
     byPath.put("apis", Document.of("v1", "APIGroupList").put("groups", groups).toMap());
     byPath.put("openapi/v3", map("paths", openApiIndex));
@@ -111,12 +112,16 @@ record Discovery(ObjectView view) {
     return version.toMap();
   }
 
-  private static Map<String, Object> group(ApiVersion api) {
-    Object version = map("groupVersion", api.toString(), "version", api.version());
+  /** The first version is the preferred one. */
+  private static Map<String, Object> group(List<ApiVersion> apis) {
+    List<?> versions =
+        apis.stream()
+            .map(api -> map("groupVersion", api.toString(), "version", api.version()))
+            .toList();
     return Document.of("v1", "APIGroup")
-        .put("name", api.group())
-        .put("versions", List.of(version))
-        .put("preferredVersion", version)
+        .put("name", apis.get(0).group())
+        .put("versions", versions)
+        .put("preferredVersion", versions.get(0))
         .toMap();
   }
 
@@ -137,6 +142,11 @@ record Discovery(ObjectView view) {
           all.computeIfAbsent(ApiVersion.parse(kind.apiVersion()), api -> new ArrayList<>());
       resources.add(resourceOf(kind));
       Subresource.advertisedFor(kind).forEach(each -> resources.add(subresourceOf(kind, each)));
+    }
+    if (kinds.contains(Kind.AUTOSCALER)) {
+      all.put(
+          ApiVersion.parse(AutoscalerV1.API_VERSION),
+          all.getOrDefault(ApiVersion.parse(Kind.AUTOSCALER.apiVersion()), List.of()));
     }
     Document reviews =
         resource(Reviews.RESOURCE, Reviews.KIND, /* isNamespaced= */ false, List.of("create"));

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * @param rowObject how much of its object a row of a table has
  */
-record Formats(Kind kind, Form form, RowObject rowObject) {
+record Formats(Kind kind, Conversion conversion, Form form, RowObject rowObject) {
 
   static final String JSON = "application/json";
 
@@ -59,9 +59,10 @@ record Formats(Kind kind, Form form, RowObject rowObject) {
     }
   }
 
-  static Formats of(Request request, Kind kind) {
+  static Formats of(Request request, Target target) {
     return new Formats(
-        kind,
+        target.kind(),
+        target.conversion(),
         Form.of(request.headers().getOrDefault("accept", "")),
         RowObject.of(request.parameter("includeObject")));
   }
@@ -82,7 +83,7 @@ record Formats(Kind kind, Form form, RowObject rowObject) {
 
   Map<String, Object> single(Resource object) {
     return switch (form) {
-      case WHOLE -> object.body();
+      case WHOLE -> conversion.served(object.body());
       case METADATA -> metadata(object);
       case TABLE -> table(List.of(object), ObjectCache.versionOf(object), columns());
     };
@@ -101,7 +102,7 @@ record Formats(Kind kind, Form form, RowObject rowObject) {
   }
 
   private String apiVersion() {
-    return form == Form.WHOLE ? kind.apiVersion() : META_VERSION;
+    return form == Form.WHOLE ? conversion.apiVersion(kind) : META_VERSION;
   }
 
   private String title() {
@@ -145,7 +146,7 @@ record Formats(Kind kind, Form form, RowObject rowObject) {
     return switch (rowObject) {
       case NONE -> map("cells", object.cells());
       case METADATA -> map("cells", object.cells(), "object", metadata(object));
-      case WHOLE -> map("cells", object.cells(), "object", object.body());
+      case WHOLE -> map("cells", object.cells(), "object", conversion.served(object.body()));
     };
   }
 }

@@ -2,6 +2,7 @@ package dev.skew.system.kubernetes.rest;
 
 import dev.skew.rehearse.shell.RemoteApi.Response;
 import dev.skew.system.kubernetes.api.Trees;
+import dev.skew.system.kubernetes.kubectl.FieldDoc;
 import dev.skew.system.kubernetes.kubectl.Kind;
 import dev.skew.system.kubernetes.kubectl.ObjectView;
 import java.util.List;
@@ -32,16 +33,13 @@ final class OpenApi {
   static Map<String, Object> version3(ObjectView view, ApiVersion api) {
     Map<String, Object> paths = new TreeMap<>();
     OpenApiSchemas schemas = new OpenApiSchemas();
-    for (Kind kind : view.kinds()) {
-      if (ApiVersion.parse(kind.apiVersion()).equals(api)) {
-        Object type =
-            Trees.map("group", api.group(), "version", api.version(), "kind", kind.title());
-        schemas.add(kind, type);
-        String scope = kind.isNamespaced() ? "/namespaces/{namespace}/" : "/";
-        paths.put(
-            "/" + api.root() + scope + kind.plural() + "/{name}",
-            Map.of("patch", patchOperation(type)));
-      }
+    for (Kind kind : Conversion.kindsOf(view, api)) {
+      Object type = Trees.map("group", api.group(), "version", api.version(), "kind", kind.title());
+      schemas.add(FieldDoc.of(kind, api.toString()), type);
+      String scope = kind.isNamespaced() ? "/namespaces/{namespace}/" : "/";
+      paths.put(
+          "/" + api.root() + scope + kind.plural() + "/{name}",
+          Map.of("patch", patchOperation(type)));
     }
     return new Document()
         .put("openapi", "3.0.0")

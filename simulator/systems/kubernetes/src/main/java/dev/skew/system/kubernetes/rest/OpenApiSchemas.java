@@ -1,7 +1,6 @@
 package dev.skew.system.kubernetes.rest;
 
 import dev.skew.system.kubernetes.kubectl.FieldDoc;
-import dev.skew.system.kubernetes.kubectl.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,8 +14,7 @@ final class OpenApiSchemas {
 
   private final Map<String, Document> byName = new TreeMap<>();
 
-  void add(Kind kind, Object groupVersionKind) {
-    FieldDoc root = FieldDoc.of(kind);
+  void add(FieldDoc root, Object groupVersionKind) {
     byName.put(
         name(root),
         definition(root)

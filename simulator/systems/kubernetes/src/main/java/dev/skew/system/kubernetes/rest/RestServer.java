@@ -63,12 +63,14 @@ final class RestServer implements RemoteApi.Server {
     List<String> rest = path.subList(start, path.size());
     if (apiVersion.equals(Usage.API_VERSION)) {
       requireGet(request);
-      return new Usage(cache).handle(request, Target.parse(List.of(Kind.POD, Kind.NODE), rest));
+      return new Usage(cache)
+          .handle(request, Target.parse(List.of(Kind.POD, Kind.NODE), rest, Conversion.NONE));
     }
     if (apiVersion.equals(Reviews.API_VERSION) && request.method().equals("POST")) {
       return Reviews.handle(request, String.join("/", rest));
     }
-    Target target = Target.parse(kindsOf(view, apiVersion, request), rest);
+    ApiVersion api = ApiVersion.parse(apiVersion);
+    Target target = Target.parse(Conversion.kindsOf(view, api), rest, Conversion.of(api));
     return request.method().equals("GET")
         ? read(request, target)
         : new Writes(cache, request, target).handle();
@@ -81,14 +83,6 @@ final class RestServer implements RemoteApi.Server {
       case "apis" -> 3; // apis/GROUP/VERSION
       default -> path.size();
     };
-  }
-
-  private static List<Kind> kindsOf(ObjectView view, String apiVersion, Request request) {
-    // After any refusal of an autoscaler, kubectl tries the old version and reports only its error.
-    boolean createsOldAutoscaler =
-        request.method().equals("POST") && apiVersion.equals("autoscaling/v1");
-    String served = createsOldAutoscaler ? Kind.AUTOSCALER.apiVersion() : apiVersion;
-    return view.kinds().stream().filter(kind -> kind.apiVersion().equals(served)).toList();
   }
 
   private static void requireGet(Request request) {
@@ -111,7 +105,7 @@ final class RestServer implements RemoteApi.Server {
 
   private Answer read(Request request, Target target) {
     Subresource subresource = Subresource.of(target);
-    Formats format = Formats.of(request, target.kind());
+    Formats format = Formats.of(request, target);
     if (Parameters.flag(request, "watch")) {
       return new Feed(Formats.JSON, new Watch(cache, request, target, format));
     }

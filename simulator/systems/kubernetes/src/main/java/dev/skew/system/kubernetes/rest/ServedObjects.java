@@ -19,8 +19,6 @@ import java.util.UUID;
 /** Completes an object with what real clients rely on, and the simulated kubectl does not. */
 final class ServedObjects {
 
-  private static final String CPU_TARGET = "targetCPUUtilizationPercentage";
-
   private ServedObjects() {}
 
   static Resource of(ObjectView view, Resource object) {
@@ -63,16 +61,13 @@ final class ServedObjects {
 
   /** A manifest can have the CPU target of autoscaling/v1, which is a metric in v2. */
   private static Map<String, Object> inVersion2(Map<String, Object> autoscaler) {
-    Object percent = Trees.get(autoscaler, "spec", CPU_TARGET);
+    Object percent = Trees.get(autoscaler, "spec", AutoscalerV1.CPU_TARGET);
     if (percent == null) {
       return autoscaler;
     }
-    Object target = Trees.map("type", "Utilization", "averageUtilization", percent);
-    Object metric =
-        Trees.map("type", "Resource", "resource", Trees.map("name", "cpu", "target", target));
     return withDefault(
-        Trees.with(autoscaler, List.of("spec", CPU_TARGET), null),
-        List.of(metric),
+        Trees.with(autoscaler, List.of("spec", AutoscalerV1.CPU_TARGET), null),
+        List.of(AutoscalerV1.metric("cpu", percent)),
         "spec",
         "metrics");
   }

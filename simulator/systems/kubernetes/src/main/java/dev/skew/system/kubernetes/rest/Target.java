@@ -15,12 +15,12 @@ import java.util.function.Predicate;
  * @param name empty for a collection
  * @param subresource such as {@code scale}; empty for the object itself
  */
-record Target(Kind kind, String namespace, String name, String subresource) {
+record Target(Kind kind, String namespace, String name, String subresource, Conversion conversion) {
 
   /**
    * @param path the segments after the group and the version
    */
-  static Target parse(List<Kind> kinds, List<String> path) {
+  static Target parse(List<Kind> kinds, List<String> path, Conversion conversion) {
     boolean hasNamespace = path.size() > 2 && path.get(0).equals("namespaces");
     List<String> rest = hasNamespace ? path.subList(2, path.size()) : path;
     Kind kind =
@@ -33,7 +33,8 @@ record Target(Kind kind, String namespace, String name, String subresource) {
         kind,
         hasNamespace ? path.get(1) : "",
         rest.size() > 1 ? rest.get(1) : "",
-        rest.size() > 2 ? rest.get(2) : "");
+        rest.size() > 2 ? rest.get(2) : "",
+        conversion);
   }
 
   boolean isCollection() {
@@ -41,7 +42,7 @@ record Target(Kind kind, String namespace, String name, String subresource) {
   }
 
   Target named(String other) {
-    return new Target(kind, namespace, other, "");
+    return new Target(kind, namespace, other, "", conversion);
   }
 
   boolean contains(Resource resource) {

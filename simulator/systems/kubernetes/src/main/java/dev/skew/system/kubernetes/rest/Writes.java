@@ -146,12 +146,16 @@ final class Writes {
       throw StatusException.badRequest("the request body must be an object");
     }
     Map<String, Object> object = Trees.copy(given);
-    object.putIfAbsent("apiVersion", kind.apiVersion());
+    String apiVersion = target.conversion().apiVersion(target.kind());
+    object.putIfAbsent("apiVersion", apiVersion);
     object.putIfAbsent("kind", kind.title());
     if (!kind.title().equals(object.get("kind"))) {
       throw otherObject();
     }
-    Object known = fields.check(RequestBody.typeOf(kind.apiVersion(), kind.title()), object, live);
+    Object known =
+        target
+            .conversion()
+            .received(fields.check(RequestBody.typeOf(apiVersion, kind.title()), object, live));
     Manifest.requireSimulated(kind, known);
     return known;
   }
@@ -172,7 +176,7 @@ final class Writes {
 
   private Answer replace(Object given) {
     Resource live = cache.get(target);
-    Object body = decode(given, live.body());
+    Object body = decode(given, served(live.body()));
     manifest(body, target.name());
     return update(live, body, Optional.empty());
   }
@@ -183,7 +187,16 @@ final class Writes {
       return create(patch);
     }
     Resource live = cache.get(target);
-    return update(live, decode(patched(live.body(), patch), live.body()), Optional.of(patch));
+    Object served = served(live.body());
+    Optional<Object> usable =
+        Optional.of(patch).filter(any -> target.conversion() == Conversion.NONE);
+    return update(live, decode(patched(served, patch), served), usable);
+  }
+
+  private Object served(Object object) {
+    return target.conversion() != Conversion.NONE
+        ? target.conversion().served(Trees.copy(object))
+        : object;
   }
 
   private Object patched(Object object, Object patch) {
@@ -206,7 +219,7 @@ final class Writes {
         old.replacedBy(FieldForms.asStored(Patches.merge(old.tree(), changes), old.tree()));
     api().ifPresent(api -> api.checkPut(result));
     if (result.equals(old)) {
-      return Formats.json(200, live.body());
+      return Formats.json(200, served(live.body()));
     }
     Object preview = Patches.merge(live.body(), Patches.between(old.tree(), result.tree()));
     return perform(
@@ -277,7 +290,7 @@ final class Writes {
     Resource live = cache.get(target);
     checkDelete(live, deletion);
     return deletion.isDryRun()
-        ? Formats.json(200, live.body())
+        ? Formats.json(200, served(live.body()))
         : perform(
             KubectlLines.delete(target, deletion.graceSeconds()),
             200,
@@ -316,11 +329,13 @@ final class Writes {
   private Answer perform(
       String line, int status, Object preview, Supplier<Optional<Object>> result) {
     if (options.isDryRun()) {
-      return Formats.json(status, preview);
+      return Formats.json(status, served(preview));
     }
     return new Change(
         line,
-        () -> Formats.json(status, result.get().orElse(preview)).withWarnings(fields.warnings()),
+        () ->
+            Formats.json(status, served(result.get().orElse(preview)))
+                .withWarnings(fields.warnings()),
         this::refusal);
   }
 
