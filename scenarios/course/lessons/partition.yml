@@ -48,7 +48,7 @@ steps:
       ```
     run: ssh etcd-0 'ping -c 3 etcd-2; nc -zv -w 2 etcd-2 2380'
     explain: '`ping` uses no port. `nc -z` only opens a connection, and `-w 2` gives up after two seconds.'
-    done: { typed: nc -z }
+    done: { typed: "2380", printed: timed out }
     ask: The ping is answered, and the connection times out. What does that suggest?
     choices:
       - { wrong: etcd is not running., why: 'The kernel would then refuse the connection at once. Silence means that packets are dropped.' }
