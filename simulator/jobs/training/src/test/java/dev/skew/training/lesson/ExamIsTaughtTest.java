@@ -16,13 +16,15 @@ class ExamIsTaughtTest {
   @Test
   void eachCommandOfTheReferenceResponderIsInALesson() throws IOException {
     Set<String> needed =
-        ScriptCommands.of(Files.readString(Checkout.ROOT.resolve("scenarios/course/final-exam.sh")));
+        ScriptCommands.of(
+            Files.readString(Checkout.ROOT.resolve("scenarios/course/final-exam.sh")));
     Set<String> taught = new TreeSet<>();
     Course.standard().lessons().stream()
         .flatMap(each -> each.lesson().steps().stream())
         .forEach(step -> taught.addAll(ScriptCommands.of(step.run())));
 
-    assertThat(needed).contains("tc qdisc del", "claim qdisc", "promql app_info", "nodetool repair");
+    assertThat(needed)
+        .contains("tc qdisc del", "claim qdisc", "promql app_info", "nodetool repair");
     assertThat(taught).containsAll(needed);
   }
 

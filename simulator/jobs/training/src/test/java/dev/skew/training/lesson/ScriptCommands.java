@@ -72,7 +72,9 @@ final class ScriptCommands {
     if (word.matches("@\\d+")) {
       return List.of(quoted.get(Integer.parseInt(word.substring(1))));
     }
-    return word.startsWith("$") ? variables.getOrDefault(word.substring(1), List.of()) : List.of(word);
+    return word.startsWith("$")
+        ? variables.getOrDefault(word.substring(1), List.of())
+        : List.of(word);
   }
 
   private void command(List<String> words) {
@@ -113,7 +115,10 @@ final class ScriptCommands {
     }
     boolean isGroup = GROUPS.contains(words.get(0)) && !tool.equals("claim") && words.size() > 1;
     List<String> kinds =
-        words.stream().filter(word -> word.matches("[a-z]+/.+")).map(word -> " " + word.split("/", 2)[0]).toList();
+        words.stream()
+            .filter(word -> word.matches("[a-z]+/.+"))
+            .map(word -> " " + word.split("/", 2)[0])
+            .toList();
     return first
         .map(verb -> isGroup ? verb + " " + words.get(1) : verb)
         .flatMap(verb -> kinds.isEmpty() ? Stream.of(verb) : kinds.stream().map(verb::concat));
