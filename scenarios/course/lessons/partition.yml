@@ -9,7 +9,8 @@ steps:
     view: cluster
     text: |
       etcd talks to clients on port 2379, and to its peers on port 2380. Do what a careless hardening script
-      does: make the firewall of etcd-2 drop the peers' port, in both directions. Then type `wait`.
+      does: make the firewall of etcd-2 drop the peers' port. It takes both rules, because a member
+      accepts connections from its peers and also opens its own. Then type `wait`.
 
       ```sh
       ssh etcd-2 'sudo iptables -A INPUT -p tcp --dport 2380 -j DROP; sudo iptables -A OUTPUT -p tcp --dport 2380 -j DROP'

@@ -32,9 +32,18 @@ public final class ClaimReader {
   private final boolean needsSpecificCause;
 
   public ClaimReader(Scenario scenario) {
+    this(scenario, Drills.scoresJudgment(scenario));
+  }
+
+  /** A reader that keeps a specific cause, as in a course drill, whatever the scenario. */
+  public static ClaimReader keepingCauses(Scenario scenario) {
+    return new ClaimReader(scenario, /* needsSpecificCause= */ true);
+  }
+
+  private ClaimReader(Scenario scenario, boolean needsSpecificCause) {
     this.scenario = scenario;
     this.locations = new FaultLocations(scenario);
-    this.needsSpecificCause = Drills.scoresJudgment(scenario);
+    this.needsSpecificCause = needsSpecificCause;
   }
 
   /** The help of the {@code claim} command, with every fault class. */

@@ -1,6 +1,7 @@
 package dev.skew.training.lesson;
 
 import dev.skew.rehearse.drill.ClaimReader;
+import dev.skew.rehearse.drill.DrillSyntaxException;
 import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.drill.Submission;
 import dev.skew.rehearse.shell.Call;
@@ -66,8 +67,11 @@ public record LessonTools(Supplier<Tutor> tutor) {
       return Turn.done(reader.answer(call.words()));
     }
     try {
-      return Turn.print(reader.receipt(submission.claim(String.join(" ", call.words()))));
-    } catch (Submission.RefusedException e) {
+      String words = String.join(" ", call.words());
+      long atNanos = submission.claim(words).atNanos();
+      ClaimReader exact = ClaimReader.keepingCauses(submission.scenario());
+      return Turn.print(reader.receipt(exact.read("learner", atNanos, words)));
+    } catch (Submission.RefusedException | DrillSyntaxException e) {
       return Turn.fail(1, "claim: " + e.getMessage());
     }
   }

@@ -60,6 +60,15 @@ class FirstWeekIT {
     assertThat(playClocks("Write A", "Write B", "Read it back")).contains(" B |");
   }
 
+  @Test
+  void aPracticedClaimKeepsItsSpecificCause() {
+    CourseLesson lesson = Course.standard().findLesson("partition").orElseThrow();
+    try (LocalLesson play = new LocalLesson(lesson, () -> {})) {
+      assertThat(play.type("claim firewall etcd-2").text())
+          .startsWith("recorded: claim firewall etcd-2");
+    }
+  }
+
   /** Types the commands of some steps, and returns the output of the last. */
   private static String playClocks(String... titles) {
     CourseLesson clocks = Course.standard().findLesson("clocks").orElseThrow();
