@@ -102,6 +102,3 @@ steps:
     then: |
       Fewer attempts made more requests succeed. To prevent the next storm, retry at only one layer, and
       limit retries with a budget or a circuit breaker.
-
-      That was the last lesson. The drills end with a final exam, the truth crisis, in which several
-      faults strike at once.

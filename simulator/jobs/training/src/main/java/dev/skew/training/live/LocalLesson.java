@@ -39,6 +39,8 @@ public final class LocalLesson implements Training.OpenLesson, Session {
   }
 
   /**
+   * The same with a given reference.
+   *
    * @param reference null to rehearse the lesson when that is first needed
    */
   public LocalLesson(CourseLesson lesson, Runnable onFinished, @Nullable Reference reference) {
