@@ -17,6 +17,6 @@ public record Packet(int sourcePort, int destinationPort) {
   }
 
   public Packet reply() {
-    return new Packet(destinationPort, sourcePort);
+    return new Packet(/* sourcePort= */ destinationPort, /* destinationPort= */ sourcePort);
   }
 }

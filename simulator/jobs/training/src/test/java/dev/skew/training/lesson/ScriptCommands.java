@@ -52,7 +52,7 @@ final class ScriptCommands {
     FUNCTION.matcher(text).results().forEach(each -> functions.add(each.group(1)));
     text = FUNCTION.matcher(text).replaceAll("");
     StringBuilder inner = new StringBuilder();
-    for (Matcher each; (each = SUBSTITUTION.matcher(text)).find(); ) {
+    for (Matcher each = SUBSTITUTION.matcher(text); each.find(); each.reset(text)) {
       inner.append('\n').append(each.group(1));
       text = each.replaceFirst("_");
     }
