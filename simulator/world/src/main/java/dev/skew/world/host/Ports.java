@@ -43,6 +43,8 @@ public record Ports(List<Range> ranges) {
   }
 
   /**
+   * Reads the value of {@code --dport} or {@code --dports}.
+   *
    * @throws IllegalArgumentException if the text is invalid, or its effect cannot be simulated
    */
   public static Ports parse(String text) {

@@ -110,8 +110,9 @@ final class AutoscalerV1 {
   }
 
   private static Object oldMetric(Object metric, String key, @Nullable Object percent) {
-    Object resource = Trees.map("name", Trees.get(metric, "resource", "name"), key, percent);
-    return Trees.map("type", "Resource", "resource", resource);
+    Map<String, Object> resource = Trees.copy(Trees.get(metric, "resource"));
+    resource.keySet().retainAll(List.of("name"));
+    return Trees.map("type", "Resource", "resource", Trees.with(resource, List.of(key), percent));
   }
 
   private static boolean isCpu(Object metric) {
