@@ -37,6 +37,8 @@ public record Submission(Scenario scenario, String who, long atNanos, boolean is
   }
 
   /**
+   * The same for any client.
+   *
    * @param isByPerson false for a script or a program; only model 5 tells the two apart
    */
   public Claim claim(String words, boolean isByPerson) throws RefusedException {
