@@ -9,6 +9,7 @@ import static dev.skew.system.etcd.EtcdCommands.sendRequest;
 
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.text.PercentEncoding;
+import dev.skew.rehearse.cluster.OperatorConsole;
 import dev.skew.system.etcd.etcdctl.EtcdAction;
 import dev.skew.system.etcd.etcdctl.EtcdAction.Delete;
 import dev.skew.system.etcd.etcdctl.EtcdAction.GrantLease;
@@ -46,6 +47,11 @@ final class KeyCommands {
           "lease", "ID", KeyCommands::lease, Long::toHexString, null, "lease ID in hexadecimal");
   private static final Flag<Long> KEY_LEASE = LEASE.withDefault(0L);
   private static final Flag<Duration> TTL = Flag.duration("ttl", null, "lifetime of the lease");
+  private static final Flag<Duration> DEADLINE =
+      Flag.duration(
+          "timeout",
+          Duration.ofNanos(OperatorConsole.COMMAND_TIMEOUT_NANOS),
+          "how long to wait for the answer");
   private static final Flag<NodeSelector> SOURCE =
       Flag.node("node", "NODE", "member", "member to read from");
 
@@ -57,23 +63,32 @@ final class KeyCommands {
                   .with(KEY, Put::key)
                   .with(VALUE, Put::value)
                   .with(KEY_LEASE, Put::lease)
+                  .with(DEADLINE, Put::timeout)
                   .make(
                       "write a key that no workload uses (etcdctl put)",
                       args ->
                           new Put(
-                              args.get(VIA), args.get(KEY), args.get(VALUE), args.get(KEY_LEASE)))
+                              args.get(VIA),
+                              args.get(KEY),
+                              args.get(VALUE),
+                              args.get(KEY_LEASE),
+                              args.get(DEADLINE)))
                   .phrase(
-                      "set the key {key} to {value}[, with the lease {lease}][, through {via}]"),
+                      "set the key {key} to {value}[, with the lease {lease}][, through {via}][, waiting at most {timeout}]"),
               KeyCommands::put),
           answered(
               request("del", Delete.class)
                   .withoutNodes()
                   .with(KEY, Delete::key)
                   .with(END, Delete::end)
+                  .with(DEADLINE, Delete::timeout)
                   .make(
                       "delete keys that no workload uses (etcdctl del)",
-                      args -> new Delete(args.get(VIA), args.get(KEY), args.get(END)))
-                  .phrase("delete the key {key}[ and those up to {end}][, through {via}]"),
+                      args ->
+                          new Delete(
+                              args.get(VIA), args.get(KEY), args.get(END), args.get(DEADLINE)))
+                  .phrase(
+                      "delete the key {key}[ and those up to {end}][, through {via}][, waiting at most {timeout}]"),
               KeyCommands::delete),
           answered(
               request("lease-grant", GrantLease.class)
@@ -125,12 +140,18 @@ final class KeyCommands {
         active,
         via,
         KeyRange.of(put.key()),
+        put.timeout(),
         id -> new AdminRequest.PutWithLease(id, put.key(), put.value(), put.lease()));
   }
 
   private static void delete(ActiveFault<Delete> active, EtcdServer via) {
     KeyRange range = new KeyRange(active.fault().key(), active.fault().end());
-    write(active, via, range, id -> new AdminRequest.DeleteRange(id, range));
+    write(
+        active,
+        via,
+        range,
+        active.fault().timeout(),
+        id -> new AdminRequest.DeleteRange(id, range));
   }
 
   private static void grant(ActiveFault<GrantLease> active, EtcdServer via) {
@@ -144,7 +165,11 @@ final class KeyCommands {
   }
 
   private static void write(
-      ActiveFault<?> active, EtcdServer via, KeyRange range, LongFunction<AdminRequest> request) {
+      ActiveFault<?> active,
+      EtcdServer via,
+      KeyRange range,
+      Duration timeout,
+      LongFunction<AdminRequest> request) {
     etcd(active)
         .workloadKeys()
         .prefixIn(range)
@@ -154,7 +179,8 @@ final class KeyCommands {
               if (range.end().isEmpty()) {
                 console(active).onKeyWritten(EtcdSystem.ROLE, range.from());
               }
-              sendRequest(active, via, request, OK);
+              console(active)
+                  .ask(via.state().self(), request, timeout.toNanos(), OK, active::answer);
             });
   }
 

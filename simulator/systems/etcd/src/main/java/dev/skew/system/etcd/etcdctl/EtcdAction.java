@@ -87,10 +87,21 @@ public sealed interface EtcdAction extends Fault {
   record MoveLeader(String via) implements Request {}
 
   /** Writes a key that no workload uses. */
-  record Put(String via, String key, String value, long lease) implements Request {}
+  record Put(String via, String key, String value, long lease, Duration timeout)
+      implements Request {
+
+    public Put {
+      requireTimeout(timeout);
+    }
+  }
 
   /** Deletes keys that no workload uses. */
-  record Delete(String via, String key, String end) implements Request {}
+  record Delete(String via, String key, String end, Duration timeout) implements Request {
+
+    public Delete {
+      requireTimeout(timeout);
+    }
+  }
 
   record GrantLease(String via, long lease, Duration ttl) implements Request {
     public GrantLease {

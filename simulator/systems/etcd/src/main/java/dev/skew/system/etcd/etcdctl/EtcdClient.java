@@ -2,7 +2,6 @@ package dev.skew.system.etcd.etcdctl;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.table.Machine;
-import dev.skew.rehearse.cluster.OperatorConsole;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
@@ -126,16 +125,12 @@ record EtcdClient(
     return await(() -> tryQuorum(request));
   }
 
-  /**
-   * The same for a write, which a leader that has lost its quorum still appends to its log. That
-   * request is simulated only with the default timeout, which is that of its recorded command.
-   */
+  /** The same for a write, which a leader that has lost its quorum still appends to its log. */
   Turn withProposer(BiFunction<EtcdServer, EtcdServer, Turn> request) {
-    boolean isDefault = timeout.toNanos() == OperatorConsole.COMMAND_TIMEOUT_NANOS;
     Supplier<Optional<Turn>> toIsolatedLeader =
         () ->
             responsiveVoters()
-                .filter(member -> isDefault && member.state().isLeader())
+                .filter(member -> member.state().isLeader())
                 .findFirst()
                 .map(leader -> request.apply(leader, leader));
     return await(() -> tryQuorum(request).or(toIsolatedLeader));

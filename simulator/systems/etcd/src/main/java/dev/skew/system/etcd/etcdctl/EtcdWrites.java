@@ -34,7 +34,8 @@ record EtcdWrites(EtcdClient client) {
     }
     long lease = EtcdLeases.id(client.args().value("--lease", "0"));
     client.rejectTable();
-    ChaosLine command = chaos(new EtcdAction.Put("", storable(key), storable(value), lease));
+    ChaosLine command =
+        chaos(new EtcdAction.Put("", storable(key), storable(value), lease, client.timeout()));
     return client.withProposer(
         (member, leader) -> {
           List<Map.Entry<String, KeyValue>> before = previous(matching(leader, KeyRange.of(key)));
@@ -58,7 +59,8 @@ record EtcdWrites(EtcdClient client) {
     KeyRange range = new EtcdKeys(client).range("del");
     client.rejectTable();
     String from = range.from().isEmpty() ? KeyRange.OPEN : range.from();
-    ChaosLine command = chaos(new EtcdAction.Delete("", storable(from), storable(range.end())));
+    ChaosLine command =
+        chaos(new EtcdAction.Delete("", storable(from), storable(range.end()), client.timeout()));
     return client.withQuorum(
         (member, leader) -> {
           List<Map.Entry<String, KeyValue>> deleted = matching(leader, range);

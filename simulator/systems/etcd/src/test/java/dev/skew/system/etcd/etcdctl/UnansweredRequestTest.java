@@ -22,6 +22,25 @@ class UnansweredRequestTest {
       """;
 
   @Test
+  void aWriteTimesOutWhenItsClientSaysSoAndCanStillCommit() throws ScenarioException {
+    String slow =
+        """
+        name: slow
+        duration: 20s
+        topology: { nodes: [{ role: etcd, count: 3 }] }
+        timeline: [{ at: 8s, fault: chaos network delay --latency 300ms --nodes all }]
+        """;
+    RunRequest request = RunRequest.of(ScenarioReader.read("slow.yaml", slow), 1);
+    try (SingleUserShell shell =
+        new SingleUserShell(request, 9 * SimTime.SECOND, List.of(), RunListener.NONE)) {
+      ShellAnswer answer = shell.type("etcdctl --command-timeout=200ms put key value");
+
+      assertThat(answer.err()).contains("context deadline exceeded");
+      assertThat(shell.type("sleep 3; etcdctl get key").out()).contains("value");
+    }
+  }
+
+  @Test
   void aRequestThatOutlastsTheWaitIsNotReportedAsDone() throws ScenarioException {
     RunRequest request = RunRequest.of(ScenarioReader.read("stalled.yaml", SCENARIO), 1);
     try (SingleUserShell shell =
