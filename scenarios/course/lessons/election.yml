@@ -110,7 +110,7 @@ steps:
       ```
     run: etcdctl --endpoints etcd-4:2379 get color --consistency s
     explain: '`--endpoints` chooses the member, and `--consistency s` reads its own copy. `get` prints the key, and then its value.'
-    done: { typed: get color }
+    done: { typed: get }
     ask: Which color does etcd-4 have?
     answer: { node: etcd-4, key: color }
     then: A majority stored your write, and a majority elects the leader. Any two majorities share a member, so every new leader has every confirmed write, and copies it to those that lack it.

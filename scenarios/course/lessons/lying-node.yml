@@ -16,7 +16,7 @@ steps:
     run: |
       cqlsh store-0 -e "CONSISTENCY ALL; INSERT INTO prices.data (key, value) VALUES ('tea', '4.50');"
     explain: With `CONSISTENCY ALL`, the write is confirmed only when all three replicas have it.
-    done: { did: chaos store put }
+    done: { did: chaos store put --value 4.50 }
 
   - title: Make a node lie
     view: cluster

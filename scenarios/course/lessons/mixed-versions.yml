@@ -94,7 +94,6 @@ steps:
       ```
     run: promql 'abs(node_time_seconds - timestamp(node_time_seconds)) > 0.1'
     explain: '`node_time_seconds` is the time on the host, and `timestamp` is when Prometheus read it. The result is the offset in seconds.'
-    done: { typed: node_time_seconds }
     ask: Whose clock is wrong?
     answer: { promql: abs(node_time_seconds - timestamp(node_time_seconds)) > 0.1, label: instance }
 

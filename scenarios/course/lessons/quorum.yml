@@ -55,7 +55,7 @@ steps:
       ```
     run: etcdctl --endpoints etcd-0:2379 get color --consistency s
     explain: '`--consistency s` reads the member''s own copy, which can be stale. A normal `get` needs a quorum, and would time out.'
-    done: { typed: get color }
+    done: { typed: get }
     ask: Which color has etcd-0 applied?
     answer: { node: etcd-0, key: color }
     then: Two copies are no quorum, so `red` is not committed, and no read returns it. It is still in two logs, so its fate is open.

@@ -170,7 +170,9 @@ public final class ClaimReader {
     } else if (meansPrimary(claim)) {
       recorded +=
           "\nA database stands for its primary. If a replica is at fault, claim it again with its name.";
-    } else if (claim.named().size() == 1 && claim.nodes().size() > 1) {
+    } else if (claim.named().size() == 1
+        && claim.nodes().size() > 1
+        && !claimed.equals(FaultClass.VERSIONS)) {
       recorded +=
           "\nThis names all %d nodes. If only some are at fault, claim it again with their names."
               .formatted(claim.nodes().size());

@@ -15,12 +15,14 @@ import java.util.OptionalLong;
  * @param affectedNanos when the requests of users began to fail; empty if never, or in model 1
  * @param feedback for the status updates that have any; never iterated
  * @param stakeholderNotes a sentence on each scripted request for an update and each wrong lead
+ * @param gaveFalseAllClear whether an update has denied an incident that was going on
  */
 public record Communication(
     OptionalLong affectedNanos,
     List<Remark> remarks,
     Map<Remark, List<String>> feedback,
-    List<String> stakeholderNotes) {
+    List<String> stakeholderNotes,
+    boolean gaveFalseAllClear) {
 
   static final Communication NONE = new Communication(OptionalLong.empty(), List.of());
 
@@ -32,7 +34,7 @@ public record Communication(
 
   /** Without feedback, as responders may see it during the drill. */
   public Communication(OptionalLong affectedNanos, List<Remark> remarks) {
-    this(affectedNanos, remarks, Map.of(), List.of());
+    this(affectedNanos, remarks, Map.of(), List.of(), false);
   }
 
   /** That of a drill that has ended. */
@@ -50,7 +52,11 @@ public record Communication(
       }
     }
     return new Communication(
-        affectedNanos, log.remarks(), feedback, monitor.stakeholders(log, endNanos).notes());
+        affectedNanos,
+        log.remarks(),
+        feedback,
+        monitor.stakeholders(log, endNanos).notes(),
+        updates.stream().anyMatch(truth::isFalseAllClear));
   }
 
   /** Sentences that set an update beside what was true. */
@@ -79,6 +85,11 @@ public record Communication(
     String telling = told.map(at -> "first told " + offset(at - affected)).orElse(untold);
     return Optional.of(
         "Users were affected from %s, and %s.".formatted(Units.stopwatch(affected), telling));
+  }
+
+  /** Whether users got a complete update, and no false all-clear. */
+  public boolean hasToldUsersTruly() {
+    return !gaveFalseAllClear && remarks.stream().anyMatch(Remark::tellsUsers);
   }
 
   /** Whether users were affected, and no complete update was posted. */

@@ -41,6 +41,9 @@ public final class ScoreJson {
     told.affectedNanos().ifPresent(at -> json.putRounded("usersAffected", at / 1e9));
     told.summary().ifPresent(text -> json.put("usersTold", text));
     told.writeRemarks(json);
+    if (told.gaveFalseAllClear()) {
+      json.put("falseAllClear", true);
+    }
     if (!told.stakeholderNotes().isEmpty()) {
       json.put("stakeholderNotes", told.stakeholderNotes());
     }

@@ -59,7 +59,8 @@ public final class ScoreReader {
         affected.isNumber() ? OptionalLong.of(nanos(affected)) : OptionalLong.empty(),
         remarks,
         feedback,
-        strings(score.path("stakeholderNotes")));
+        strings(score.path("stakeholderNotes")),
+        score.path("falseAllClear").asBoolean());
   }
 
   private static Remark remark(JsonNode json, Remark.Kind kind, String textField) {

@@ -48,6 +48,25 @@ record UpdateFeedback(
     return sentences;
   }
 
+  /**
+   * Whether it has given a false all-clear: no impact while requests kept failing, or a resolution
+   * long before the recovery.
+   */
+  boolean isFalseAllClear(Remark update) {
+    UpdateFacts facts = update.facts();
+    long at = update.atNanos();
+    if (facts == null || begunBy(at).isEmpty()) {
+      return false;
+    }
+    boolean deniesImpact =
+        facts.impact() == UserImpact.Level.NONE
+            && impactAt.apply(at).filter(each -> each.level() != UserImpact.Level.NONE).isPresent()
+            && !isServedAfter(at);
+    return deniesImpact
+        || (facts.status() == UpdateFacts.Status.RESOLVED
+            && recoveredNanos(at) - HiddenFault.STABLE_NANOS > at);
+  }
+
   private String impact(long atNanos) {
     if (begunBy(atNanos).isEmpty()) {
       return "No fault had begun.";

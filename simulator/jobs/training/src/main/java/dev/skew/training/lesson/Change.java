@@ -78,6 +78,13 @@ public record Change(long atNanos, FaultCommand command, List<String> targets) {
     return !targets.isEmpty() && other.targets.containsAll(targets);
   }
 
+  /** Whether it repairs some of the same servers, or is a variation of the same command on all. */
+  boolean mayReplace(Change other) {
+    return isHarmful()
+        ? isKindOf(other) && hasScopeOf(other)
+        : !sparesServers() && staysWithin(other);
+  }
+
   /** Whether it does the same by any route. */
   boolean hasEffectOf(Change other) {
     if (fault() instanceof Fault.Clear) {

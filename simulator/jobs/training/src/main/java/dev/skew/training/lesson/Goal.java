@@ -66,6 +66,11 @@ public record Goal(
     return names(expected) ? made.hasEffectOf(expected) : made.resembles(expected);
   }
 
+  /** Whether a learner's other repair may pass, because the step checks its effect. */
+  boolean leavesToEffect(Change expected, Change made) {
+    return effect.isPresent() && names(expected) && made.mayReplace(expected);
+  }
+
   static boolean contains(String text, String part) {
     return TypedText.normalize(text).contains(TypedText.normalize(part));
   }

@@ -62,6 +62,13 @@ record Slips(Tutor tutor, Stage stage) {
                 goal.acceptsFor(each, change) || (goal.names(change) && isSameAim.test(each)))) {
       return Optional.empty();
     }
+    Optional<Change> replaced =
+        expected.stream().filter(each -> goal.leavesToEffect(each, change)).findFirst();
+    if (replaced.isPresent()) {
+      boolean isOpen =
+          step == current() && stage == Stage.WAIT && made.stream().noneMatch(goal::names);
+      return replaced.filter(each -> isOpen).map(each -> otherRepair(step, change, each));
+    }
     // A did without nodes leaves the choice to the learner, but allows no second fault.
     boolean isChoice =
         goal.names(change)
@@ -75,6 +82,12 @@ record Slips(Tutor tutor, Stage stage) {
     return step == current() && isAttempt && isLacking
         ? Optional.of(new Finding(step, sentence(step, change, expected), false))
         : Optional.empty();
+  }
+
+  private static Finding otherRepair(int step, Change made, Change suggested) {
+    String sentence =
+        "In step %d, you did this: %s. The step passes if that has the same effect as this: %s.";
+    return new Finding(step, sentence.formatted(step, made.inWords(), suggested.inWords()), false);
   }
 
   private String sentence(int step, Change change, List<Change> expected) {

@@ -28,7 +28,11 @@ record StepActions(Goal goal, LessonState state, LessonRun run, Reference refere
                     && reference.of(state.step()).stream()
                         .flatMap(List::stream)
                         .map(Reference.Expected::change)
-                        .anyMatch(each -> goal.names(each) && change.hasEffectOf(each)));
+                        .anyMatch(
+                            each ->
+                                goal.names(each)
+                                    && (change.hasEffectOf(each)
+                                        || goal.leavesToEffect(each, change))));
   }
 
   /** The learner must make the same changes. Commands that change nothing must be typed. */

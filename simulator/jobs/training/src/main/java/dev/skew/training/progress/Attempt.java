@@ -3,7 +3,6 @@ package dev.skew.training.progress;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
-import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreReader;
 import dev.skew.rehearse.scenario.DrillPart;
@@ -54,7 +53,7 @@ public record Attempt(
    * How an attempt was played.
    *
    * @param assisted whether there was a hint, or another person acted in a solo attempt
-   * @param toldUsers whether users got a complete status update
+   * @param toldUsers whether users got a complete status update, and no false all-clear
    */
   public record Conduct(boolean assisted, boolean toldUsers) {}
 
@@ -97,7 +96,7 @@ public record Attempt(
   public static Attempt of(
       String id, String trainee, String course, Scenario drill, long seed, JsonNode score) {
     Score read = ScoreReader.read(score.toString());
-    boolean toldUsers = read.communication().remarks().stream().anyMatch(Remark::tellsUsers);
+    boolean toldUsers = read.communication().hasToldUsersTruly();
     return new Attempt(
         id,
         trainee,

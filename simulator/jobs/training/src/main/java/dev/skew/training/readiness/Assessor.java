@@ -1,6 +1,7 @@
 package dev.skew.training.readiness;
 
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.Skill;
 import dev.skew.training.course.Skill.Variant;
@@ -74,6 +75,15 @@ final class Assessor {
       Variant variant = new Variant(attempt.drill(), cause);
       attempts.add(new Judged(attempt, variant, judge(attempt, variant)));
       forgotten.put(variant, attempt.forgotten());
+      // The causes of an exam share most of their faults.
+      course
+          .find(attempt.drill())
+          .filter(drill -> drill.scenario().drill().filter(DrillPart::exam).isPresent())
+          .ifPresent(
+              exam ->
+                  Skill.of(exam)
+                      .variants()
+                      .forEach(each -> forgotten.put(each, attempt.forgotten())));
     }
     Collections.reverse(attempts);
   }

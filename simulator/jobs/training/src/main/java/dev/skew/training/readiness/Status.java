@@ -16,7 +16,7 @@ public enum Status implements Keyword {
   HELP_UNKNOWN("help unknown", "a pass whose record does not say whether it was unaided"),
   ASSISTED("assisted", "a pass with a hint, or with help from another person"),
   TEAM("team", "a pass of a team in a game day"),
-  NO_UPDATE("no update", "a pass without a complete status update"),
+  NO_UPDATE("no update", "a pass without a complete status update, or with a false all-clear"),
   NO_SKILL("no skill", "a solo, unaided pass of an incident that no skill lists"),
   FAILED("not passed", "an attempt that failed or was abandoned"),
   UNTRIED("not tried", "no attempt at an incident of the skill");

@@ -117,6 +117,10 @@ final class ReviewText {
       opening.step(
           "Users were affected and got no complete update. Next time, post one:", Remark.EXAMPLE);
     }
+    if (score.communication().gaveFalseAllClear()) {
+      opening.step(
+          "An update gave the all-clear during the incident. Check the impact before you post one.");
+    }
     if (score.isAssisted() && score.medal() != Medal.FAIL) {
       opening.step("Play it again without hints. Only an unaided pass shows a skill.");
     }

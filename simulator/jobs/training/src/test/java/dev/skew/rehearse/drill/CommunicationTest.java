@@ -81,6 +81,20 @@ class CommunicationTest {
 
   @ParameterizedTest
   @CsvSource({
+    "--impact major --status identified --next 5m, true",
+    "--impact none --status investigating --next 5m, false",
+    "--impact major --status resolved, false"
+  })
+  void aFalseAllClearDoesNotTellUsers(String options, boolean isTold) throws Exception {
+    Score score = score(DNS_CLAIM, "90s status-update " + options + " News");
+
+    Score stored = ScoreReader.read(JsonText.object(json -> ScoreJson.write(json, score)));
+
+    assertThat(stored.communication().hasToldUsersTruly()).isEqualTo(isTold);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "6, failing-service mail, GOLD",
     "6, failing-service, FAIL",
     "5, failing-service, BRONZE",

@@ -6,6 +6,8 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.training.course.Course;
 import dev.skew.training.live.LocalLesson;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The slips that beginners have made in the built-in lessons. */
 class BeginnerIT {
@@ -68,6 +70,22 @@ class BeginnerIT {
       play.move(LessonMove.next(play.status().step()));
       playTo(play, "Find out what became of it");
       assertThat(play.type(play.tutor().step().run()).text()).contains("amber");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "quorum, Heal the network, 'for n in 0 4; do ssh etcd-$n sudo iptables -F; done', ANSWER",
+    "mixed-versions, Roll it back, kubectl rollout undo sts store --to-revision=1, PASSED",
+    "quorum, Heal the network, ssh etcd-0 sudo systemctl restart etcd, WAIT"
+  })
+  void anotherRepairPassesIfItWorks(String lesson, String title, String line, Stage stage) {
+    try (LocalLesson play = playTo(Course.standard(), lesson, title)) {
+      play.type(line);
+      play.type("sleep 90");
+
+      assertThat(play.status().stage()).as(slip(play)).isEqualTo(stage);
+      assertThat(slip(play).contains("passes if")).isEqualTo(stage == Stage.WAIT);
     }
   }
 

@@ -104,6 +104,20 @@ class ReadinessTest {
   }
 
   @Test
+  void oneAttemptAtAnExamShowsAllItsCauses() {
+    String exam = "'drill': 'final-exam', 'assisted': %s, 'cause': '%s'";
+    Progress retake =
+        progress(
+            attempt(2, exam.formatted(true, "firewall")),
+            attempt(1, exam.formatted(false, "qdisc")));
+
+    PersonReadiness row =
+        Readiness.of(Course.standard(), List.of(retake), Set.of(), NOW).people().get(0);
+
+    assertThat(row.attempts().get(0).status()).isEqualTo(Status.REPEAT);
+  }
+
+  @Test
   void aVariantIsNewAgainNinetyDaysAfterItWasLastSeen() {
     Attempt pass = attempt(1, UNAIDED);
 
