@@ -62,7 +62,8 @@ test("an admin invites a trainee, who abandons a drill and is then removed", asy
   await click(page, "Skew home", "link");
   await page.getByText("(abandoned)").waitFor();
   expect(await page.locator("nav a").allInnerTexts()).toEqual(["Training"]);
-  expect(await page.locator("main input, main [role=tab]").count()).toBe(0);
+  expect(await page.locator("main input").count()).toBe(0);
+  expect(await page.getByRole("tab").allInnerTexts()).toEqual(["Lessons and drills", "Readiness"]);
   await screenshot(page, "course-trainee");
 
   await Promise.all([
