@@ -11,7 +11,9 @@ import dev.skew.world.host.Team;
 import dev.skew.world.host.Ticket;
 import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Decides whether the incident justifies an action. */
@@ -32,10 +34,20 @@ final class ActionRelevance {
   private final DrillIncidents incidents;
   private final ClusterInspector inspector;
 
+  /** Servers with a hidden change that has no fault class, such as a forced new cluster. */
+  private final Set<NodeId> altered = new HashSet<>(); // never iterated
+
   ActionRelevance(Cluster cluster, DrillIncidents incidents, ClusterInspector inspector) {
     this.cluster = cluster;
     this.incidents = incidents;
     this.inspector = inspector;
+  }
+
+  void onInjected(FaultEvent.Injected event) {
+    if (incidents.isHidden(event.entry())
+        && FaultTypes.classify(event.command().fault()).isEmpty()) {
+      altered.addAll(event.nodes());
+    }
   }
 
   /**
@@ -87,18 +99,19 @@ final class ActionRelevance {
   boolean mayErase(NodeId node, List<RecoveryProblem> problems, boolean wasStoppedNeedlessly) {
     String role = cluster.members().get(node.index()).role();
     boolean isDatabase = FaultLocations.isDatabase(role);
+    boolean hasLeader =
+        Plugins.named(SystemSchema.class, role).filter(SystemSchema::hasLeader).isPresent();
     // A failover for any reason can leave a server with a history that the primary lacks.
     boolean mayHaveDiverged =
         isDatabase
             && !wasStoppedNeedlessly
             && problems.stream().anyMatch(each -> each.nodes().contains(node.name()));
-    boolean hasLeader =
-        Plugins.named(SystemSchema.class, role).filter(SystemSchema::hasLeader).isPresent();
     List<NodeId> involved = hasLeader ? cluster.withRole(role) : List.of(node);
     Predicate<FaultClass> canSpoil =
         each -> !KEEP_DATA.contains(each) && (isDatabase || !NETWORK.contains(each));
     return !inspector.isInService(node)
         || mayHaveDiverged
+        || (hasLeader && involved.stream().anyMatch(altered::contains))
         || involved.stream().anyMatch(each -> isAffected(each, canSpoil));
   }
 

@@ -33,6 +33,7 @@ final class RecoveryTracker implements Onlooker {
   private final DrillIncidents incidents;
   private final ClusterInspector inspector;
   private final ResponseLog responses;
+  private final ActionRelevance relevance;
   private final HarmTracker harm;
   private final Evidence evidence;
   private final Runnable afterSample;
@@ -62,7 +63,7 @@ final class RecoveryTracker implements Onlooker {
     this.incidents = incidents;
     this.inspector = new ClusterInspector(cluster, incidents);
     this.responses = ResponseLog.of(cluster);
-    ActionRelevance relevance = new ActionRelevance(cluster, incidents, inspector);
+    this.relevance = new ActionRelevance(cluster, incidents, inspector);
     this.evidence = new Evidence(cluster, incidents);
     this.harm =
         new HarmTracker(
@@ -79,7 +80,8 @@ final class RecoveryTracker implements Onlooker {
 
   void onEvent(long atNanos, FaultEvent event) {
     isStarted = true;
-    if (event instanceof FaultEvent.Injected) {
+    if (event instanceof FaultEvent.Injected injected) {
+      relevance.onInjected(injected);
       harm.onCommand(incidents.isByResponder(event.entry()));
     }
     if (incidents.isByResponder(event.entry()) && !event.command().fault().isTelemetryOnly()) {

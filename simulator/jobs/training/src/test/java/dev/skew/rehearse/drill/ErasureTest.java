@@ -21,6 +21,7 @@ class ErasureTest {
           6 | store | network partition          | store-1 | true
           6 | store | time jump --by +5m         | store-1 | true
           6 | etcd  | network partition          | etcd-1  | true
+          6 | etcd  | raft promote --force       | etcd-1  | false
           6 | etcd  | node crash --kind kill     | etcd-2  | false
           """)
   void erasingDataIsDamageUnlessAFaultCanHaveSpoiledIt(
