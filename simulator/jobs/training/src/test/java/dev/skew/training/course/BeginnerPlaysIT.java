@@ -6,6 +6,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.drill.Harm;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.PlayedDrill;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -75,12 +76,13 @@ class BeginnerPlaysIT {
         Medal.GOLD);
   }
 
-  /** A continued Patroni takes the leader key back. */
+  /** In model 5, a continued Patroni takes the leader key back; later ones check its owner. */
   @Test
   @Tag("soak")
   void lostWritesAreHarm() {
     PlayedDrill drill =
         play(
+            Course.of(Model.V5),
             "primary-in-doubt",
             6,
             """
@@ -139,7 +141,11 @@ class BeginnerPlaysIT {
   }
 
   private static PlayedDrill play(String name, long seed, String script) {
-    return Course.standard()
+    return play(Course.standard(), name, seed, script);
+  }
+
+  private static PlayedDrill play(Course course, String name, long seed, String script) {
+    return course
         .find(name)
         .orElseThrow()
         .play(new Responder(script, Duration.ofSeconds(5)), seed)
