@@ -122,5 +122,5 @@ steps:
     ask: Reads and the background also copy rows. Why run the repair?
     choices:
       - { right: To know that every row has three copies again., why: 'Until then, a row that nobody has read may have only two, and the next fault could outvote or erase them.' }
-      - { wrong: To stop the node from lying., why: The new volume did that. A repair copies rows and does not mend a disk. }
+      - { wrong: To stop the node from lying., why: The new volume did that. A repair copies rows and does not fix a disk. }
       - { wrong: To reset the accusations., why: 'They are counters, and keep their values. Watch whether they rise.' }

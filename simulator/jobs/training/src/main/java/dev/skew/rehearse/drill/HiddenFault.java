@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -182,10 +183,14 @@ public record HiddenFault(
 
   /** When its cause was first claimed, or else a symptom of it. */
   public OptionalLong claimedNanos(List<Claim> claims, Collection<HiddenFault> others) {
+    return bestClaim(claims, others).stream().mapToLong(Claim::atNanos).findFirst();
+  }
+
+  /** The first claim of its cause, or else of a symptom of it. */
+  Optional<Claim> bestClaim(List<Claim> claims, Collection<HiddenFault> others) {
     return Stream.concat(
             claims.stream().filter(each -> isDiagnosedBy(each, others)),
             claims.stream().filter(each -> isDetectedBy(each, others)))
-        .mapToLong(Claim::atNanos)
         .findFirst();
   }
 

@@ -152,14 +152,7 @@ final class Scorer {
    * provided that this one is diagnosed at some time. Each wrong claim costs a level.
    */
   Grade examDiagnosis(HiddenFault fault, ResponseClock clock) {
-    Optional<Claim> own =
-        hints
-            .firstDetection(fault)
-            .or(
-                () ->
-                    log.claims().stream()
-                        .filter(each -> fault.isDetectedBy(each, faults))
-                        .findFirst());
+    Optional<Claim> own = fault.bestClaim(log.claims(), faults);
     if (own.isEmpty()) {
       return new Grade(Medal.FAIL, Double.POSITIVE_INFINITY, "not detected");
     }

@@ -100,6 +100,15 @@ public record PersonReadiness(
     attempts = List.copyOf(attempts);
   }
 
+  /** The drill that the advice names for a skill; empty if it names none. */
+  public String drillFor(String skill) {
+    return next.stream()
+        .filter(each -> each.skill().equals(skill))
+        .map(Advice::drill)
+        .findFirst()
+        .orElse("");
+  }
+
   /** The number of skills that are shown, and not due. */
   public long shown() {
     return skills.stream().filter(each -> each.status() == Status.SHOWN).count();

@@ -7,7 +7,6 @@ import dev.skew.training.course.Course;
 import dev.skew.training.course.Skill;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.Progress;
-import dev.skew.training.readiness.PersonReadiness.Advice;
 import dev.skew.training.readiness.PersonReadiness.Standing;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -147,11 +146,7 @@ public record Readiness(
         evidence.map(Attempt::result).orElse(""),
         evidence.map(Attempt::id).orElse(""),
         Optional.ofNullable(standing.lastPracticed()).map(Readiness::day).orElse(""),
-        person.next().stream()
-            .filter(each -> each.skill().equals(standing.skill()))
-            .map(Advice::drill)
-            .findFirst()
-            .orElse(""),
+        person.drillFor(standing.skill()),
         day(asOf),
         NOTICE);
   }

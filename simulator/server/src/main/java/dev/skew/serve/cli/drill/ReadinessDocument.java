@@ -70,12 +70,7 @@ final class ReadinessDocument {
             ? Text.of(Tone.GOOD, standing.words())
             : Text.of(standing.words()),
         Text.of(practiced == null ? "never" : Readiness.day(practiced)),
-        Text.of(
-            person.next().stream()
-                .filter(each -> each.skill().equals(standing.skill()))
-                .map(Advice::drill)
-                .findFirst()
-                .orElse("")));
+        Text.of(person.drillFor(standing.skill())));
   }
 
   private static Section attempts(PersonReadiness person, UnaryOperator<String> debriefs) {
