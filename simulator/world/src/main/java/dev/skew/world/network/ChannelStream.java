@@ -102,6 +102,9 @@ final class ChannelStream implements Dial.Listener {
       connection.expire();
       connection = null;
     }
+    if (connection != null && hasFallbackPastFilter() && connection.closeIfWriteTimedOut()) {
+      connection = null;
+    }
     if (connection != null) {
       write(connection.messages(), message);
     } else if (mayWait()) {
@@ -110,6 +113,10 @@ final class ChannelStream implements Dial.Listener {
     } else {
       sendOnFallback(message);
     }
+  }
+
+  private boolean hasFallbackPastFilter() {
+    return (link.hasFilters() || reverse.hasFilters()) && settings().fallback() != null;
   }
 
   private void sendReply(MessageDelivered message, ChannelStream requests) {

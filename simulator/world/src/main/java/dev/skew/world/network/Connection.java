@@ -22,6 +22,9 @@ public final class Connection extends NewConnection implements FlowOwner {
   /** The read timeout, or null if the channel has none. */
   private final @Nullable ReadTimeoutMonitor readTimeout;
 
+  /** Created on first use. */
+  private @Nullable WriteTimeout writeTimeout;
+
   Connection(ChannelStream stream, long handshakeNanos) {
     super(stream, handshakeNanos);
     this.replies =
@@ -102,6 +105,18 @@ public final class Connection extends NewConnection implements FlowOwner {
   /** The receiver's read timed out. */
   void onReadTimeout() {
     close(false, "read-timeout");
+  }
+
+  /** Closes the sender's socket if a write has waited too long for room. Returns whether it did. */
+  boolean closeIfWriteTimedOut() {
+    if (writeTimeout == null) {
+      writeTimeout = new WriteTimeout();
+    }
+    boolean hasExpired = writeTimeout.hasExpired(messages(), stream.dispatcher.queue.nowNanos());
+    if (hasExpired) {
+      close(true, "write-timeout");
+    }
+    return hasExpired;
   }
 
   /** One side aborts the connection, without notifying its own process. */

@@ -139,6 +139,10 @@ final class Link extends LinkCounters {
     refresh();
   }
 
+  boolean hasFilters() {
+    return !filters.isEmpty();
+  }
+
   void setFilters(List<PacketFilter> value) {
     filters = value.isEmpty() ? List.of() : value;
     refresh();

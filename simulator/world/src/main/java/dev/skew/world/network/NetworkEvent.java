@@ -64,7 +64,8 @@ public sealed interface NetworkEvent extends TraceEvent {
   /**
    * A node detected that a connection is gone.
    *
-   * @param cause {@code reset}, {@code closed}, {@code read-timeout} or {@code retries-exhausted}
+   * @param cause {@code reset}, {@code closed}, {@code read-timeout}, {@code write-timeout} or
+   *     {@code retries-exhausted}
    */
   record ConnectionLost(NodeId node, NodeId peer, Channel channel, String cause)
       implements NetworkEvent {

@@ -47,6 +47,15 @@ class SegmentRing extends RttEstimator {
     return packets;
   }
 
+  /** The bytes sent and not cumulatively acknowledged. */
+  int countBytesOut() {
+    int bytes = 0;
+    for (long i = first; i < next; i++) {
+      bytes += at(i).bytes;
+    }
+    return bytes;
+  }
+
   /** The packets that are neither acknowledged nor marked as lost. */
   int countPacketsInFlight() {
     int packets = 0;

@@ -31,9 +31,6 @@ final class TcpFlow extends SegmentRing implements EventTarget {
   private record Arrival(
       long first, long end, long sentNanos, int packets, boolean hasGap, long ackNanos) {}
 
-  /** Data waiting for the window. */
-  private record Pending(Segment.Kind kind, @Nullable MessageDelivered message, int bytes) {}
-
   private final EventQueue queue;
   private final TransmissionResult transmission;
   private final Link data;
@@ -126,6 +123,10 @@ final class TcpFlow extends SegmentRing implements EventTarget {
   /** The number of unsent messages in the sender's buffer. */
   int backlog() {
     return pending == null ? 0 : pending.size();
+  }
+
+  int unsentBytes() {
+    return pending == null ? 0 : pending.stream().mapToInt(Pending::bytes).sum();
   }
 
   // ---- sending

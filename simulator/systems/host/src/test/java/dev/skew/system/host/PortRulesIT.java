@@ -37,6 +37,23 @@ class PortRulesIT {
     }
   }
 
+  /** In three network namespaces, etcd 3.4 found its leader 67 s after the cut. */
+  @Test
+  void aLeaderGivesUpAConnectionThatARuleStillBlocks() {
+    try (HostSession session = new HostSession("")) {
+      session.run(
+          "ssh etcd-1 iptables -A INPUT -p tcp --dport 2380 -j DROP",
+          "ssh etcd-1 iptables -A OUTPUT -p tcp --dport 2380 -j DROP",
+          "sleep 25",
+          "ssh etcd-1 iptables -D INPUT 1",
+          "sleep 20");
+      assertThat(query(session, HAS_LEADER)).contains("=> 0");
+
+      session.run("sleep 45");
+      assertThat(query(session, HAS_LEADER)).contains("=> 1");
+    }
+  }
+
   @Test
   void theClientPortCutsClientsAndScrapesButNotPeers() {
     try (HostSession session = new HostSession("")) {
