@@ -5015,8 +5015,12 @@ components:
               scenario: { type: string }
               seeds: { type: integer, description: Number of seeds. }
               done: { type: integer, description: Progress in proportion to `seeds`. }
-              runs: { type: integer, description: "Number of runs, including routine events. With a `system`, it grows as results call for more." }
+              runs: { type: integer, description: "Number of runs, including routine events. With a `system`, an estimate that results correct; it includes reruns." }
               runsDone: { type: integer }
+              preview:
+                type: array
+                description: "With a `system`, until there is a `result`: the lines that `skew tune` prints for the finished stages."
+                items: { type: string }
               gaps:
                 type: array
                 description: |
@@ -6556,6 +6560,7 @@ components:
         firstSeed: { type: integer, description: The default is `1`. }
         lastSeed: { type: integer, description: "The range needs at least two seeds (default: 20 seeds with a scenario, 2 with a system, otherwise 4)." }
         exhaustive: { type: boolean, description: "With a `system`, simulates every run in full. The default is `false`." }
+        until: { type: string, enum: [losses, provisional, complete], default: complete, description: "With a `system`, the last stage that runs. An earlier one gives a partial map." }
         timeBudget: { type: string, description: "With a `system`, the time after which the job ends with a partial map, such as `2m`. It starts again if the job resumes." }
         client: { $ref: "#/components/schemas/TuningClient" }
     TuningClient:
@@ -6780,7 +6785,9 @@ components:
       properties:
         system: { type: string }
         method: { type: string, enum: [quick, exhaustive], description: "Omitted in results that earlier versions stored, which are exhaustive." }
-        partial: { type: boolean, description: "Whether the map was stopped or reached its `timeBudget`. The faults that it left out have the reason `not-run`, and no requirement is met." }
+        provisional: { type: boolean, description: Whether some results of a partial map are provisional. }
+        totalLosses: { type: array, description: The faults that show what happens without a component., items: { type: string } }
+        partial: { type: boolean, description: "Whether the map was stopped, or ended by `until` or `timeBudget`. The faults that it left out have the reason `not-run`, and no requirement is met." }
         summary: { type: array, items: { type: string } }
         components: { type: array, items: { $ref: "#/components/schemas/MapComponent" } }
         edges:
@@ -6809,7 +6816,7 @@ components:
             properties:
               name: { type: string }
               component: { type: string }
-              reason: { enum: [equivalent, smaller, rare-job, refused, added, aborted, sampled, monitoring-place, not-run] }
+              reason: { enum: [equivalent, smaller, rare-job, refused, added, unreached, aborted, sampled, monitoring-place, not-run] }
               instead: { type: [string, "null"], description: The fault that stands for it. }
         untested: { type: array, description: Alerts that may page but could not be evaluated., items: { type: string } }
         changes:
@@ -6864,8 +6871,9 @@ components:
         component: { type: string }
         standard: { type: boolean, description: Whether it is planned whatever the rules. }
         outcome: { type: string, enum: [gap, conditional, pages, harmless, not-tested, skipped] }
-        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, aborted, sampled, monitoring-place, no-requests, not-run] }
+        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, unreached, aborted, sampled, monitoring-place, no-requests, not-run] }
         reasonText: { type: string }
+        provisional: { type: boolean, description: "Whether it has yet to run under other values of the assumed settings, which can make it `conditional`." }
         instead: { type: [string, "null"], description: The fault that ran in its place. }
     MapComponent:
       type: object

@@ -1,6 +1,8 @@
 package dev.skew.rehearse.tune;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,6 +16,17 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
 
   /** No run waits longer than this for the next start of a job. */
   private static final Duration LONGEST_PERIOD = Duration.ofHours(1);
+
+  /** The faults that every coverage map has. A command that is in two catalogs is listed once. */
+  public static List<ApplicableFault> standardAmong(List<ApplicableFault> faults) {
+    Map<String, ApplicableFault> byCommand = new LinkedHashMap<>();
+    for (ApplicableFault each : faults) {
+      if (each.isMapped()) {
+        byCommand.merge(each.fault.command(), each, ApplicableFault::orIncidentOf);
+      }
+    }
+    return List.copyOf(byCommand.values());
+  }
 
   /** Unique in its system, such as {@code app-outage-payments}. */
   public String name() {
@@ -70,6 +83,11 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
         fault,
         entry,
         target.withDefaults(Map.of(IncidentTarget.MIN_MILLIS, Long.toString(millis))));
+  }
+
+  /** Whether a coverage map runs it to show what happens without its component. */
+  public boolean isTotalLoss() {
+    return isMapped() && entry.mapping().orElseThrow().isTotalLoss();
   }
 
   /** Whether a coverage map runs it even if no rule calls for it. */

@@ -28,8 +28,12 @@ public record CatalogEntry(
     boolean settles,
     List<IncidentRecipe> added) {
 
-  /** Puts a fault on the coverage map, for each target that has all of some variables. */
-  public record Mapping(List<String> needs) {}
+  /**
+   * Puts a fault on the coverage map, for each target that has all of some variables.
+   *
+   * @param isTotalLoss whether nothing of its target is left to serve requests
+   */
+  public record Mapping(List<String> needs, boolean isTotalLoss) {}
 
   /** The entry of a fault that a plan lists in code. */
   public static CatalogEntry of(PlannedFault fault) {

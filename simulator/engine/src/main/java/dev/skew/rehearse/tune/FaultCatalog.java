@@ -20,7 +20,8 @@ import java.util.Set;
  *       settles} and {@code risk}, as in {@link CatalogEntry}. Spaces separate several kinds or
  *       variables.
  *   <li>{@code mapped}: {@code true} if every coverage map has the fault, or a variable that its
- *       target must have for that.
+ *       target must have for that. With {@code totalLoss: true}, it leaves nothing of its target to
+ *       serve requests, and a map runs it first.
  *   <li>{@code aims}, {@code choice} (the choice group), {@code always}, {@code blindSpotOf} (the
  *       obvious fault), {@code buildUp}, {@code runtime}, {@code smallest} and {@code exhausts}, as
  *       in {@link FaultUse}. Each aim has the keys of an {@link Aim}.
@@ -73,6 +74,7 @@ public final class FaultCatalog {
     "at",
     "needs",
     "mapped",
+    "totalLoss",
     "risk",
     "smallest",
     "exhausts",
@@ -146,7 +148,8 @@ public final class FaultCatalog {
 
   private static Optional<CatalogEntry.Mapping> mapping(CatalogItem item) {
     return item.optional("mapped")
-        .map(value -> new CatalogEntry.Mapping(value.equals("true") ? List.of() : List.of(value)));
+        .map(value -> value.equals("true") ? List.<String>of() : List.of(value))
+        .map(needs -> new CatalogEntry.Mapping(needs, item.isTrue("totalLoss")));
   }
 
   private static FaultUse use(CatalogItem item) {

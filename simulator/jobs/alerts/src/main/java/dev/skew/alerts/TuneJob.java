@@ -15,6 +15,7 @@ import dev.skew.history.load.HistoryRequest;
 import dev.skew.history.overlay.Overlays;
 import dev.skew.history.threshold.SearchPolicy;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.map.coverage.MapStage;
 import dev.skew.map.plan.TuningPlan;
 import dev.skew.map.plan.TuningSetup;
 import dev.skew.map.trial.RemoteRuns;
@@ -355,12 +356,24 @@ public final class TuneJob {
                     FailedSeedException.attributeTo(
                         request.seeds().first(), () -> prepareUnlessStopped(tuner)));
     while (continues) {
+      MapStage stage = tuner.stage();
       continues =
-          runBatch(tuner, context, trial -> listener.onRun(trial, progress(tuner, version)));
+          runBatch(tuner, context, trial -> listener.onRun(trial, progress(tuner, version)))
+              && tuner.stage().compareTo(request.effort().until()) <= 0;
+      if (continues && version == Version.CURRENT && tuner.stage() != stage) {
+        announceStage(tuner, stage, listener);
+      }
     }
     context.observer().stopIfCanceled();
     context.observer().onActivity("comparing candidate settings");
     return context.workers().run(tuner::tuning);
+  }
+
+  /** Nothing is announced if the report follows without a further run. */
+  private static void announceStage(Tuner tuner, MapStage finished, TuneListener listener) {
+    if (tuner.done() < tuner.runs()) {
+      listener.onStage(tuner.preview(finished));
+    }
   }
 
   private static boolean prepareUnlessStopped(Tuner tuner) {
@@ -375,7 +388,7 @@ public final class TuneJob {
   /** Returns false if there was no batch, or if the tuning must stop. */
   private boolean runBatch(Tuner tuner, JobContext context, Consumer<TuningTrial> onRun) {
     List<TuningTrial> batch = tuner.next();
-    int doneAfterBatch = tuner.done() + batch.size();
+    List<TuningTrial> finished = new ArrayList<>();
     context
         .workers()
         .forEachWhile(
@@ -384,11 +397,12 @@ public final class TuneJob {
             (trial, outcome) -> {
               if (outcome.isPresent()) {
                 tuner.add(outcome.get());
+                finished.add(trial);
                 onRun.accept(trial);
               }
               return outcome.isPresent();
             });
-    return !batch.isEmpty() && tuner.done() == doneAfterBatch;
+    return !batch.isEmpty() && finished.size() == batch.size();
   }
 
   /** Empty if the tuning must stop. */

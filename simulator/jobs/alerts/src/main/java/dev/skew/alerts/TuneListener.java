@@ -2,6 +2,7 @@ package dev.skew.alerts;
 
 import dev.skew.alerts.report.HistoryPreview;
 import dev.skew.map.coverage.Failure;
+import dev.skew.map.coverage.MapPreview;
 import dev.skew.map.trial.TuningTrial;
 import java.util.List;
 
@@ -19,7 +20,7 @@ public interface TuneListener {
   /**
    * The state of one version's runs.
    *
-   * @param runs their number, which outcomes can raise on a team's own system
+   * @param runs their number; on a team's own system, an estimate that outcomes correct
    * @param gaps the failures that are known to page nobody, in the order in which they were found
    */
   record Progress(Version version, int runs, int done, List<Failure> gaps) {}
@@ -30,4 +31,7 @@ public interface TuneListener {
   default void onStart(Progress progress) {}
 
   default void onRun(TuningTrial finished, Progress progress) {}
+
+  /** Called when a coverage map has finished a stage, and continues with the next. */
+  default void onStage(MapPreview results) {}
 }

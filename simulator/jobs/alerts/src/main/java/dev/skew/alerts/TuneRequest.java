@@ -4,6 +4,7 @@ import dev.skew.history.load.HistoryRequest;
 import dev.skew.history.threshold.SearchPolicy;
 import dev.skew.judge.gate.Gate;
 import dev.skew.judge.gate.Requirement;
+import dev.skew.map.coverage.MapStage;
 import dev.skew.map.trial.Seeds;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.alert.Rule;
@@ -45,9 +46,10 @@ public record TuneRequest(
    * How much a coverage map simulates. Other tunings are always exhaustive.
    *
    * @param timeBudget the wall time after which it reports what it knows so far
+   * @param until the last stage that runs
    */
-  public record Effort(boolean isExhaustive, Optional<Duration> timeBudget) {
-    public static final Effort DEFAULT = new Effort(false, Optional.empty());
+  public record Effort(boolean isExhaustive, Optional<Duration> timeBudget, MapStage until) {
+    public static final Effort DEFAULT = new Effort(false, Optional.empty(), MapStage.COMPLETE);
   }
 
   /**
@@ -82,6 +84,11 @@ public record TuneRequest(
     if (effort.timeBudget().isPresent() && !hasSystem) {
       throw new BadInputException(
           "a time budget applies to a coverage map; add %s".formatted(style.name("system")));
+    }
+    if (effort.until() != MapStage.COMPLETE && !hasSystem) {
+      throw new BadInputException(
+          "only a coverage map has stages; add %s, or remove %s"
+              .formatted(style.name("system"), style.name("until")));
     }
     boolean hasBaseline =
         against.isPresent()

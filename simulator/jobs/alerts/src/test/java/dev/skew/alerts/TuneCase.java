@@ -12,6 +12,7 @@ import dev.skew.judge.gate.Gate;
 import dev.skew.judge.gate.Requirement;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.kernel.text.WrappedText;
+import dev.skew.map.coverage.MapStage;
 import dev.skew.map.plan.TuningPlan;
 import dev.skew.map.trial.RoutineRates;
 import dev.skew.map.trial.Seeds;
@@ -129,12 +130,17 @@ final class TuneCase {
   }
 
   TuneCase exhaustive() {
-    effort = new TuneRequest.Effort(true, effort.timeBudget());
+    effort = new TuneRequest.Effort(true, effort.timeBudget(), effort.until());
     return this;
   }
 
   TuneCase timeBudget(Duration budget) {
-    effort = new TuneRequest.Effort(effort.isExhaustive(), Optional.of(budget));
+    effort = new TuneRequest.Effort(effort.isExhaustive(), Optional.of(budget), effort.until());
+    return this;
+  }
+
+  TuneCase until(MapStage stage) {
+    effort = new TuneRequest.Effort(effort.isExhaustive(), effort.timeBudget(), stage);
     return this;
   }
 

@@ -13,8 +13,10 @@ import dev.skew.alerts.reproduce.Reproductions;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.map.coverage.Failure;
 import dev.skew.map.coverage.Harm;
+import dev.skew.map.coverage.MapPreview;
 import dev.skew.map.report.MapCommands;
 import dev.skew.map.report.MapText;
+import dev.skew.map.report.PreviewText;
 import dev.skew.map.trial.TuningTrial;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.alert.RuleSource;
@@ -25,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A tuning on a server, and its status document. */
 public final class TuningTask extends ComputeTask implements TuneListener {
@@ -76,7 +79,11 @@ public final class TuningTask extends ComputeTask implements TuneListener {
   private final Map<String, String> scenarioTexts;
   private final long seeds;
   private volatile Counts counts;
+  private volatile List<String> preview = List.of();
   private volatile boolean isStopRequested;
+
+  /** The runs of the versions of the system before the one that is being simulated. */
+  private int earlierRunsDone;
 
   /** Throws a {@link BadInputException} if there is nothing to tune. */
   TuningTask(String id, TuningSpec spec, TuneJob job, JobResources resources, TuningRunner runner) {
@@ -143,11 +150,21 @@ public final class TuningTask extends ComputeTask implements TuneListener {
     };
   }
 
+  @Override
+  public void onStart(TuneListener.Progress progress) {
+    earlierRunsDone = counts.runsDone();
+  }
+
+  @Override
+  public void onStage(MapPreview results) {
+    preview = Stream.concat(preview.stream(), PreviewText.lines(results).stream()).toList();
+  }
+
   /** The runs of an earlier system add to the counts, but its gaps are not shown. */
   @Override
   public void onRun(TuningTrial finished, TuneListener.Progress progress) {
     Counts before = counts;
-    int done = before.runsDone() + 1;
+    int done = earlierRunsDone + progress.done();
     int runs = done + progress.runs() - progress.done();
     List<Gap> gaps =
         progress.version() == TuneListener.Version.CURRENT
@@ -168,7 +185,7 @@ public final class TuningTask extends ComputeTask implements TuneListener {
     Counts now = counts;
     writeCounts(json, now);
     if (isMap()) {
-      json.put("gaps", now.gaps());
+      json.put("gaps", now.gaps()).put("preview", preview);
     }
     json.put("done", now.seedsDone())
         .put("result", null)

@@ -28,6 +28,8 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
     json.put("system", map.system())
         .put("method", map.method().label())
         .put("partial", tuning.isPartial())
+        .put("provisional", map.isProvisional())
+        .put("totalLosses", map.totalLosses().stream().map(FaultResult::name).toList())
         .put("summary", MapText.summary(map))
         .putObjects("components", MapComponent.all(map), MapJson::component)
         .putObjects(
@@ -74,6 +76,7 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
         .put("outcome", result.outcome().label())
         .put("reason", result.reason().label())
         .put("reasonText", MapText.reason(result))
+        .put("provisional", result.isProvisional())
         .put("instead", result.standIn().map(ApplicableFault::name).orElse(null));
   }
 

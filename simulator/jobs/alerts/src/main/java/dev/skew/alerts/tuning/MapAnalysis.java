@@ -1,5 +1,6 @@
 package dev.skew.alerts.tuning;
 
+import dev.skew.map.coverage.Completion;
 import dev.skew.map.coverage.CoverageMap;
 import dev.skew.map.coverage.Failure;
 import dev.skew.map.coverage.FaultRun;
@@ -31,15 +32,14 @@ import java.util.stream.Collectors;
 /**
  * The coverage maps of a tuning on a team's own system, and the rules to suggest for their gaps.
  *
- * @param isPartial whether runs are missing. No rule is suggested then, since none is known to be
- *     quiet.
+ * @param completion if runs are missing, no rule is suggested, since none is known to be quiet
  */
 record MapAnalysis(
     TuningPlan plan,
     SystemPlanner planner,
     List<SymptomRule> symptoms,
     List<TrialOutcome> outcomes,
-    boolean isPartial) {
+    Completion completion) {
 
   /** The rules that could close a gap, labeled so that the team's routing pages for them. */
   static List<SymptomRule> symptomRules(SystemPlanner planner, Adoption adoption, RuleSet team) {
@@ -73,7 +73,7 @@ record MapAnalysis(
 
   /** The map of one version of the rules. */
   CoverageMap of(JudgedRules rules) {
-    return new MapDrawing(plan, planner, symptoms, outcomes, isPartial)
+    return new MapDrawing(plan, planner, symptoms, outcomes, completion)
         .of(rules.ruleSet(), rules.runs(), rules.simulated(), rules::isRefutedByHistory);
   }
 

@@ -3,7 +3,10 @@ package dev.skew.alerts.tuning;
 import dev.skew.history.backtest.History;
 import dev.skew.history.threshold.HistoryStudy;
 import dev.skew.history.threshold.SearchPolicy;
+import dev.skew.map.coverage.Completion;
 import dev.skew.map.coverage.Failure;
+import dev.skew.map.coverage.MapPreview;
+import dev.skew.map.coverage.MapStage;
 import dev.skew.map.coverage.SymptomRule;
 import dev.skew.map.plan.SampledRules;
 import dev.skew.map.plan.SystemPlanner;
@@ -186,14 +189,25 @@ public final class Tuner {
     return history.map(each -> each.studies().get(RuleRuns.TUNED));
   }
 
-  /** The number of runs, as far as it is known. On a team's own system, outcomes can add to it. */
+  /** The number of runs. On a team's own system it is an estimate, which outcomes correct. */
   public int runs() {
-    return batched + (isRoutineBatched ? 0 : routineRuns);
+    int further = (isRoutineBatched ? 0 : routineRuns) + map.map(MapRuns::furtherRuns).orElse(0);
+    return done() + (batched - done) + further;
   }
 
-  /** The number of runs whose outcomes were added. */
+  /** The number of runs that the added outcomes took. On a map, a trial can take several. */
   public int done() {
-    return done;
+    return map.map(MapRuns::runsDone).orElse(done);
+  }
+
+  /** The stage of the coverage map that the next batch belongs to. */
+  public MapStage stage() {
+    return map.map(MapRuns::stage).orElse(MapStage.COMPLETE);
+  }
+
+  /** The results of a finished stage of the coverage map. */
+  public MapPreview preview(MapStage finished) {
+    return map.orElseThrow().preview(finished, outcomes);
   }
 
   /**
@@ -284,19 +298,27 @@ public final class Tuner {
       // A longer idle run replaces the one that it repeats.
       outcomes.removeIf(each -> each.isIdle() && each.key().equals(outcome.key()));
     }
-    outcomes.add(outcome);
+    if (map.filter(each -> each.awaitsReruns(outcome.trial().orElseThrow())).isPresent()) {
+      outcomes.replaceAll(each -> isSameRun(each, outcome) ? outcome : each);
+    } else {
+      outcomes.add(outcome);
+    }
     done++;
     map.ifPresent(each -> each.add(outcome, outcomes));
-    if (done() == batched && !isRoutineBatched) {
+    if (done == batched && !isRoutineBatched) {
       map.ifPresent(each -> batch(each.takeDue(outcomes)));
     }
-    if (done() == batched && !isRoutineBatched) {
+    if (done == batched && !isRoutineBatched) {
       isRoutineBatched = true;
       batch(routineTrials());
     }
-    if (done() == batched) {
+    if (done == batched) {
       map.ifPresent(each -> batch(each.takeDueForVerdicts(outcomes)));
     }
+  }
+
+  private static boolean isSameRun(TrialOutcome one, TrialOutcome other) {
+    return one.fault().equals(other.fault()) && one.key().equals(other.key());
   }
 
   /** The gaps of the coverage map that are final so far, in the order in which they were found. */
@@ -317,9 +339,10 @@ public final class Tuner {
             .collect(Collectors.joining(", "));
     boolean isPartial = done < batched;
     List<TrialOutcome> usable = isPartial ? map.orElseThrow().usableAmong(outcomes) : outcomes;
+    Completion completion = isPartial ? map.orElseThrow().unfinished() : Completion.COMPLETE;
     return new TuningAnalysis(
             evaluators,
-            new TuningAnalysis.Evidence(usable, history, isPartial),
+            new TuningAnalysis.Evidence(usable, history, completion),
             setup,
             symptoms,
             repairs)

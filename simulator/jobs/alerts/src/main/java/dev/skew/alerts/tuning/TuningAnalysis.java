@@ -9,6 +9,7 @@ import dev.skew.history.backtest.History;
 import dev.skew.history.threshold.HistoryStudy;
 import dev.skew.judge.setting.Proposal;
 import dev.skew.judge.setting.Tiers;
+import dev.skew.map.coverage.Completion;
 import dev.skew.map.coverage.CoverageMap;
 import dev.skew.map.coverage.SymptomRule;
 import dev.skew.map.plan.QueueProducts;
@@ -71,13 +72,9 @@ final class TuningAnalysis {
   private final Optional<MapAnalysis> maps;
   private final Map<Integer, HistoryStudy> studies;
 
-  /**
-   * The outcomes of the simulated runs, and what any history shows.
-   *
-   * @param isPartial whether the tuning stopped before its last run
-   */
+  /** The outcomes of the simulated runs, and what any history shows. */
   record Evidence(
-      List<TrialOutcome> runs, Optional<HistoryEvidence.Findings> history, boolean isPartial) {}
+      List<TrialOutcome> runs, Optional<HistoryEvidence.Findings> history, Completion completion) {}
 
   /**
    * Takes the rules under test, the built-in rules, the repairs and, optionally, rules to compare
@@ -101,7 +98,7 @@ final class TuningAnalysis {
     this.outcomes = all.stream().filter(each -> each.defect().isEmpty()).toList();
     this.discarded = all.stream().filter(each -> each.defect().isPresent()).toList();
     this.setup = setup;
-    this.isPartial = evidence.isPartial();
+    this.isPartial = evidence.completion().isPartial();
     this.judged = judged(RuleRuns.TUNED);
     this.rules = judged.runs();
     this.maps =
@@ -110,7 +107,10 @@ final class TuningAnalysis {
             .flatMap(
                 plan ->
                     plan.systemPlanner()
-                        .map(own -> new MapAnalysis(plan, own, symptoms, outcomes, isPartial)));
+                        .map(
+                            own ->
+                                new MapAnalysis(
+                                    plan, own, symptoms, outcomes, evidence.completion())));
   }
 
   private JudgedRules judged(int index) {

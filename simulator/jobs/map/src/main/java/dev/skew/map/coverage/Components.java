@@ -27,6 +27,10 @@ public final class Components {
   private final Map<String, String> kinds = new LinkedHashMap<>();
   private final Usage usage;
   private final DraftFacts draft;
+  private final Set<String> unreached;
+
+  /** By component, the name of the fault that shows what happens without it. */
+  private final Map<String, String> totalLosses = new LinkedHashMap<>();
 
   /** A call, a route or a delivery from one component to another. */
   public record Edge(String from, String to) {}
@@ -43,6 +47,30 @@ public final class Components {
     kinds.remove(Targets.SYSTEM);
     this.draft = DraftFacts.of(system);
     this.usage = new Usage(graph, hasServices ? system.workloads() : List.of());
+    this.unreached = Reach.unreachedIn(system, graph, usage);
+    findTotalLosses(faults);
+  }
+
+  /** Of the standard faults with the same command, a map has only one, whichever is marked. */
+  private void findTotalLosses(List<ApplicableFault> faults) {
+    Set<String> commands =
+        faults.stream()
+            .filter(ApplicableFault::isTotalLoss)
+            .map(each -> each.fault().command())
+            .collect(Collectors.toSet());
+    ApplicableFault.standardAmong(faults).stream()
+        .filter(each -> commands.contains(each.fault().command()))
+        .forEach(each -> totalLosses.putIfAbsent(each.component(), each.name()));
+  }
+
+  /** Whether a fault is the one that shows what happens without its component. */
+  public boolean isTotalLoss(ApplicableFault fault) {
+    return fault.name().equals(totalLosses.get(fault.component()));
+  }
+
+  /** Whether no request and no job reaches a component, so that its faults cannot show harm. */
+  public boolean isUnreached(String component) {
+    return unreached.contains(component);
   }
 
   /** Whether a draft has added a component that the real system may lack. */

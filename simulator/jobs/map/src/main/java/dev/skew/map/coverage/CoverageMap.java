@@ -45,7 +45,7 @@ public record CoverageMap(
   private static final Set<Outcome> HARMFUL =
       EnumSet.of(Outcome.GAP, Outcome.CONDITIONAL, Outcome.PAGES);
 
-  private static final Comparator<Failure> WORST_FIRST =
+  static final Comparator<Failure> WORST_FIRST =
       Comparator.comparing((Failure each) -> each.harmAtStake().level())
           .thenComparing(each -> Math.round(100 * each.harmAtStake().share()))
           .thenComparing(each -> !each.harmAtStake().isMostlySlow())
@@ -70,6 +70,16 @@ public record CoverageMap(
   /** Whether a failure pages although it is known to be harmless. */
   public boolean pagesNeedlessly(Failure failure) {
     return hasRequests() && failure.pagesWithoutHarm();
+  }
+
+  /** Whether some results still lack their reruns. Such a map is also partial. */
+  public boolean isProvisional() {
+    return results.stream().anyMatch(FaultResult::isProvisional);
+  }
+
+  /** For each component that can be lost as a whole, the result of that loss. */
+  public List<FaultResult> totalLosses() {
+    return results.stream().filter(each -> components.isTotalLoss(each.fault())).toList();
   }
 
   public List<FaultResult> results(Outcome outcome) {

@@ -76,6 +76,9 @@ public record FailureReader(
       return FaultResult.unmeasured(fault, FaultResult.Reason.ABORTED);
     }
     Failure failure = failure(fault, runs, alike);
+    if (!failure.hurts() && components.isUnreached(fault.component())) {
+      return FaultResult.unmeasured(fault, FaultResult.Reason.UNREACHED);
+    }
     if (!failure.hurts()
         && runs.stream().anyMatch(run -> !run.outcome().unresolvedInFault().isEmpty())) {
       return FaultResult.unmeasured(fault, FaultResult.Reason.SAMPLED);
@@ -86,7 +89,7 @@ public record FailureReader(
     return healthy().total() > 0
         ? FaultResult.measured(failure)
         : new FaultResult(
-            fault, FaultResult.Reason.NO_REQUESTS, Optional.of(failure), Optional.empty());
+            fault, FaultResult.Reason.NO_REQUESTS, Optional.of(failure), Optional.empty(), false);
   }
 
   /**

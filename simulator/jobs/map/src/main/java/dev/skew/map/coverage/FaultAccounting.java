@@ -20,14 +20,13 @@ public final class FaultAccounting {
    * Reads the faults that ran.
    *
    * @param representatives by name, the fault that may run in the place of another
-   * @param isPartial whether the tuning stopped before its last run
    */
   public FaultAccounting(
       List<ApplicableFault> planned,
       Map<String, ApplicableFault> representatives,
       FailureReader reader,
-      boolean isPartial) {
-    this.isPartial = isPartial;
+      Completion completion) {
+    this.isPartial = completion.isPartial();
     this.planned = planned;
     this.components = reader.components();
     this.representatives = representatives;
@@ -35,7 +34,9 @@ public final class FaultAccounting {
     for (ApplicableFault fault : planned) {
       List<FaultRun> own = runs.get(fault.name());
       if (own != null) {
-        ran.put(fault.name(), reader.read(fault, own, representedBy(fault)));
+        FaultResult result = reader.read(fault, own, representedBy(fault));
+        boolean isProvisional = completion.provisional().contains(fault.name());
+        ran.put(fault.name(), isProvisional ? result.provisional() : result);
       }
     }
     if (!ran.keySet().equals(runs.keySet())) {
@@ -56,6 +57,9 @@ public final class FaultAccounting {
     if (components.isAdded(fault.component())) {
       return FaultResult.unmeasured(fault, FaultResult.Reason.ADDED);
     }
+    if (components.isUnreached(fault.component())) {
+      return FaultResult.unmeasured(fault, FaultResult.Reason.UNREACHED);
+    }
     if (!fault.isTimely()) {
       return FaultResult.unmeasured(fault, FaultResult.Reason.RARE_JOB);
     }
@@ -73,7 +77,11 @@ public final class FaultAccounting {
     return larger.reason() == FaultResult.Reason.SAMPLED
         ? larger.standingFor(fault)
         : new FaultResult(
-            fault, FaultResult.Reason.SMALLER, Optional.empty(), Optional.of(larger.fault()));
+            fault,
+            FaultResult.Reason.SMALLER,
+            Optional.empty(),
+            Optional.of(larger.fault()),
+            false);
   }
 
   private Optional<FaultResult> largerSizeWithoutHarm(ApplicableFault fault) {

@@ -9,12 +9,15 @@ import java.util.Optional;
  *
  * @param failure what its runs showed, or those of its stand-in
  * @param standIn the fault that ran in its place
+ * @param isProvisional whether it has yet to run under the alternatives to assumed settings, which
+ *     can make it conditional
  */
 public record FaultResult(
     ApplicableFault fault,
     Reason reason,
     Optional<Failure> failure,
-    Optional<ApplicableFault> standIn) {
+    Optional<ApplicableFault> standIn,
+    boolean isProvisional) {
 
   /** Every planned fault has exactly one of these. */
   public enum Outcome implements Keyword {
@@ -46,6 +49,8 @@ public record FaultResult(
     REFUSED,
     /** It hits a component that a draft has added. */
     ADDED,
+    /** No request and no job reaches its component, so the system may lack a call. */
+    UNREACHED,
     /** The system violated an invariant, or refused the fault in only some runs. */
     ABORTED,
     /** It showed no lasting harm, but near a limit that a sample of the requests can hide. */
@@ -71,11 +76,16 @@ public record FaultResult(
 
   public static FaultResult measured(Failure failure) {
     return new FaultResult(
-        failure.fault(), Reason.MEASURED, Optional.of(failure), Optional.empty());
+        failure.fault(), Reason.MEASURED, Optional.of(failure), Optional.empty(), false);
   }
 
   public static FaultResult unmeasured(ApplicableFault fault, Reason reason) {
-    return new FaultResult(fault, reason, Optional.empty(), Optional.empty());
+    return new FaultResult(fault, reason, Optional.empty(), Optional.empty(), false);
+  }
+
+  /** The same before its reruns. A fault without a failure has no outcome to doubt. */
+  FaultResult provisional() {
+    return new FaultResult(fault, reason, failure, standIn, failure.isPresent());
   }
 
   /** This result for the same fault of an equivalent component. */
@@ -84,7 +94,8 @@ public record FaultResult(
         other,
         reason == Reason.MEASURED ? Reason.EQUIVALENT : reason,
         failure.map(each -> each.at(other)),
-        standIn.or(() -> Optional.of(fault)));
+        standIn.or(() -> Optional.of(fault)),
+        isProvisional);
   }
 
   public String name() {
@@ -95,7 +106,8 @@ public record FaultResult(
     return switch (reason) {
       case MEASURED, EQUIVALENT -> outcomeOf(failure.orElseThrow());
       case SMALLER, REFUSED, ADDED -> Outcome.SKIPPED;
-      case RARE_JOB, ABORTED, SAMPLED, MONITORING_PLACE, NO_REQUESTS, NOT_RUN -> Outcome.NOT_TESTED;
+      case RARE_JOB, UNREACHED, ABORTED, SAMPLED, MONITORING_PLACE, NO_REQUESTS, NOT_RUN ->
+          Outcome.NOT_TESTED;
     };
   }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** How often the average request of a user calls each component, directly or through others. */
@@ -75,6 +76,23 @@ final class Usage {
 
   Calls of(String component) {
     return ofUsers.getOrDefault(component, Calls.NONE);
+  }
+
+  /** The components that the requests of users call, however rarely. */
+  Set<String> calledByUsers() {
+    return ofUsers.keySet();
+  }
+
+  /** The components that some steps call, directly or through others. */
+  Set<String> calledBy(List<Step> steps) {
+    Map<String, Calls> sums = new TreeMap<>();
+    addSteps(sums, steps, 1);
+    return sums.keySet();
+  }
+
+  /** The consumer of a queue, and the components that it calls for a message. */
+  Set<String> calledBy(Kind.MessageQueue queue) {
+    return causedBy(new Callee(queue.consumer(), queue.endpoint())).keySet();
   }
 
   /** A closed workload has no fixed rate, so each session counts as one request per second. */

@@ -1,6 +1,7 @@
 package dev.skew.map.drawing;
 
 import dev.skew.judge.verdict.Verdict;
+import dev.skew.map.coverage.Completion;
 import dev.skew.map.coverage.CoverageMap;
 import dev.skew.map.coverage.FailureReader;
 import dev.skew.map.coverage.FaultAccounting;
@@ -26,15 +27,14 @@ import java.util.function.IntPredicate;
  * Draws the coverage map of a team's own system from the runs of its plan.
  *
  * @param symptoms the rules that could close a gap
- * @param isPartial whether runs are missing. No rule is suggested then, since none is known to be
- *     quiet.
+ * @param completion if runs are missing, no rule is suggested, since none is known to be quiet
  */
 public record MapDrawing(
     TuningPlan plan,
     SystemPlanner planner,
     List<SymptomRule> symptoms,
     List<TrialOutcome> outcomes,
-    boolean isPartial) {
+    Completion completion) {
 
   /**
    * The map of one version of the rules. The lists and the predicate take the index of an alert.
@@ -62,17 +62,17 @@ public record MapDrawing(
             planner.components(),
             outcomes,
             MappedRules.of(runs.get(0).setIndex(), ruleSet, assumed),
-            isPartial ? List.of() : symptoms);
+            completion.isPartial() ? List.of() : symptoms);
     return new CoverageMap(
         planner.system().name(),
         planner.components(),
-        new FaultAccounting(faults, planner.representatives(), reader, isPartial).results(),
+        new FaultAccounting(faults, planner.representatives(), reader, completion).results(),
         planner.faults().all().size() - faults.size(),
         untested,
         reader.healthy(),
         planner.rules().presumesPagesOf(ruleSet),
         plan.shortcuts().isPresent() ? CoverageMap.Method.QUICK : CoverageMap.Method.EXHAUSTIVE,
-        isPartial);
+        completion.isPartial());
   }
 
   /** Whether an alert that was not tested, or only in part, might page for an apparent gap. */

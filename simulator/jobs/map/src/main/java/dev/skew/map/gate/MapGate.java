@@ -111,6 +111,9 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
     if (gap.isConditional() && !gate.allowsAssumed()) {
       return ConditionText.of(gap);
     }
+    if (map.result(gap.name()).orElseThrow().isProvisional() && !gate.allowsAssumed()) {
+      return Optional.of("has not run under other settings yet");
+    }
     return gap.response() == Failure.Response.PAGES
         ? Optional.of("pages only on assumed bindings or traffic")
         : Optional.empty();

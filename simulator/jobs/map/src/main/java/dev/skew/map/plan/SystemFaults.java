@@ -33,18 +33,9 @@ public final class SystemFaults {
     return byName.values().stream().filter(ApplicableFault::isTimely).toList();
   }
 
-  /**
-   * The faults that every coverage map has, whatever the rules. A command that is in two catalogs
-   * is listed once.
-   */
+  /** The faults that every coverage map has, whatever the rules. */
   List<ApplicableFault> standard() {
-    Map<String, ApplicableFault> byCommand = new LinkedHashMap<>();
-    for (ApplicableFault each : byName.values()) {
-      if (each.isMapped()) {
-        byCommand.merge(each.fault().command(), each, ApplicableFault::orIncidentOf);
-      }
-    }
-    return List.copyOf(byCommand.values());
+    return ApplicableFault.standardAmong(all());
   }
 
   public ApplicableFault named(String name) {

@@ -104,6 +104,7 @@ public record SystemPlanner(
         faults.standard().stream()
             .filter(ApplicableFault::isTimely)
             .filter(each -> !components.isAdded(each.component()))
+            .filter(each -> !components.isUnreached(each.component()))
             .toList();
     List<SettingName> assumed = variants.alternatives().stream().map(Alternative::name).toList();
     return new Equivalents(

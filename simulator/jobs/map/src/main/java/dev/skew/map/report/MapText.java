@@ -153,6 +153,9 @@ public final class MapText {
       case ADDED ->
           "the draft added %s; remove it from draft.added if your system has it"
               .formatted(result.fault().component());
+      case UNREACHED ->
+          "no request or job reaches %s; add the call that does"
+              .formatted(result.fault().component());
       case ABORTED -> "a run ended early, or did not inject it";
       case MONITORING_PLACE ->
           result.fault().monitoringDoubt() == MonitoringDoubt.OTHER_REPLICA

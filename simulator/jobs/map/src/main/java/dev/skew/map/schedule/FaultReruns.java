@@ -1,5 +1,6 @@
 package dev.skew.map.schedule;
 
+import dev.skew.map.coverage.Components;
 import dev.skew.map.coverage.Failure;
 import dev.skew.map.coverage.FailureReader;
 import dev.skew.map.coverage.FaultRun;
@@ -58,6 +59,7 @@ final class FaultReruns {
   private final FaultRun first;
   private final ApplicableFault fault;
   private final FaultPath path;
+  private final List<List<Alternative>> groups;
 
   /** Takes the trial of the first seed, and its outcome under the assumed settings. */
   FaultReruns(
@@ -80,20 +82,43 @@ final class FaultReruns {
             variants.graph(),
             outcome.strains(),
             Optional.of(fault.component()).filter(any -> breaksName));
+    this.groups = groupsThatMatter();
   }
 
-  List<TrialOutcome.Rerun> run() {
-    if (!first.isValid() || planner.components().isAdded(fault.component())) {
-      return List.of();
-    }
+  TuningTrial trial() {
+    return trial;
+  }
+
+  /** The fewest runs that it takes. Their results can call for more. */
+  int fewestRuns() {
+    return groups.size();
+  }
+
+  private List<List<Alternative>> groupsThatMatter() {
+    Components components = planner.components();
+    boolean hasResult =
+        first.isValid()
+            && !components.isAdded(fault.component())
+            && !components.isUnreached(fault.component());
+    return variants.groups().stream()
+        .filter(
+            group ->
+                hasResult && group.stream().anyMatch(each -> path.mayMeet(each) && canMatter(each)))
+        .toList();
+  }
+
+  /** Returns the first outcome with its reruns. */
+  TrialOutcome run() {
+    return first.outcome().with(reruns());
+  }
+
+  private List<TrialOutcome.Rerun> reruns() {
     List<Tried> all = new ArrayList<>();
-    for (List<Alternative> group : variants.groups()) {
-      if (group.stream().anyMatch(each -> path.mayMeet(each) && canMatter(each))) {
-        List<Tried> own = narrowed(run(group));
-        all.addAll(own);
-        if (isTimeLimit(group.get(0))) {
-          all.addAll(runOnTopOf(own.get(0)));
-        }
+    for (List<Alternative> group : groups) {
+      List<Tried> own = narrowed(run(group));
+      all.addAll(own);
+      if (isTimeLimit(group.get(0))) {
+        all.addAll(runOnTopOf(own.get(0)));
       }
     }
     return all.stream()

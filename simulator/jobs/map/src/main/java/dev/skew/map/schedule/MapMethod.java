@@ -2,7 +2,6 @@ package dev.skew.map.schedule;
 
 import dev.skew.map.coverage.FaultRun;
 import dev.skew.map.trial.TrialOutcome;
-import dev.skew.map.trial.TrialRunner;
 import dev.skew.map.trial.TuningTrial;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,7 @@ interface MapMethod {
   Set<String> neededForVerdicts(Map<String, List<FaultRun>> runs, List<TrialOutcome> outcomes);
 
   /** Simulates every seed of a fault from the start of its warm-up to the end of its recovery. */
-  record Exhaustive(RunOrder order, TrialRunner runner) implements MapMethod {
+  record Exhaustive(RunOrder order, CountedRunner runner) implements MapMethod {
 
     @Override
     public TrialOutcome run(TuningTrial trial, Map<TrialOutcome.Key, TrialOutcome> idle) {

@@ -47,10 +47,18 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
     return forMap.isEmpty() ? dueForVerdicts(runs) : forMap;
   }
 
-  /** Orders the names of faults by the share of the requests that each is likely to hurt. */
+  boolean isTotalLoss(String name) {
+    return planner.components().isTotalLoss(planner.faults().named(name));
+  }
+
+  /**
+   * Orders the names of faults: total losses first, and then by the share of the requests that each
+   * is likely to hurt.
+   */
   Comparator<String> worstFirst() {
     Comparator<ApplicableFault> byLikelyHarm =
-        Comparator.comparing((ApplicableFault each) -> each.fault().hurtsUsers())
+        Comparator.comparing(planner.components()::isTotalLoss)
+            .thenComparing(each -> each.fault().hurtsUsers())
             .thenComparingDouble(each -> planner.components().share(each.component()))
             .thenComparingInt(each -> each.fault().size());
     return Comparator.comparing(

@@ -47,7 +47,8 @@ class SystemFaultsTest {
 
   private static ApplicableFault standard(String name, String command, IncidentTarget target) {
     PlannedFault fault = PlannedFault.sustained(name, name, command);
-    Optional<CatalogEntry.Mapping> onEveryMap = Optional.of(new CatalogEntry.Mapping(List.of()));
+    Optional<CatalogEntry.Mapping> onEveryMap =
+        Optional.of(new CatalogEntry.Mapping(List.of(), false));
     return new ApplicableFault(
         fault,
         new CatalogEntry(

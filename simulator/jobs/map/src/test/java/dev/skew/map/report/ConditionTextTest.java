@@ -70,7 +70,8 @@ class ConditionTextTest {
             Maps.fault("b"),
             FaultResult.Reason.MEASURED,
             Optional.of(Maps.varied(HARMLESS, with(SILENT, NO_TIMEOUT), with(HARMLESS, UNCOUNTED))),
-            Optional.empty());
+            Optional.empty(),
+            false);
 
     assertThat(OpenSetting.of(Maps.map(Maps.varied(mild, with(HARMLESS, OPTIONAL)), other)))
         .map(OpenSetting::assumed)

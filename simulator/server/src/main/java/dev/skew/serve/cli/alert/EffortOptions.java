@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.alert;
 
 import dev.skew.alerts.TuneRequest;
+import dev.skew.map.coverage.MapStage;
 import dev.skew.runs.job.OptionStyle;
 import dev.skew.serve.job.TimeBudgetText;
 import java.util.Optional;
@@ -22,10 +23,17 @@ final class EffortOptions {
           "Stop a coverage map after this time, such as 2m, and report which faults were not run. The next call continues from the cache.")
   private @Nullable String timeBudget;
 
+  @Option(
+      names = "--until",
+      paramLabel = "STAGE",
+      description =
+          "End a coverage map after a stage: losses (the total loss of each component), provisional (every fault, with the assumed settings) or complete (the default).")
+  private MapStage until = MapStage.COMPLETE;
+
   TuneRequest.Effort read() {
     try {
       return new TuneRequest.Effort(
-          isExhaustive, Optional.ofNullable(timeBudget).map(TimeBudgetText::parse));
+          isExhaustive, Optional.ofNullable(timeBudget).map(TimeBudgetText::parse), until);
     } catch (IllegalArgumentException e) {
       throw OptionStyle.FLAGS.invalid("time-budget", e.getMessage());
     }

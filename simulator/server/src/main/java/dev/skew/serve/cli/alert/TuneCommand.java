@@ -92,7 +92,7 @@ import picocli.CommandLine.TypeConversionException;
             + "--review --episodes --page-budget --holdout --use-recorded --simulate")
 @OptionGroup(
     title = "Coverage map of your system",
-    names = "--system --faults --set --time-budget --exhaustive")
+    names = "--system --faults --set --until --time-budget --exhaustive")
 @OptionGroup(
     title = "Checks in CI",
     names = "--require --against --allow-untested --allow-assumed --allow-undelivered --export")

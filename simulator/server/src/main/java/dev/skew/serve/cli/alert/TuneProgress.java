@@ -2,7 +2,9 @@ package dev.skew.serve.cli.alert;
 
 import dev.skew.alerts.TuneListener;
 import dev.skew.alerts.report.HistoryPreview;
+import dev.skew.map.coverage.MapPreview;
 import dev.skew.map.report.MapText;
+import dev.skew.map.report.PreviewText;
 import dev.skew.map.trial.TuningTrial;
 import dev.skew.runs.document.Printer;
 import dev.skew.runs.document.TerminalWriter;
@@ -12,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Shows the progress of a tuning on standard error. */
 final class TuneProgress implements TuneListener {
@@ -19,12 +22,20 @@ final class TuneProgress implements TuneListener {
   /** Between progress lines in a log, where they cannot be overwritten. */
   private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
 
+  /** A map whose runs are all cached is usually finished by then. */
+  private static final long PREVIEW_DELAY_NANOS = 4_000_000_000L;
+
   private final Console console;
   private final LongSupplier wallNanos;
   private BatchProgress line;
   private long startNanos;
   private long loggedNanos;
   private final Set<String> shownGaps = new HashSet<>(); // never iterated
+
+  /** The lines about the finished stages of a map, and how many of them have been printed. */
+  private List<String> stages = List.of();
+
+  private int shownStageLines;
 
   TuneProgress(Console console, LongSupplier wallNanos) {
     this.console = console;
@@ -65,9 +76,19 @@ final class TuneProgress implements TuneListener {
     if (progress.version() == TuneListener.Version.CURRENT && progress.done() < progress.runs()) {
       preview(progress.gaps().stream().map(MapText::progress).toList());
     }
-    line.expect(progress.runs());
-    line.onDone(finished.label());
+    line.show(progress.done(), progress.runs(), finished.label());
     log();
+  }
+
+  @Override
+  public void onStage(MapPreview results) {
+    onStages(Stream.concat(stages.stream(), PreviewText.lines(results).stream()).toList());
+  }
+
+  /** Takes the lines about all stages so far. */
+  void onStages(List<String> lines) {
+    stages = lines;
+    preview(List.of());
   }
 
   /** Shows the status of a tuning on a server. */
@@ -77,10 +98,14 @@ final class TuneProgress implements TuneListener {
     log();
   }
 
-  /** Prints the new gaps, unless the tuning is so short that its report will come quickly. */
+  /** Prints the new results, unless the tuning is so short that its report will come quickly. */
   private void preview(List<String> gaps) {
-    if (wallNanos.getAsLong() - startNanos < LOG_INTERVAL_NANOS) {
+    if (wallNanos.getAsLong() - startNanos < PREVIEW_DELAY_NANOS) {
       return;
+    }
+    while (shownStageLines < stages.size()) {
+      console.clearLive();
+      console.err().println(stages.get(shownStageLines++));
     }
     for (String gap : gaps) {
       if (shownGaps.add(gap)) {

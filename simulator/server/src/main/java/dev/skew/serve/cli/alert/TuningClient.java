@@ -109,6 +109,7 @@ final class TuningClient {
       progress.start(status.runs());
       showsProgress = true;
     }
+    progress.onStages(status.preview().stream().map(ControlCharacters::toSpaces).toList());
     progress.onStatus(
         status.runsDone(),
         status.runs(),

@@ -17,6 +17,7 @@ record TuningStatus(
     int runs,
     int runsDone,
     List<Gap> gaps,
+    List<String> preview,
     List<String> notes,
     List<RuleSource> betterFiles,
     @Nullable String problem,
@@ -30,6 +31,7 @@ record TuningStatus(
   TuningStatus {
     Objects.requireNonNull(id);
     gaps = Objects.requireNonNullElse(gaps, List.of());
+    preview = Objects.requireNonNullElse(preview, List.of());
     notes = Objects.requireNonNullElse(notes, List.of());
     betterFiles = Objects.requireNonNullElse(betterFiles, List.of());
   }

@@ -7,6 +7,7 @@ import dev.skew.judge.gate.Gate;
 import dev.skew.judge.gate.Requirement;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.map.coverage.MapStage;
 import dev.skew.map.report.MapCommands;
 import dev.skew.monitoring.input.ChartTemplate;
 import dev.skew.monitoring.input.RuleFiles;
@@ -27,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -154,6 +156,11 @@ record TuningSubmission(
         .put("lastSeed", request.seeds().last())
         .put("baseline", new TreeMap<>(request.noise().weeklyRates()))
         .put("exhaustive", request.effort().isExhaustive())
+        .putIfPresent(
+            "until",
+            Optional.of(request.effort().until())
+                .filter(stage -> stage != MapStage.COMPLETE)
+                .map(MapStage::label))
         .putIfPresent("timeBudget", request.effort().timeBudget().map(Quantities::duration));
     request
         .noise()

@@ -26,11 +26,6 @@ public final class BatchProgress {
     this.startNanos = wallNanos.getAsLong();
   }
 
-  /** Corrects the number of experiments. */
-  public synchronized void expect(int total) {
-    experiments = total;
-  }
-
   public synchronized void onDone(String experiment) {
     done++;
     console.live(text() + "  " + experiment);
@@ -41,6 +36,13 @@ public final class BatchProgress {
     done = finished;
     experiments = total;
     show();
+  }
+
+  /** The same with the name of the experiment that finished last. */
+  public synchronized void show(int finished, int total, String experiment) {
+    done = finished;
+    experiments = total;
+    console.live(text() + "  " + experiment);
   }
 
   public synchronized void show() {

@@ -10,6 +10,7 @@ import dev.skew.history.review.AnswerReader;
 import dev.skew.history.threshold.SearchPolicy;
 import dev.skew.judge.gate.Gate;
 import dev.skew.judge.gate.Requirement;
+import dev.skew.map.coverage.MapStage;
 import dev.skew.map.trial.RoutineRates;
 import dev.skew.map.trial.Seeds;
 import dev.skew.monitoring.repository.RepositoryFile;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +72,7 @@ record TuningBody(
     @Nullable Boolean export,
     @Nullable Boolean exhaustive,
     @Nullable String timeBudget,
+    @Nullable String until,
     @Nullable ClientOptions client,
     @JsonProperty("monitoring") @Nullable List<@Nullable SourceText> audited) {
 
@@ -158,6 +161,7 @@ record TuningBody(
         export,
         exhaustive,
         timeBudget,
+        until,
         client,
         null);
   }
@@ -202,7 +206,18 @@ record TuningBody(
     return new TuneRequest.Effort(
         Boolean.TRUE.equals(exhaustive),
         Optional.ofNullable(timeBudget)
-            .map(text -> HttpProblem.parse("timeBudget", () -> TimeBudgetText.parse(text))));
+            .map(text -> HttpProblem.parse("timeBudget", () -> TimeBudgetText.parse(text))),
+        lastStage());
+  }
+
+  private MapStage lastStage() {
+    return until == null
+        ? MapStage.COMPLETE
+        : Stream.of(MapStage.values())
+            .filter(each -> each.label().equals(until))
+            .findFirst()
+            .orElseThrow(
+                () -> HttpProblem.badRequest("until must be losses, provisional or complete"));
   }
 
   Gate gate(boolean isRouted) {

@@ -11,6 +11,7 @@
   on: etcd
   at: etcd
   mapped: true
+  totalLoss: true
   description: a majority of the members is down
   command: chaos node crash --nodes majority${ofRole}
   settles: true

@@ -11,7 +11,7 @@
   once: true
   sizes:
     - { name: deployment-degraded, what: one pod, pods: 1, needs: deployment redundant }
-    - { name: deployment-down, what: all pods, pods: "${2*replicas}", hurtsUsers: true, always: true }
+    - { name: deployment-down, what: all pods, pods: "${2*replicas}", hurtsUsers: true, always: true, totalLoss: true }
   aims:
     - { metric: kube_deployment_status_replicas_(available|ready)|kube_poddisruptionbudget_status_(current_healthy|pod_disruptions_allowed) }
     - { metric: kube_deployment_status_condition, selects: { condition: Available } }
@@ -29,6 +29,7 @@
   on: workload pods
   at: web
   mapped: true
+  totalLoss: true
   description: a workload is deleted
   command: chaos kube break --object ${object}${namespace} --with deletion
   settles: true

@@ -73,6 +73,7 @@
   on: postgres
   at: postgres
   mapped: true
+  totalLoss: true
   description: PostgreSQL is down on all hosts
   command: chaos node crash --kind kill --nodes ${nodes}
   settles: true

@@ -200,7 +200,7 @@
   settles: true
   sizes:
     - { name: app-backend-down, what: one instance is, down: "${first}", needs: second }
-    - { name: app-backends-down, what: all instances are, down: "${nodes}", hurtsUsers: true }
+    - { name: app-backends-down, what: all instances are, down: "${nodes}", hurtsUsers: true, totalLoss: true }
   aims:
     - { signal: ingress_servers?_(up|check_failures|connection_errors)|ingress_retries }
     - { metric: up, job: service }
@@ -223,6 +223,7 @@
   on: site
   at: gateway
   mapped: true
+  totalLoss: true
   description: all instances of the ingress are down
   command: chaos node crash --nodes ${nodes}
   settles: true
@@ -279,7 +280,7 @@
   variants: [{ status: 500, class: 5 }]
   sizes:
     - { name: app-dependency-errors, what: 20% of the, share: 20% }
-    - { name: app-dependency-down, what: all, share: 100% }
+    - { name: app-dependency-down, what: all, share: 100%, totalLoss: true }
   aims: &callErrors
     - { signal: call_duration, part: count, selects: { status: "${status}", error: "" }, rejects: &ok { status: 200, error: "" } }
     - { signal: call_duration, part: count, selects: *ok, rejects: { status: "${status}", error: "" }, when: falls }
@@ -453,6 +454,7 @@
   on: database
   at: mysql
   mapped: true
+  totalLoss: true
   description: the database refuses connections
   command: chaos node crash --kind kill --nodes ${nodes}
   settles: true
@@ -532,6 +534,7 @@
   on: consumer
   at: mailer
   mapped: true
+  totalLoss: true
   risk: messages are not processed
   description: all consumers of the queue are down
   command: chaos node crash --nodes ${nodes}

@@ -11,6 +11,7 @@
   on: store
   at: store
   mapped: true
+  totalLoss: true
   description: a majority of the nodes is down
   command: chaos node crash --nodes majority${ofRole}
   settles: true

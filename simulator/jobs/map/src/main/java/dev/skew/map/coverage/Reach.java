@@ -1,0 +1,87 @@
+package dev.skew.map.coverage;
+
+import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SystemSchema;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.world.application.Application;
+import dev.skew.world.application.Component;
+import dev.skew.world.application.Kind;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Follows requests, jobs and messages through a system, to find the components that none reaches.
+ */
+final class Reach {
+
+  private final Application application;
+  private final Usage usage;
+  private final Set<String> reached = new TreeSet<>();
+
+  private Reach(Application application, Usage usage) {
+    this.application = application;
+    this.usage = usage;
+  }
+
+  /** Empty for a system without workloads, whose map says that it measures no harm at all. */
+  static Set<String> unreachedIn(Scenario system, CallGraph graph, Usage usage) {
+    if (system.workloads().isEmpty()) {
+      return Set.of();
+    }
+    List<String> doubted = List.of();
+    Reach reach = new Reach(graph.application(), usage);
+    reach.add(usage.calledByUsers());
+    system
+        .workloads()
+        .forEach(each -> reach.add(Set.of(WorkloadTarget.named(each.targetName()).role())));
+    // A draft only makes up the jobs of a service that it found no caller for.
+    graph.serviceNames().stream()
+        .filter(each -> !doubted.contains(each))
+        .forEach(reach::addOwnWork);
+
+    Set<String> unreached = new TreeSet<>(doubted);
+    unreached.addAll(graph.serviceNames());
+    unreached.addAll(dataStoresOf(system));
+    unreached.removeAll(reach.reached);
+    return unreached;
+  }
+
+  /** A store that coordinates other servers is in use without any request. */
+  private static List<String> dataStoresOf(Scenario system) {
+    Set<String> roles =
+        system.topology().nodes().stream().map(Topology.Node::roleName).collect(Collectors.toSet());
+    return SystemSchema.all().stream()
+        .filter(each -> roles.contains(each.name()) && each.target().isPresent())
+        .filter(each -> !each.runsServices() && !each.isCoordinationStore())
+        .map(SystemSchema::name)
+        .toList();
+  }
+
+  /** A probe is no use of its target, but the prober itself works without a caller. */
+  private void addOwnWork(String service) {
+    Component component = application.components().get(service);
+    if (component == null) {
+      return;
+    }
+    if (component.kind() instanceof Kind.Prober || !component.jobs().isEmpty()) {
+      add(Set.of(service));
+    }
+    component.jobs().forEach(job -> add(usage.calledBy(job.calls())));
+  }
+
+  private void add(Set<String> components) {
+    for (String each : components) {
+      boolean isNew = reached.add(each);
+      if (isNew && application.kindOf(each) instanceof Kind.MessageQueue queue) {
+        add(usage.calledBy(queue));
+      }
+      if (isNew && application.isRole(each)) {
+        add(Set.of(application.hostOf(each)));
+      }
+    }
+  }
+}

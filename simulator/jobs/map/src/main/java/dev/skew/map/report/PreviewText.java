@@ -1,0 +1,62 @@
+package dev.skew.map.report;
+
+import dev.skew.map.coverage.Failure;
+import dev.skew.map.coverage.FaultResult;
+import dev.skew.map.coverage.MapPreview;
+import dev.skew.map.coverage.MapStage;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.tune.ApplicableFault;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The lines that show a stage of a coverage map while the later stages run. */
+public final class PreviewText {
+
+  private static final int MAX_GAPS = 5;
+
+  private PreviewText() {}
+
+  /** A heading and its indented items; empty if the stage has no fault. */
+  public static List<String> lines(MapPreview preview) {
+    if (preview.results().isEmpty()) {
+      return List.of();
+    }
+    return preview.stage() == MapStage.LOSSES ? losses(preview) : gaps(preview);
+  }
+
+  private static List<String> losses(MapPreview preview) {
+    List<String> lines = new ArrayList<>(List.of("So far, the total loss of each component:"));
+    for (FaultResult each : preview.results()) {
+      lines.add("  %s: %s".formatted(each.fault().component(), effect(each)));
+    }
+    return lines;
+  }
+
+  private static List<String> gaps(MapPreview preview) {
+    List<FaultResult> gaps = preview.gaps();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "Provisional map: %s with the assumed settings."
+            .formatted(gaps.isEmpty() ? "no gap" : Sentences.count(gaps.size(), "gap")));
+    for (FaultResult each : gaps.subList(0, Math.min(MAX_GAPS, gaps.size()))) {
+      ApplicableFault fault = each.fault();
+      lines.add(
+          "  %s, %s: %s".formatted(fault.component(), fault.fault().description(), effect(each)));
+    }
+    if (gaps.size() > MAX_GAPS) {
+      lines.add("  and %,d more".formatted(gaps.size() - MAX_GAPS));
+    }
+    return lines;
+  }
+
+  /** What a fault does to requests, and who learns of it. */
+  public static String effect(FaultResult result) {
+    if (result.failure().isEmpty() || result.outcome() == FaultResult.Outcome.NOT_TESTED) {
+      return MapText.outcome(result.outcome()) + "; " + MapText.reason(result);
+    }
+    Failure failure = result.failure().get();
+    String harm = failure.hurts() ? MapText.harm(failure.harm()) : "no lasting harm to requests";
+    return "%s; %s%s"
+        .formatted(harm, MapText.response(failure), result.isProvisional() ? " (provisional)" : "");
+  }
+}
