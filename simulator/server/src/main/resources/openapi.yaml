@@ -6805,6 +6805,10 @@ components:
           type: array
           description: The assumed settings on which results depend, the most harm first. Omitted in results that earlier versions stored.
           items: { $ref: "#/components/schemas/MapQuestion" }
+        actions:
+          type: array
+          description: What to do, the most important first. Each gap is in exactly one action. Omitted in results that earlier versions stored.
+          items: { $ref: "#/components/schemas/MapAction" }
         unplanned: { type: integer, description: The number of other faults of the catalogs that apply to the system. }
         failures: { type: array, description: The most harmful first., items: { $ref: "#/components/schemas/MapFailure" } }
         skipped:
@@ -6830,6 +6834,16 @@ components:
               change: { type: string }
               before: { type: [string, "null"] }
               after: { type: string }
+    MapAction:
+      type: object
+      description: One change, and the faults that it closes or decides.
+      required: [kind, subject, text, how, faults]
+      properties:
+        kind: { type: string, enum: [connect, route-alert, add-rule, add-heartbeat, write-rule, finish, answer] }
+        subject: { type: [string, "null"], description: "The alert to add or route, the setting in `questions`, or the component that needs a rule." }
+        text: { type: string, description: What to do and what that achieves. }
+        how: { type: array, description: "Further lines, such as the expression of a rule.", items: { type: string } }
+        faults: { type: array, description: "Names in `faults`, the most harmful first. Those that ran are in `failures` too.", items: { type: string } }
     MapHarm:
       type: object
       required: [level, share, text]
@@ -6902,6 +6916,7 @@ components:
         part: { type: string, description: "The endpoint, call or job that it hits; empty for the whole component." }
         kind: { type: string }
         description: { type: string }
+        sentence: { type: string, description: "What breaks, what users see and who is paged. Omitted in results that earlier versions stored." }
         seconds: { type: integer, description: How long the fault lasted. }
         simulatedSeconds: { type: integer, description: How much of `seconds` was simulated. The rest is a computed steady state. }
         harm: { $ref: "#/components/schemas/MapHarm" }

@@ -33,6 +33,16 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
     return fault.name();
   }
 
+  /** Starts a sentence with what breaks and where, as in {@code One host of web is down}. */
+  public String headline() {
+    String place = component().equals(Targets.SYSTEM) ? "the system" : component();
+    IncidentTarget placed = target.withDefaults(Map.of(IncidentTarget.PLACE, component()));
+    return entry
+        .headline()
+        .map(placed::expand)
+        .orElse("In %s, %s".formatted(place, fault.description()));
+  }
+
   /** The kind of failure, which is its family in the catalog. */
   public String kind() {
     return entry.fault().family();

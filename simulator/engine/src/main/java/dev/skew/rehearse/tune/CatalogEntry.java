@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 /**
  * A fault of a catalog, whose texts still have the variables of its target.
  *
+ * @param headline the start of a sentence that says what breaks, with {@code ${place}} for the
+ *     component; empty if the description will do
  * @param kinds the kinds of {@link IncidentTarget} that the fault can hit. Without any, its command
  *     names the nodes of the built-in system, and only its incident can hit another system.
  * @param builtInTarget where the built-in system runs the fault, as {@code PLACE} or {@code
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
  */
 public record CatalogEntry(
     PlannedFault fault,
+    Optional<String> headline,
     List<String> kinds,
     Optional<String> builtInTarget,
     List<String> needs,
@@ -39,6 +42,7 @@ public record CatalogEntry(
   public static CatalogEntry of(PlannedFault fault) {
     return new CatalogEntry(
         fault,
+        Optional.empty(),
         List.of(),
         Optional.empty(),
         List.of(),

@@ -17,8 +17,8 @@ import java.util.Set;
  *       as in {@link PlannedFault}. The command lasts for the fault period, unless the item has
  *       {@code every} or {@code once: true}.
  *   <li>{@code on} (the kinds of target), {@code at} (the built-in target), {@code needs}, {@code
- *       settles} and {@code risk}, as in {@link CatalogEntry}. Spaces separate several kinds or
- *       variables.
+ *       settles}, {@code risk} and {@code headline}, as in {@link CatalogEntry}. Spaces separate
+ *       several kinds or variables.
  *   <li>{@code mapped}: {@code true} if every coverage map has the fault, or a variable that its
  *       target must have for that. With {@code totalLoss: true}, it leaves nothing of its target to
  *       serve requests, and a map runs it first.
@@ -56,6 +56,7 @@ public final class FaultCatalog {
   private static final String[] KEYS = {
     "name",
     "description",
+    "headline",
     "command",
     "once",
     "every",
@@ -137,6 +138,7 @@ public final class FaultCatalog {
             incidents.original.stream().findFirst());
     return new CatalogEntry(
         fault,
+        item.optional("headline"),
         item.words("on"),
         item.optional("at"),
         item.words("needs"),

@@ -127,6 +127,7 @@ public final class RoutineCatalog {
     CatalogEntry entry =
         new CatalogEntry(
             fault,
+            Optional.empty(),
             facts.kinds,
             facts.builtInTarget,
             action.needs,

@@ -3,6 +3,7 @@
   on: system-zone
   mapped: true
   description: zone ${zone} is down${withMonitoring}
+  headline: Zone ${zone} is down${withMonitoring}
   command: chaos node crash --nodes ${inside}${andMonitoring}
   settles: true
   hurtsUsers: true
@@ -12,6 +13,7 @@
   on: system-border
   mapped: true
   description: zone ${zone} is cut off from the other zones${withMonitoring}
+  headline: Zone ${zone} is cut off from the other zones${withMonitoring}
   command: chaos network partition --nodes ${inside} --peers ${outside} --cause switch${andMonitoring}
   settles: true
   hurtsUsers: true
@@ -77,6 +79,7 @@
   on: system-${server}
   mapped: standard
   description: all replicas of ${title} are down
+  headline: All replicas of ${title} are down
   risk: no alert is sent; only a heartbeat alert can show it
   command: chaos monitoring stop --server ${server}
   settles: true

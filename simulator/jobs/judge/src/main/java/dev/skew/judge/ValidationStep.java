@@ -18,6 +18,14 @@ public enum ValidationStep {
     this.command = command;
   }
 
+  public String text() {
+    return text;
+  }
+
+  public String command() {
+    return command;
+  }
+
   public void addTo(Opening opening) {
     opening.step(text, command);
   }

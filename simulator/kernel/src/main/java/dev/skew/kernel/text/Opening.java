@@ -83,6 +83,10 @@ public final class Opening {
     actions.add(new Action(text, command, false));
   }
 
+  public void add(Action action) {
+    actions.add(action);
+  }
+
   public boolean hasActions() {
     return !actions.isEmpty();
   }

@@ -10,6 +10,8 @@ import dev.skew.map.coverage.OpenSetting;
 import dev.skew.map.coverage.SymptomRule;
 import dev.skew.map.coverage.Variation;
 import dev.skew.map.report.ConditionText;
+import dev.skew.map.report.FailureText;
+import dev.skew.map.report.MapAction;
 import dev.skew.map.report.MapCommands;
 import dev.skew.map.report.MapComponent;
 import dev.skew.map.report.MapText;
@@ -18,6 +20,7 @@ import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.assume.Alternative;
 import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.runs.document.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +46,19 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
             MapJson::skipped)
         .putObjects("faults", map.results(), MapJson::result)
         .putObjects("questions", OpenSetting.of(map), MapJson::question)
+        .putObjects("actions", MapAction.of(map), this::action)
         .put("unplanned", map.unplanned())
         .put("untested", map.untested());
     tuning.mapChanges().ifPresent(all -> json.putObjects("changes", all, MapJson::change));
+  }
+
+  private void action(JsonObject json, MapAction action) {
+    String subject = action.fix().subject();
+    json.put("kind", action.kind().label())
+        .put("subject", subject.isEmpty() ? null : subject)
+        .put("text", action.text())
+        .put("how", action.how(map).stream().map(Text::plain).toList())
+        .put("faults", action.faults());
   }
 
   private static void question(JsonObject json, OpenSetting open) {
@@ -107,6 +120,7 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
         .put("part", failure.fault().target().part())
         .put("kind", failure.fault().kind())
         .put("description", failure.fault().fault().description())
+        .put("sentence", new FailureText(map).sentence(failure))
         .put("seconds", failure.millis() / 1000)
         .put("simulatedSeconds", failure.simulatedMillis() / 1000)
         .put("response", failure.response().label())

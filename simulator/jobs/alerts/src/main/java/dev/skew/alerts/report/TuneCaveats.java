@@ -3,7 +3,10 @@ package dev.skew.alerts.report;
 import dev.skew.alerts.tuning.Tuning;
 import dev.skew.alerts.tuning.Tuning.RuleTuning;
 import dev.skew.kernel.text.Problem;
+import dev.skew.map.coverage.CoverageMap;
 import dev.skew.map.plan.UntestedRule;
+import dev.skew.map.report.MapSections;
+import dev.skew.map.report.MapText;
 import dev.skew.map.trial.Note;
 import dev.skew.observe.lint.Finding;
 import dev.skew.rehearse.adopt.ProfileProposal;
@@ -108,10 +111,32 @@ record TuneCaveats(TuneReport report, TuneVerdicts verdicts) {
         .then(Paragraph.all(Explanations.line(others.stream().map(Finding::page)).stream()));
   }
 
+  /** What qualifies a map's result, and has no other place in its short report. */
+  Section ofShortReview(MapSections sections) {
+    CoverageMap map = sections.map();
+    // If there are gaps, the summary names the alerts that may page for them.
+    List<String> untested =
+        report.untested().stream()
+            .map(UntestedRule::rule)
+            .filter(each -> map.gaps().isEmpty() || !map.untested().contains(each))
+            .distinct()
+            .toList();
+    List<Paragraph> notes = new ArrayList<>(sections.causes());
+    notes.add(
+        Paragraph.onlyIf(
+            !untested.isEmpty() && !map.isPartial(),
+            "Rules that were not tested: " + MapText.listing(untested) + "."));
+    notes.addAll(qualifyingNotes());
+    return notesSection(notes);
+  }
+
   /** Only the notes that qualify the result. */
   Section briefNotes() {
-    return notesSection(
-        Paragraph.all(report.tuning().notes().stream().filter(Note::isCaveat).map(Note::text)));
+    return notesSection(qualifyingNotes());
+  }
+
+  private List<Paragraph> qualifyingNotes() {
+    return Paragraph.all(report.tuning().notes().stream().filter(Note::isCaveat).map(Note::text));
   }
 
   Section notes() {

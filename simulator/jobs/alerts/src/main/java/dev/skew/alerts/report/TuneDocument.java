@@ -30,6 +30,7 @@ public final class TuneDocument {
   private final TuneVerdicts verdicts;
   private final TuneOutcomes outcomes;
   private final TuneCaveats caveats;
+  private final TuneOpening opening;
 
   /**
    * Prepares the sections.
@@ -44,26 +45,72 @@ public final class TuneDocument {
     this.verdicts = new TuneVerdicts(report, isDetailed);
     this.outcomes = new TuneOutcomes(report, verdicts);
     this.caveats = new TuneCaveats(report, verdicts);
+    this.opening = new TuneOpening(report, isWritten);
   }
 
   TuneReport report() {
     return report;
   }
 
-  /** The answer, and then the evidence. */
+  /** A map is reviewed in short unless the report is detailed. */
   public Document forTerminal() {
-    List<Block> blocks = new ArrayList<>(answer(/* isBrief= */ false));
+    return tuning.map().isPresent() && !isDetailed
+        ? new Document(report.title(), opening.withTitle(), shortReview(/* hasRest= */ false))
+        : withEvidence(isDetailed);
+  }
+
+  /** For the log of a CI job, whose reader cannot ask for more. */
+  Document forLog() {
+    return withEvidence(/* hasRest= */ true);
+  }
+
+  private Document withEvidence(boolean hasRest) {
+    List<Block> blocks = new ArrayList<>(opening.review());
+    if (hasRest) {
+      blocks.add(opening.rest());
+    }
+    blocks.add(opening.next(hasRest));
+    blocks.addAll(answer(/* isBrief= */ false));
     blocks.addAll(TuneMatrix.withLegend(report.matrices(isDetailed)));
     blocks.addAll(evidence(map().map(MapSections::all)));
-    return new Document(report.title(), TuneOpening.withTitle(report, isWritten), blocks);
+    return new Document(report.title(), opening.withTitle(), blocks);
   }
 
   /** For a pull request: the answer, and the main evidence folded. */
   Document forComment() {
-    List<Block> blocks = new ArrayList<>(answer(/* isBrief= */ true));
-    briefEvidence().forEach(each -> blocks.add(each.folded()));
-    return new Document(
-        "Alert rules: " + report.title(), TuneOpening.of(report, isWritten), blocks);
+    boolean hasMap = tuning.map().isPresent();
+    List<Block> blocks =
+        new ArrayList<>(hasMap ? shortReview(/* hasRest= */ true) : answer(/* isBrief= */ true));
+    List<Section> folded = new ArrayList<>(List.of(opening.rest()));
+    if (hasMap) {
+      folded.addAll(answer(/* isBrief= */ true));
+    }
+    folded.addAll(briefEvidence());
+    List<Block> open = List.copyOf(blocks);
+    folded.stream().filter(each -> !open.contains(each)).forEach(each -> blocks.add(each.folded()));
+    return new Document("Alert rules: " + report.title(), opening.opening(), blocks);
+  }
+
+  /** The first tasks of a map, the answers to what the user has asked, and what qualifies them. */
+  private List<Block> shortReview(boolean hasRest) {
+    MapSections map = map().orElseThrow();
+    List<Block> blocks = new ArrayList<>(opening.review());
+    blocks.addAll(List.of(mapChanges(), verdicts.requirements(/* isBrief= */ true)));
+    if (!tuning.isPartial()) {
+      blocks.add(verdicts.differences());
+      if (tuning.history().isPresent()) {
+        blocks.add(verdicts.verdicts());
+      }
+      if (isWritten || tuning.history().isPresent()) {
+        blocks.add(recommendations());
+      }
+      history().map(HistorySections::tables).ifPresent(blocks::addAll);
+      blocks.add(caveats.undelivered());
+    }
+    blocks.add(caveats.lintFindings());
+    blocks.add(caveats.ofShortReview(map));
+    blocks.add(opening.next(hasRest));
+    return blocks;
   }
 
   /** For a browser: every detail and figure, folded except for the start of the answer. */
@@ -73,11 +120,20 @@ public final class TuneDocument {
     }
     List<Block> blocks = new ArrayList<>();
     tuning.map().map(MapGraph::section).ifPresent(blocks::add);
-    blocks.addAll(foldedAfterStart(answer(/* isBrief= */ false)));
+    blocks.addAll(opening.review());
+    blocks.addAll(List.of(opening.next(/* hasRest= */ true), opening.rest().folded()));
+    List<Section> answer = answer(/* isBrief= */ false);
+    blocks.addAll(tuning.map().isPresent() ? foldedExceptAsked(answer) : foldedAfterStart(answer));
     history().map(HistorySections::charts).ifPresent(blocks::add);
     pageDetails().forEach(each -> blocks.add(each.folded()));
     blocks.add(Paragraph.of(Tone.FAINT, "Brackets show 95 % confidence intervals."));
-    return new Document(report.title(), TuneOpening.of(report, isWritten), blocks);
+    return new Document(report.title(), opening.opening(), blocks);
+  }
+
+  /** The review stands for the answer of a map, except for a comparison and requirements. */
+  private List<Section> foldedExceptAsked(List<Section> sections) {
+    List<Section> asked = List.of(mapChanges(), verdicts.requirements(/* isBrief= */ false));
+    return sections.stream().map(each -> asked.contains(each) ? each : each.folded()).toList();
   }
 
   private static List<Section> foldedAfterStart(List<Section> sections) {
@@ -104,17 +160,28 @@ public final class TuneDocument {
   private List<Section> answer(boolean isBrief) {
     List<Section> all = new ArrayList<>();
     report.wiring().map(each -> each.section(isDetailed)).ifPresent(all::add);
-    map().ifPresent(each -> all.addAll(each.findings(tuning.mapChanges().orElse(List.of()))));
+    if (tuning.map().isPresent()) {
+      all.add(mapChanges());
+      all.addAll(map().orElseThrow().findings());
+    }
     if (tuning.isPartial()) {
       all.add(verdicts.requirements(isBrief));
       return all;
     }
     all.addAll(
         List.of(verdicts.differences(), verdicts.verdicts(), verdicts.requirements(isBrief)));
-    all.add(TuneRecommendations.of(report, isDetailed || isWritten));
+    all.add(recommendations());
     history().map(HistorySections::tables).ifPresent(all::addAll);
     all.add(verdicts.bindings());
     return all;
+  }
+
+  private Section mapChanges() {
+    return map().orElseThrow().changes(tuning.mapChanges().orElse(List.of()));
+  }
+
+  private Section recommendations() {
+    return TuneRecommendations.of(report, isDetailed || isWritten);
   }
 
   private List<Section> evidence(Optional<Section> mapTable) {

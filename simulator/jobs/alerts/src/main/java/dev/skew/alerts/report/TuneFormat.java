@@ -74,6 +74,6 @@ public enum TuneFormat {
             report.file().isEmpty() ? report.title() : report.file(),
             failures,
             skipped,
-            TerminalWriter.text(content.forTerminal()));
+            TerminalWriter.text(content.forLog()));
   }
 }

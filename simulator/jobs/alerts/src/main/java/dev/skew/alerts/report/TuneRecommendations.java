@@ -57,7 +57,7 @@ final class TuneRecommendations {
             .then(
                 Paragraph.onlyIf(
                     hidden > 0,
-                    "Use --details for " + Sentences.count(hidden, "more change") + "."));
+                    "Use --verbose for " + Sentences.count(hidden, "more change") + "."));
     if (!edits.isEmpty()) {
       return section.then(
           Paragraph.of(
@@ -135,21 +135,24 @@ final class TuneRecommendations {
   }
 
   private static List<String> fixes(TuneReport report) {
+    return report.tuning().rules().stream()
+        .sorted(Comparator.comparing(each -> each.verdict().kind()))
+        .flatMap(each -> fixes(each).stream())
+        .toList();
+  }
+
+  /** What to change in a rule by hand. */
+  static List<String> fixes(RuleTuning rule) {
     List<String> fixes = new ArrayList<>();
-    for (RuleTuning rule :
-        report.tuning().rules().stream()
-            .sorted(Comparator.comparing(each -> each.verdict().kind()))
-            .toList()) {
-      String name = rule.name() + " (" + place(rule) + "): ";
-      if (rule.verdict().kind().isProblem() && rule.advice().isEmpty()) {
-        fixes.add(name + remedy(rule));
-      }
-      for (String other : rule.delivery().duplicated()) {
-        fixes.add(
-            name
-                + "duplicates %s; their alerts have the same labels and are delivered as one. Remove one, or add a label that tells them apart"
-                    .formatted(other));
-      }
+    String name = rule.name() + " (" + place(rule) + "): ";
+    if (rule.verdict().kind().isProblem() && rule.advice().isEmpty()) {
+      fixes.add(name + remedy(rule));
+    }
+    for (String other : rule.delivery().duplicated()) {
+      fixes.add(
+          name
+              + "duplicates %s; their alerts have the same labels and are delivered as one. Remove one, or add a label that tells them apart"
+                  .formatted(other));
     }
     return fixes;
   }

@@ -56,7 +56,7 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
     return Section.of(
             "Verdicts", table(List.of("verdict", "alert", "basis", "reason"), rows(rules)))
         .withGist(TuneSummary.verdicts(rules))
-        .then(Paragraph.onlyIf(!listsAll(), "Use --details for the verdict of every alert."))
+        .then(Paragraph.onlyIf(!listsAll(), "Use --verbose for the verdict of every alert."))
         .then(Paragraph.all(Explanations.line(rules.stream().flatMap(this::pages)).stream()));
   }
 
@@ -164,7 +164,7 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
     String passed = "%,d of %,d checks passed".formatted(all.size() - unmet.size(), all.size());
     return Section.of("Requirements", shown.stream().flatMap(this::check).toList())
         .withGist(Text.of(unmet.isEmpty() ? Tone.GOOD : Tone.BAD, passed))
-        .then(Paragraph.onlyIf(!isShort, passed + "; use --details to list all."));
+        .then(Paragraph.onlyIf(!isShort, passed + "; use --verbose to list all."));
   }
 
   private Stream<Block> check(RequirementResult result) {
@@ -266,6 +266,6 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
   }
 
   static String useDetails(int hidden) {
-    return "Use --details for the other %,d.".formatted(hidden);
+    return "Use --verbose for the other %,d.".formatted(hidden);
   }
 }

@@ -166,7 +166,7 @@ public record HistorySections(HistoryStudy study, List<ReportedRule> rules, bool
         .then(
             limit.remainder(
                 varied,
-                hidden -> "Use --details for " + Sentences.count(hidden, "more rule") + "."));
+                hidden -> "Use --verbose for " + Sentences.count(hidden, "more rule") + "."));
   }
 
   private List<Paragraph> settingsLegend() {
@@ -243,7 +243,7 @@ public record HistorySections(HistoryStudy study, List<ReportedRule> rules, bool
     return Section.of("Pages without an alert")
         .counting(all, "page")
         .then(Paragraph.onlyIf(!all.isEmpty(), advice), new Code("yaml", limit.shown(all)))
-        .then(limit.remainder(all, hidden -> "Use --details for %,d more.".formatted(hidden)));
+        .then(limit.remainder(all, hidden -> "Use --verbose for %,d more.".formatted(hidden)));
   }
 
   private Section additionalRules() {

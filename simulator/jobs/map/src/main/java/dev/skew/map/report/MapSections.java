@@ -6,7 +6,6 @@ import dev.skew.map.coverage.FaultResult;
 import dev.skew.map.coverage.FaultResult.Outcome;
 import dev.skew.map.coverage.MapChange;
 import dev.skew.map.coverage.OpenSetting;
-import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.runs.document.Block;
 import dev.skew.runs.document.Limit;
@@ -19,7 +18,6 @@ import dev.skew.runs.document.Tone;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,12 +44,11 @@ public record MapSections(
   private static final Limit OTHER_ROWS = new Limit(5);
 
   /** What needs attention, the most important first. */
-  public List<Section> findings(List<MapChange> changes) {
-    return List.of(
-        changes(changes), gaps(), conditional(), questions(), risks(), noise(), bursts(), quiet());
+  public List<Section> findings() {
+    return List.of(gaps(), conditional(), questions(), risks(), noise(), bursts(), quiet());
   }
 
-  private Section changes(List<MapChange> changes) {
+  public Section changes(List<MapChange> changes) {
     List<String> columns = List.of("change", "fault", "harm", "before", "after");
     return Section.of(
             "Changes from the baseline",
@@ -79,20 +76,26 @@ public record MapSections(
   private Section gaps() {
     List<Failure> gaps = map.gaps();
     List<String> columns = List.of("requests", "fault", "caught by", "what happens");
+    return Section.of("Failures that hurt users and page nobody")
+        .withGist(Text.of(Tone.BAD, Sentences.count(map.results(Outcome.GAP).size(), "gap")))
+        .then(table(GAPS, columns, gaps.stream().map(this::gap)))
+        .then(catchers(gaps, List.of()))
+        .then(causes())
+        .then(Paragraph.onlyIf(anyLacksRemedy(gaps), NO_CATCHER));
+  }
+
+  /** Why gaps page nobody, if that lies outside the rules. */
+  public List<Paragraph> causes() {
+    List<Failure> gaps = map.gaps();
     boolean anyWarns = gaps.stream().anyMatch(each -> each.response() == Failure.Response.WARNS);
     List<String> unseen =
         unscraped.stream()
             .filter(name -> gaps.stream().anyMatch(gap -> gap.fault().component().equals(name)))
             .toList();
-    return Section.of("Failures that hurt users and page nobody")
-        .withGist(Text.of(Tone.BAD, Sentences.count(map.results(Outcome.GAP).size(), "gap")))
-        .then(table(GAPS, columns, gaps.stream().map(this::gap)))
-        .then(catchers(gaps, List.of()))
-        .then(
-            Paragraph.onlyIf(!isRouted && anyWarns, INFERRED_PAGING),
-            Paragraph.onlyIf(
-                !unseen.isEmpty(), "Prometheus does not scrape " + MapText.listing(unseen) + "."),
-            Paragraph.onlyIf(anyLacksRemedy(gaps), NO_CATCHER));
+    return List.of(
+        Paragraph.onlyIf(!isRouted && anyWarns, INFERRED_PAGING),
+        Paragraph.onlyIf(
+            !unseen.isEmpty(), "Prometheus does not scrape " + MapText.listing(unseen) + "."));
   }
 
   private Row gap(Failure gap) {
@@ -156,16 +159,13 @@ public record MapSections(
   }
 
   private static List<Row> question(int number, OpenSetting open) {
-    SettingName name = open.assumed().name();
-    String results = Sentences.count(open.failures().size(), "result");
-    String others =
-        open.others().stream()
-            .map(each -> "--set " + each.text())
-            .collect(Collectors.joining(", or "));
+    MapFix.Answer answer = new MapFix.Answer(open);
     return List.of(
-        Row.of(number + ".", "%s It decides %s.".formatted(name.question(), results)),
-        Row.of("", "Look at " + name.aspect().whereToLook() + "."),
-        Row.of("", "--set %s (assumed), or %s".formatted(open.assumed().text(), others)));
+        Row.of(
+            number + ".",
+            answer.instruction(new MapAction(answer, open.failures()).faults().size())),
+        Row.of("", answer.whereToLook()),
+        Row.of("", answer.options()));
   }
 
   /** The rules that would catch some failures, except those that an earlier table has. */
@@ -215,14 +215,9 @@ public record MapSections(
     Stream<Row> rows =
         failures.stream()
             .sorted(Comparator.comparingInt(Failure::burst).reversed())
-            .map(this::burst);
+            .map(each -> remark(each, MapText.burst(each)));
     return Section.of("Failures that send many pages at once", table(OTHER_ROWS, List.of(), rows))
         .counting(failures, "failure");
-  }
-
-  private Row burst(Failure failure) {
-    List<String> rules = failure.pages().stream().map(Failure.Alert::rule).toList();
-    return remark(failure, "%d pages in 5m: %s".formatted(failure.burst(), MapText.listing(rules)));
   }
 
   /** Lists first the failures whose pages all resolve. */
@@ -230,21 +225,14 @@ public record MapSections(
     List<Failure> failures = map.where(each -> !each.quiet().isEmpty());
     Stream<Row> rows =
         failures.stream()
-            .sorted(Comparator.comparing(MapSections::keepsPaging))
-            .flatMap(each -> each.quiet().stream().map(alert -> resolution(each, alert)));
+            .sorted(Comparator.comparing(MapText::keepsPaging))
+            .flatMap(
+                each ->
+                    each.quiet().stream()
+                        .map(alert -> remark(each, MapText.resolution(each, alert))));
     return Section.of("Alerts that go quiet while the outage continues")
         .counting(failures, "failure")
         .then(table(OTHER_ROWS, List.of(), rows));
-  }
-
-  private Row resolution(Failure failure, Failure.Alert alert) {
-    String time = MapText.time(alert.quietAfterMillis().orElseThrow());
-    String others = keepsPaging(failure) ? "" : ", and no other page is left";
-    return remark(failure, alert.rule() + " resolves after " + time + others);
-  }
-
-  private static boolean keepsPaging(Failure failure) {
-    return failure.quiet().size() < failure.pages().size();
   }
 
   /** Every planned fault, by component. */
@@ -281,12 +269,9 @@ public record MapSections(
             .sorted(Comparator.comparing(each -> each.outcome() != Outcome.NOT_TESTED))
             .map(each -> Row.of(each.name(), MapText.outcome(each.outcome()), MapText.reason(each)))
             .toList();
-    String unplanned =
-        "The plan leaves out %s of the catalogs; --faults all runs every one."
-            .formatted(Sentences.count(map.unplanned(), "other fault"));
     return Section.of("Not run", table(OTHER_ROWS, List.of(), rows.stream()))
         .counting(rows, "planned fault")
-        .then(Paragraph.onlyIf(map.unplanned() > 0, unplanned));
+        .then(Paragraph.of(MapText.unplanned(map)));
   }
 
   private String description(Failure failure) {
@@ -311,6 +296,6 @@ public record MapSections(
   }
 
   private static String more(int hidden) {
-    return "And %,d more; see --details.".formatted(hidden);
+    return "And %,d more; see --verbose.".formatted(hidden);
   }
 }

@@ -28,6 +28,9 @@ public final class MapText {
   private static final int MAX_LISTED = 4;
   private static final String NO_CATCHER = "-";
 
+  static final String HEARTBEAT =
+      "Only a heartbeat can page without the monitoring. Route an alert on vector(1) to an outside service that pages when it stops arriving.";
+
   private MapText() {}
 
   /** The sentences that open a report. */
@@ -136,6 +139,14 @@ public final class MapText {
             Sentences.count(map.results().size(), "planned fault"), String.join(", ", counts));
   }
 
+  /** Empty if every fault that applies is planned. */
+  public static String unplanned(CoverageMap map) {
+    return map.unplanned() == 0
+        ? ""
+        : "The plan leaves out %s of the catalogs; --faults all runs every one."
+            .formatted(Sentences.count(map.unplanned(), "other fault"));
+  }
+
   public static String outcome(Outcome outcome) {
     return outcome.label().replace('-', ' ');
   }
@@ -196,7 +207,7 @@ public final class MapText {
             + (harm.level() == Harm.Level.BRIEF ? " briefly" : "");
   }
 
-  private static String percent(double share) {
+  static String percent(double share) {
     return Math.round(100 * share) + " %";
   }
 
@@ -234,6 +245,24 @@ public final class MapText {
         .formatted(alert.rule(), verb, time(alert.millis()), alert.isAssumed() ? " (assumed)" : "");
   }
 
+  static String burst(Failure failure) {
+    List<String> rules = failure.pages().stream().map(Failure.Alert::rule).toList();
+    return "%d pages in 5m: %s".formatted(failure.burst(), listing(rules));
+  }
+
+  /** When an alert resolves although the harm continues. */
+  static String resolution(Failure failure, Failure.Alert alert) {
+    String others = keepsPaging(failure) ? "" : ", and no other page is left";
+    return alert.rule()
+        + " resolves after "
+        + time(alert.quietAfterMillis().orElseThrow())
+        + others;
+  }
+
+  static boolean keepsPaging(Failure failure) {
+    return failure.quiet().size() < failure.pages().size();
+  }
+
   public static boolean namesComponent(Failure failure) {
     return failure.pages().stream().anyMatch(Failure.Alert::namesComponent);
   }
@@ -262,8 +291,7 @@ public final class MapText {
   /** What to do instead of adding a rule, if one of the team's alerts already fires. */
   public static Optional<String> advice(Failure failure) {
     if (failure.fault().stopsMonitoring() && failure.needsRule()) {
-      return Optional.of(
-          "Only a heartbeat can page without the monitoring. Route an alert on vector(1) to an outside service that pages when it stops arriving.");
+      return Optional.of(HEARTBEAT);
     }
     return failure
         .cases()
@@ -288,7 +316,7 @@ public final class MapText {
   }
 
   /** The expression and the {@code for} duration of a suggested rule, on one line. */
-  private static String rule(SymptomRule catcher) {
+  static String rule(SymptomRule catcher) {
     Rule.Alerting rule = catcher.rule();
     return PromqlEngine.format(rule.expression()).replaceAll("\\s*\n\\s*", " ")
         + (rule.forMillis() == 0 ? "" : " for " + time(rule.forMillis()));

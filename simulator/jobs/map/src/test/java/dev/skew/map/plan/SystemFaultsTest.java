@@ -53,6 +53,7 @@ class SystemFaultsTest {
         fault,
         new CatalogEntry(
             fault,
+            Optional.empty(),
             List.of(),
             Optional.empty(),
             List.of(),

@@ -63,7 +63,7 @@ class MapComponentTest {
   void theGraphAndTheTablesLinkToEachComponentAndFailure() {
     CoverageMap map = map();
     List<Block> blocks = new ArrayList<>(List.of(MapGraph.section(map)));
-    blocks.addAll(new MapSections(map, true, false, false, List.of()).findings(List.of()));
+    blocks.addAll(new MapSections(map, true, false, false, List.of()).findings());
     blocks.add(new ComponentSections(map, Optional.empty()).all());
 
     String page = HtmlWriter.page(new Document("Map", new Opening(), blocks));

@@ -11,6 +11,8 @@ public record Items(Style style, List<Item> items) implements Block {
     BULLETS,
     /** Each item starts with its number. Its details stay on one line, to be copied. */
     NUMBERED,
+    /** Each item starts with its number. Its details wrap, unless they are code. */
+    TASKS,
     /** The items are indented below the paragraph that introduces them. */
     INDENTED,
     /** Each item and each detail stays on one line, so that scripts can read it. */

@@ -73,7 +73,7 @@ public final class TerminalWriter implements Block.Handler<List<Text>> {
   private List<Text> headline(Items.Style style, int number, Text text) {
     return switch (style) {
       case BULLETS -> prose(0, Text.of("- ").then(text), INDENT);
-      case NUMBERED -> prose(0, Text.of(number + ". ").then(text), NUMBER_WIDTH + INDENT);
+      case NUMBERED, TASKS -> prose(0, Text.of(number + ". ").then(text), NUMBER_WIDTH + INDENT);
       case INDENTED -> prose(INDENT, text, 3 * INDENT);
       case LINES -> List.of(line(0, text));
       case DIAGNOSTICS -> List.of(Text.EMPTY, text.printable());
@@ -84,6 +84,10 @@ public final class TerminalWriter implements Block.Handler<List<Text>> {
     return switch (style) {
       case BULLETS, INDENTED -> prose(2 * INDENT, text, 3 * INDENT);
       case NUMBERED -> List.of(line(NUMBER_WIDTH, text));
+      case TASKS ->
+          text.spans().stream().allMatch(Text.Span::isCode)
+              ? List.of(line(NUMBER_WIDTH, text))
+              : prose(NUMBER_WIDTH, text, NUMBER_WIDTH + INDENT);
       case LINES -> List.of(line(INDENT, text));
       case DIAGNOSTICS -> new TerminalWriter(printer, 2 * INDENT).prose(0, text, INDENT);
     };

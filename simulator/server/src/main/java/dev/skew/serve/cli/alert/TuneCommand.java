@@ -84,7 +84,7 @@ import picocli.CommandLine.TypeConversionException;
 @Example(
     purpose = "Test rules on simulated faults, and write a corrected copy",
     line = "skew tune rules.yml --write tuned.yml")
-@OptionGroup(title = "Everyday options", names = "--write --report --routing --details --format")
+@OptionGroup(title = "Everyday options", names = "--write --report --routing --verbose --format")
 @OptionGroup(
     title = "Your recorded history",
     names =

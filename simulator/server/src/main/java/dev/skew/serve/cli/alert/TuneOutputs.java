@@ -14,8 +14,9 @@ import picocli.CommandLine.Option;
 /** The options of {@code tune} that choose what it prints and writes. */
 final class TuneOutputs {
   @Option(
-      names = "--details",
-      description = "Also print the plan, all statistics, and every verdict, group and change.")
+      names = {"-v", "--verbose", "--details"},
+      description =
+          "Print everything to do, and the evidence: all faults, verdicts and statistics.")
   private boolean isDetailed;
 
   @Option(

@@ -163,6 +163,7 @@ class CoverageMapIT {
                 "tune",
                 "--routine",
                 "off",
+                "--verbose",
                 "--faults",
                 "pod-crashing-image-web,deployment-deleted-web");
 

@@ -35,7 +35,7 @@ class WiringCasesIT {
     assertThat(type("check").out())
         .contains("testable    ProdErrors", "not tested  ShipperDown")
         .doesNotContain("cannot fire");
-    assertThat(map("app-backends-down-prod-web-1")).doesNotContain("cannot fire");
+    assertThat(map("app-backends-down-prod-web-1", "--verbose")).doesNotContain("cannot fire");
   }
 
   @Test
@@ -45,10 +45,10 @@ class WiringCasesIT {
         "prometheus.yml",
         "alerting: { alertmanagers: [{ static_configs: [{ targets: ['am.example:9093'] }] }] }");
 
-    assertThat(map("app-site-down-ingress"))
+    assertThat(map("app-site-down-ingress", "--verbose"))
         .contains("1 planned fault: 1 skipped", "the draft added ingress")
         .doesNotContain("not tested");
-    assertThat(map("app-backends-down-web"))
+    assertThat(map("app-backends-down-web", "--verbose"))
         .contains("The only failure that hurts users pages")
         .containsPattern("detects +SiteDown");
   }
@@ -164,7 +164,7 @@ class WiringCasesIT {
         .as("without the project's copy")
         .contains("1 alert:");
 
-    assertThat(map("app-backends-down-web"))
+    assertThat(map("app-backends-down-web", "--verbose"))
         .containsPattern("detects +WebDown")
         .contains("assume that Prometheus scrapes web");
   }
@@ -250,6 +250,7 @@ class WiringCasesIT {
             "tune",
             "--routine",
             "off",
+            "--verbose",
             "--faults",
             fault,
             "--routing",
@@ -280,7 +281,11 @@ class WiringCasesIT {
   }
 
   private String map(String faults) {
-    Terminal.Answer answer = type("tune", "--routine", "off", "--faults", faults);
+    return map(faults, "--format=text");
+  }
+
+  private String map(String faults, String option) {
+    Terminal.Answer answer = type("tune", "--routine", "off", "--faults", faults, option);
     assertThat(answer.exitCode()).as(answer.err()).isZero();
     return answer.out();
   }

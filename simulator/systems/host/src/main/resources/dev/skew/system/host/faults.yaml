@@ -4,6 +4,7 @@
   on: host single
   at: api-gw
   description: one host is down
+  headline: One host of ${place} is down
   command: chaos node crash --nodes ${first}
   settles: true
   aims: [{ metric: up|scrape_.* }]
@@ -87,6 +88,7 @@
   at: api-gw
   mapped: true
   description: one host is down for 45s every 2m
+  headline: One host of ${place} is down for 45s every 2m
   command: chaos node crash --nodes ${first} --duration 45s
   settles: true
   every: 2m

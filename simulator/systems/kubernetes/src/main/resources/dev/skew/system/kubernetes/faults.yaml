@@ -5,6 +5,7 @@
   needs: deployment
   mapped: true
   description: a release with a wrong image takes down ${what} of a deployment
+  headline: A release with a wrong image takes down ${what} of ${place}
   command: >-
     chaos kube patch --object ${object}${namespace} --patch '{"spec": {"strategy": {"rollingUpdate": {"maxUnavailable": ${pods}}}}}'
     && chaos kube break --object ${object}${namespace} --with wrong-image --duration ${duration}
@@ -31,6 +32,7 @@
   mapped: true
   totalLoss: true
   description: a workload is deleted
+  headline: The workload ${place} is deleted
   command: chaos kube break --object ${object}${namespace} --with deletion
   settles: true
   hurtsUsers: true
@@ -48,6 +50,7 @@
   at: web
   mapped: true
   description: a service selects no pod
+  headline: The service of ${place} selects no pod
   command: chaos kube break --object ${object}${namespace} --with wrong-selector
   settles: true
   hurtsUsers: true
@@ -285,6 +288,7 @@
   at: web
   mapped: true
   description: the pods hold a revoked credential
+  headline: The pods of ${place} hold a revoked credential
   command: chaos kube break --object ${object}${namespace} --with stale-secret
   settles: true
   hurtsUsers: true
@@ -430,6 +434,7 @@
   at: kubernetes
   mapped: true
   description: one node is down
+  headline: One node of the cluster is down
   command: chaos node crash --nodes ${first}
   buildUp: 1m
   aims:

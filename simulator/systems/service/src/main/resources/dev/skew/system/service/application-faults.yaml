@@ -5,6 +5,7 @@
   at: web
   mapped: requests
   description: a release fails ${what}
+  headline: A release of ${place} fails ${what}
   command: chaos service release --service ${service} --version ${version} --fail ${share}
   settles: true
   hurtsUsers: true
@@ -33,6 +34,7 @@
   on: endpoint
   mapped: true
   description: a release fails all requests for ${endpoint}
+  headline: A release of ${place} fails all requests for ${endpoint}
   command: chaos service release --service ${service} --version ${version} --fail 100% --endpoint '${endpoint}'
   settles: true
   hurtsUsers: true
@@ -89,6 +91,7 @@
   at: web
   mapped: requests
   description: a release takes ${time} for each request
+  headline: Answers from ${place} take ${time}
   command: chaos service release --service ${service} --version ${version} --slow ${factor}
   settles: true
   hurtsUsers: true
@@ -170,6 +173,7 @@
   at: gateway
   mapped: true
   description: its name no longer resolves
+  headline: The name of ${place} no longer resolves
   command: chaos service dns --name ${host}
   settles: true
   hurtsUsers: true
@@ -199,8 +203,8 @@
   command: chaos node crash --nodes ${down}
   settles: true
   sizes:
-    - { name: app-backend-down, what: one instance is, down: "${first}", needs: second }
-    - { name: app-backends-down, what: all instances are, down: "${nodes}", hurtsUsers: true, totalLoss: true }
+    - { name: app-backend-down, what: one instance is, headline: "One instance of ${place} is down", down: "${first}", needs: second }
+    - { name: app-backends-down, what: all instances are, headline: "All instances of ${place} are down", down: "${nodes}", hurtsUsers: true, totalLoss: true }
   aims:
     - { signal: ingress_servers?_(up|check_failures|connection_errors)|ingress_retries }
     - { metric: up, job: service }
@@ -215,6 +219,7 @@
   at: web
   mapped: requests
   description: one instance is down for 20s every 2m
+  headline: One instance of ${place} is down for 20s every 2m
   command: chaos node crash --kind kill --nodes ${first} --duration 20s
   settles: true
   every: 2m
@@ -225,6 +230,7 @@
   mapped: true
   totalLoss: true
   description: all instances of the ingress are down
+  headline: All instances of ${place} are down
   command: chaos node crash --nodes ${nodes}
   settles: true
   hurtsUsers: true
@@ -255,6 +261,7 @@
   at: gateway
   mapped: true
   description: the certificate of the ingress has expired
+  headline: The certificate of ${place} has expired
   command: chaos service certificate --service ${service} --expires-in 0s
   settles: true
   hurtsUsers: true
@@ -273,6 +280,7 @@
   at: orders
   mapped: external
   description: a dependency fails ${what} calls
+  headline: The dependency ${place} fails ${what} calls
   command: chaos service fail --service ${service} --share ${share}
   settles: true
   hurtsUsers: true
@@ -298,6 +306,7 @@
   on: external callee
   at: orders
   description: a dependency answers all calls with ${status}
+  headline: The dependency ${place} answers all calls with ${status}
   command: chaos service fail --service ${service} --status ${status}
   settles: true
   hurtsUsers: true
@@ -314,6 +323,7 @@
   on: external callee
   at: orders
   description: a dependency takes 1.5s to answer
+  headline: The dependency ${place} takes 1.5s to answer
   command: chaos service slow --service ${service} --factor ${1500/work}
   settles: true
   hurtsUsers: true
@@ -334,6 +344,7 @@
   at: orders
   mapped: external
   description: a dependency takes 30s to answer
+  headline: The dependency ${place} takes 30s to answer
   command: chaos service slow --service ${service} --factor ${30000/work}
   settles: true
   hurtsUsers: true
@@ -351,6 +362,7 @@
   on: external callee
   at: orders
   description: a dependency refuses connections
+  headline: The dependency ${place} refuses connections
   command: chaos node crash --kind kill --nodes ${nodes}
   settles: true
   hurtsUsers: true
@@ -363,6 +375,7 @@
   name: app-rate-limited
   mapped: true
   description: an external service lowers its rate limit, and answers 429
+  headline: The external service ${place} lowers its rate limit, and answers 429
   command: chaos service rate-limit --service payments --to ${0.15*rate}/s
   settles: true
   hurtsUsers: true
@@ -436,6 +449,7 @@
   on: database
   at: mysql
   description: the database answers after 1s
+  headline: The database ${place} answers after 1s
   command: chaos network delay --latency 500ms --nodes ${nodes}
   settles: true
   hurtsUsers: true
@@ -444,6 +458,7 @@
   on: database
   at: mysql
   description: the database is down
+  headline: The database ${place} is down
   command: chaos node crash --nodes ${nodes}
   settles: true
   hurtsUsers: true
@@ -456,6 +471,7 @@
   mapped: true
   totalLoss: true
   description: the database refuses connections
+  headline: The database ${place} refuses connections
   command: chaos node crash --kind kill --nodes ${nodes}
   settles: true
   hurtsUsers: true
@@ -477,6 +493,7 @@
   on: database
   mapped: true
   description: the database accepts connections, but does not answer
+  headline: The database ${place} accepts connections, but does not answer
   command: chaos node pause --nodes ${nodes}
   settles: true
   hurtsUsers: true
@@ -510,6 +527,7 @@
   at: pages
   mapped: true
   description: the cache is flushed every 2m
+  headline: The cache ${place} is flushed every 2m
   command: chaos service flush --service ${service}
   settles: true
   every: 2m

@@ -1,0 +1,210 @@
+package dev.skew.map.report;
+
+import dev.skew.map.coverage.CoverageMap;
+import dev.skew.map.coverage.Failure;
+import dev.skew.map.coverage.OpenSetting;
+import dev.skew.map.coverage.SymptomRule;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.tune.Targets;
+import dev.skew.runs.document.Text;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** What a team can do about some failures of a coverage map, and its wording. */
+public sealed interface MapFix {
+
+  MapAction.Kind kind();
+
+  /** The rule, alert, setting or component that it concerns; empty for none. */
+  String subject();
+
+  /** Takes the number of faults that it closes or decides. */
+  String instruction(int faults);
+
+  default List<Text> how() {
+    return List.of();
+  }
+
+  /** Completes "you also need". */
+  default String need() {
+    return subject();
+  }
+
+  /** The change that makes a failure page under the settings with which it ran. */
+  static MapFix closing(Failure failure, CoverageMap map) {
+    if (failure.fault().stopsMonitoring()) {
+      return new AddHeartbeat();
+    }
+    return failure
+        .ownAlert()
+        .<MapFix>map(RouteAlert::new)
+        .or(() -> failure.catcher().map(AddRule::new))
+        .orElseGet(
+            () -> map.isPartial() ? new Finish() : new WriteRule(failure.fault().component()));
+  }
+
+  private static String gaps(int count) {
+    return Sentences.count(count, "gap");
+  }
+
+  /** Adds a rule that Skew has tested. */
+  record AddRule(SymptomRule rule) implements MapFix {
+    @Override
+    public MapAction.Kind kind() {
+      return MapAction.Kind.ADD_RULE;
+    }
+
+    @Override
+    public String subject() {
+      return rule.rule().name();
+    }
+
+    @Override
+    public String instruction(int faults) {
+      String verb = rule.missingMetric().map("Export %s and add"::formatted).orElse("Add");
+      return "%s the alert %s, to close %s.".formatted(verb, subject(), gaps(faults));
+    }
+
+    @Override
+    public List<Text> how() {
+      return List.of(Text.code(MapText.rule(rule)));
+    }
+  }
+
+  /** Routes an alert of the team, or raises its severity. */
+  record RouteAlert(String subject) implements MapFix {
+    @Override
+    public MapAction.Kind kind() {
+      return MapAction.Kind.ROUTE_ALERT;
+    }
+
+    @Override
+    public String instruction(int faults) {
+      return "Make your alert %s page, to close %s.".formatted(subject, gaps(faults));
+    }
+
+    @Override
+    public List<Text> how() {
+      return List.of(
+          Text.of(
+              subject
+                  + " already fires. Add no rule, but repair its route or raise its severity."));
+    }
+
+    @Override
+    public String need() {
+      return "a page from your " + subject;
+    }
+  }
+
+  /** Lets an outside service notice that the monitoring has stopped. */
+  record AddHeartbeat() implements MapFix {
+    @Override
+    public MapAction.Kind kind() {
+      return MapAction.Kind.ADD_HEARTBEAT;
+    }
+
+    @Override
+    public String subject() {
+      return "";
+    }
+
+    @Override
+    public String instruction(int faults) {
+      return "Add a heartbeat, to close %s.".formatted(gaps(faults));
+    }
+
+    @Override
+    public List<Text> how() {
+      return List.of(Text.of(MapText.HEARTBEAT));
+    }
+
+    @Override
+    public String need() {
+      return "a heartbeat";
+    }
+  }
+
+  /** Covers the gaps of one component for which Skew has no rule. */
+  record WriteRule(String subject) implements MapFix {
+    @Override
+    public MapAction.Kind kind() {
+      return MapAction.Kind.WRITE_RULE;
+    }
+
+    @Override
+    public String instruction(int faults) {
+      String place = subject.equals(Targets.SYSTEM) ? "the system as a whole" : subject;
+      return "Write your own alert for %s, to close %s.".formatted(place, gaps(faults));
+    }
+
+    @Override
+    public List<Text> how() {
+      return List.of(
+          Text.of(
+              "No suggested rule fires. Consider a probe from outside, or a metric of the caller."));
+    }
+
+    @Override
+    public String need() {
+      return "a rule of your own";
+    }
+  }
+
+  /** Stands for the changes that an unfinished map cannot know yet. */
+  record Finish() implements MapFix {
+    @Override
+    public MapAction.Kind kind() {
+      return MapAction.Kind.FINISH;
+    }
+
+    @Override
+    public String subject() {
+      return "";
+    }
+
+    @Override
+    public String instruction(int faults) {
+      return "Let the map finish, to get rules for the %s so far.".formatted(gaps(faults));
+    }
+
+    @Override
+    public String need() {
+      return "a rule that the complete map may suggest";
+    }
+  }
+
+  /** Confirms or corrects an assumed setting. */
+  record Answer(OpenSetting open) implements MapFix {
+    @Override
+    public MapAction.Kind kind() {
+      return MapAction.Kind.ANSWER;
+    }
+
+    @Override
+    public String subject() {
+      return open.assumed().name().text();
+    }
+
+    @Override
+    public String instruction(int faults) {
+      return "%s Your answer decides %s."
+          .formatted(open.assumed().name().question(), Sentences.count(faults, "result"));
+    }
+
+    @Override
+    public List<Text> how() {
+      return List.of(Text.of(whereToLook()), Text.of("Answer with " + options()));
+    }
+
+    String whereToLook() {
+      return "Look at " + open.assumed().name().aspect().whereToLook() + ".";
+    }
+
+    String options() {
+      return open.others().stream()
+          .map(each -> ", or --set " + each.text())
+          .collect(Collectors.joining("", "--set " + open.assumed().text() + " (assumed)", ""));
+    }
+  }
+}
