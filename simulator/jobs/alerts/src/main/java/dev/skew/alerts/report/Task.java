@@ -26,7 +26,7 @@ record Task(
 
   /** What a report counts if it leaves tasks out. */
   enum Topic {
-    COMPONENT("component", "to connect"),
+    COMPONENT("missing call", "to add"),
     WIRING("finding", "of the audit"),
     REGRESSION("regression", "to review"),
     ROUTE("alert", "to route to a pager"),

@@ -5,6 +5,8 @@ import dev.skew.alerts.tuning.Tuning;
 import dev.skew.history.report.HistorySections;
 import dev.skew.judge.gate.Requirement.RequirementResult;
 import dev.skew.judge.verdict.Verdict.Kind;
+import dev.skew.map.coverage.CoverageMap;
+import dev.skew.map.coverage.FaultResult;
 import dev.skew.map.report.MapText;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Assumptions;
@@ -28,7 +30,9 @@ public final class TuneSummary {
     Tuning tuning = report.tuning();
     List<String> lines = new ArrayList<>(tuning.map().map(MapText::summary).orElse(List.of()));
     if (tuning.isPartial()) {
-      lines.add(0, "This map is partial: the tuning stopped before its last run.");
+      if (!lacksOnlyReruns(tuning.map().orElseThrow())) {
+        lines.add(0, "This map is partial: the tuning stopped before its last run.");
+      }
       lines.add(
           "Repeat the tuning for the rest of the map and the verdicts; it reuses the runs in its cache.");
     } else {
@@ -73,6 +77,11 @@ public final class TuneSummary {
     lines.addAll(tuning.runtimes());
     Assumptions.paragraph(tuning.assumptions()).ifPresent(lines::add);
     return lines;
+  }
+
+  private static boolean lacksOnlyReruns(CoverageMap map) {
+    return map.isProvisional()
+        && map.results().stream().noneMatch(each -> each.reason() == FaultResult.Reason.NOT_RUN);
   }
 
   private static String alerts(Tuning tuning) {

@@ -42,7 +42,9 @@ public record FailureText(CoverageMap map) {
    * paged.}
    */
   public String sentence(Failure failure) {
-    return "%s%s: %s.".formatted(failure.fault().headline(), qualifiers(failure), effect(failure));
+    String mark = map.result(failure.name()).map(MapText::mark).orElse("");
+    return "%s%s: %s%s."
+        .formatted(failure.fault().headline(), qualifiers(failure), effect(failure), mark);
   }
 
   private String qualifiers(Failure failure) {

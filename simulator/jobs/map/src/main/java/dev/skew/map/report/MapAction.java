@@ -3,6 +3,7 @@ package dev.skew.map.report;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.map.coverage.CoverageMap;
 import dev.skew.map.coverage.Failure;
+import dev.skew.map.coverage.FaultResult;
 import dev.skew.map.coverage.OpenSetting;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.runs.document.Text;
@@ -43,10 +44,12 @@ public record MapAction(MapFix fix, List<Failure> failures) {
       byFix.computeIfAbsent(MapFix.closing(gap, map), key -> new ArrayList<>()).add(gap);
     }
     OpenSetting.of(map).forEach(each -> byFix.put(new MapFix.Answer(each), each.failures()));
+    MapFix.Connect.of(map).ifPresent(each -> byFix.put(each, List.of()));
     return byFix.entrySet().stream()
         .map(each -> new MapAction(each.getKey(), List.copyOf(each.getValue())))
         .sorted(
-            Comparator.comparingLong((MapAction each) -> -Math.round(100 * each.harm()))
+            Comparator.comparing((MapAction each) -> each.kind() != Kind.CONNECT)
+                .thenComparingLong(each -> -Math.round(100 * each.harm()))
                 .thenComparing(MapAction::kind))
         .toList();
   }
@@ -67,8 +70,10 @@ public record MapAction(MapFix fix, List<Failure> failures) {
 
   /** The names of its faults, with those of equivalent components. */
   public List<String> faults() {
-    return failures.stream()
-        .flatMap(each -> Stream.concat(Stream.of(each.fault()), each.alike().stream()))
+    Stream<ApplicableFault> tested =
+        failures.stream()
+            .flatMap(each -> Stream.concat(Stream.of(each.fault()), each.alike().stream()));
+    return Stream.concat(tested, fix.untested().stream().map(FaultResult::fault))
         .map(ApplicableFault::name)
         .toList();
   }

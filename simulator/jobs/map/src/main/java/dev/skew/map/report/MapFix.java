@@ -2,12 +2,14 @@ package dev.skew.map.report;
 
 import dev.skew.map.coverage.CoverageMap;
 import dev.skew.map.coverage.Failure;
+import dev.skew.map.coverage.FaultResult;
 import dev.skew.map.coverage.OpenSetting;
 import dev.skew.map.coverage.SymptomRule;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.tune.Targets;
 import dev.skew.runs.document.Text;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What a team can do about some failures of a coverage map, and its wording. */
@@ -20,6 +22,11 @@ public sealed interface MapFix {
 
   /** Takes the number of faults that it closes or decides. */
   String instruction(int faults);
+
+  /** The faults that have no result without it. */
+  default List<FaultResult> untested() {
+    return List.of();
+  }
 
   default List<Text> how() {
     return List.of();
@@ -45,6 +52,48 @@ public sealed interface MapFix {
 
   private static String gaps(int count) {
     return Sentences.count(count, "gap");
+  }
+
+  /** Adds the calls that a description lacks, without which some faults cannot be tested. */
+  record Connect(List<FaultResult> untested) implements MapFix {
+    /** Empty if requests or jobs reach the components of all planned faults. */
+    static Optional<Connect> of(CoverageMap map) {
+      List<FaultResult> unreached =
+          map.results().stream()
+              .filter(each -> each.reason() == FaultResult.Reason.UNREACHED)
+              .toList();
+      return unreached.isEmpty() ? Optional.empty() : Optional.of(new Connect(unreached));
+    }
+
+    List<String> components() {
+      return untested.stream().map(each -> each.fault().component()).distinct().toList();
+    }
+
+    @Override
+    public MapAction.Kind kind() {
+      return MapAction.Kind.CONNECT;
+    }
+
+    @Override
+    public String subject() {
+      return "";
+    }
+
+    @Override
+    public String instruction(int faults) {
+      return "Say what calls %s, to test %s."
+          .formatted(String.join(", ", components()), Sentences.count(faults, "more fault"));
+    }
+
+    @Override
+    public List<Text> how() {
+      String name = components().size() == 1 ? components().get(0) : "NAME";
+      return List.of(
+          Text.of(
+              "In a draft, repeat skew init with --set CALLER:%s=required, or with --set %s=entry if users call it."
+                  .formatted(name, name)),
+          Text.of("In a scenario that you wrote, add the call, or a workload."));
+    }
   }
 
   /** Adds a rule that Skew has tested. */

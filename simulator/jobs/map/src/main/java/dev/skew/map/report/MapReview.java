@@ -2,11 +2,20 @@ package dev.skew.map.report;
 
 import dev.skew.map.coverage.CoverageMap;
 import dev.skew.map.coverage.Failure;
+import dev.skew.map.coverage.FaultResult;
+import dev.skew.map.coverage.FaultResult.Outcome;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.runs.document.Limit;
 import dev.skew.runs.document.Paragraph;
 import dev.skew.runs.document.Section;
+import dev.skew.runs.document.Table;
+import dev.skew.runs.document.Table.Row;
+import dev.skew.runs.document.Text;
+import dev.skew.runs.document.Tone;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,9 +24,68 @@ import java.util.stream.Stream;
 public record MapReview(CoverageMap map) {
   private static final Limit SENTENCES = new Limit(3);
 
+  /** What the loss of a component does, from the worst to the best. */
+  private enum Loss {
+    UNPAGED("no page", Tone.BAD),
+    SOMETIMES("a page in some runs", Tone.BAD),
+    CONDITIONAL("depends on an assumption", Tone.WARNING),
+    NOT_TESTED("not tested", Tone.WARNING),
+    UNNOTICED("other damage, unnoticed", Tone.WARNING),
+    PAGED("pages", Tone.GOOD),
+    HARMLESS("no lasting harm to requests", Tone.PLAIN);
+
+    private final String text;
+    private final Tone tone;
+
+    Loss(String text, Tone tone) {
+      this.text = text;
+      this.tone = tone;
+    }
+
+    static Loss of(FaultResult result) {
+      return switch (result.outcome()) {
+        case GAP -> result.failure().orElseThrow().pagedRuns() > 0 ? SOMETIMES : UNPAGED;
+        case CONDITIONAL -> CONDITIONAL;
+        case NOT_TESTED, SKIPPED -> NOT_TESTED;
+        case PAGES -> PAGED;
+        case HARMLESS -> ofHarmless(result.failure().orElseThrow());
+      };
+    }
+
+    private static Loss ofHarmless(Failure failure) {
+      if (!failure.flips().isEmpty()) {
+        return CONDITIONAL;
+      }
+      return failure.isUnnoticedRisk() ? UNNOTICED : HARMLESS;
+    }
+  }
+
   /** The result of the total loss of each component, with one row for each result. */
   public Section losses() {
-    return Section.of("If a whole component is down");
+    Map<Loss, List<String>> components = new EnumMap<>(Loss.class);
+    for (FaultResult each : map.totalLosses()) {
+      if (each.reason() != FaultResult.Reason.ADDED) {
+        components.computeIfAbsent(Loss.of(each), key -> new ArrayList<>()).add(component(each));
+      }
+    }
+    Table table =
+        Table.of(
+            List.of(),
+            components.entrySet(),
+            each ->
+                Row.of(
+                    Text.of(each.getKey().tone, each.getKey().text),
+                    Text.of(String.join(", ", each.getValue()))));
+    return Section.of("If a whole component is down", table);
+  }
+
+  private static String component(FaultResult loss) {
+    Optional<String> harm =
+        loss.failure()
+            .filter(
+                each -> loss.outcome() != Outcome.HARMLESS && loss.outcome() != Outcome.NOT_TESTED)
+            .map(each -> " (" + MapText.harm(each.harmAtStake()) + ")");
+    return loss.fault().component() + harm.orElse("") + MapText.mark(loss);
   }
 
   /** The gaps with the largest harm that the reader has not seen yet. None of them is left out. */

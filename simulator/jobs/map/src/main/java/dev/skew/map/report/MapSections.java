@@ -251,7 +251,7 @@ public record MapSections(
     return Row.of(
         result.fault().component(),
         result.name(),
-        MapText.outcome(result.outcome()),
+        MapText.outcome(result.outcome()) + MapText.mark(result),
         result.failure().map(failure -> MapText.harm(failure.harm())).orElse("-"),
         result
             .failure()

@@ -36,7 +36,12 @@ public final class MapText {
   /** The sentences that open a report. */
   public static List<String> summary(CoverageMap map) {
     List<String> lines = new ArrayList<>();
+    provisional(map).ifPresent(lines::add);
     lines.add(headline(map));
+    MapFix.Connect.of(map)
+        .map(each -> listing(each.components()))
+        .map("No request or job reaches %s, so this may be a map of the wrong system."::formatted)
+        .ifPresent(lines::add);
     if (!map.gaps().isEmpty() && !map.untested().isEmpty()) {
       lines.add(
           "Alerts that were not tested may page for them: %s.".formatted(listing(map.untested())));
@@ -64,7 +69,10 @@ public final class MapText {
                   Sentences.count(guessed.size(), "gap")));
     }
     List<String> untested =
-        map.results(Outcome.NOT_TESTED).stream().map(FaultResult::name).toList();
+        map.results(Outcome.NOT_TESTED).stream()
+            .filter(each -> each.reason() != FaultResult.Reason.UNREACHED)
+            .map(FaultResult::name)
+            .toList();
     if (!untested.isEmpty() && map.hasRequests()) {
       lines.add("Faults that were not tested may be gaps: %s.".formatted(listing(untested)));
     }
@@ -77,6 +85,20 @@ public final class MapText {
               .formatted(percent(map.healthy().badShare())));
     }
     return lines;
+  }
+
+  private static Optional<String> provisional(CoverageMap map) {
+    long count = map.results().stream().filter(FaultResult::isProvisional).count();
+    return count == 0
+        ? Optional.empty()
+        : Optional.of(
+            "This map is provisional: %s may change when Skew tries other values of its assumed settings."
+                .formatted(Sentences.count(count, "result")));
+  }
+
+  /** An addition to a text about a result; empty unless the result is provisional. */
+  static String mark(FaultResult result) {
+    return result.isProvisional() ? " (provisional)" : "";
   }
 
   private static String headline(CoverageMap map) {

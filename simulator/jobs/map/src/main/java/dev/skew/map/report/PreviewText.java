@@ -5,7 +5,6 @@ import dev.skew.map.coverage.FaultResult;
 import dev.skew.map.coverage.MapPreview;
 import dev.skew.map.coverage.MapStage;
 import dev.skew.rehearse.meter.Sentences;
-import dev.skew.rehearse.tune.ApplicableFault;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,9 +38,7 @@ public final class PreviewText {
         "Provisional map: %s with the assumed settings."
             .formatted(gaps.isEmpty() ? "no gap" : Sentences.count(gaps.size(), "gap")));
     for (FaultResult each : gaps.subList(0, Math.min(MAX_GAPS, gaps.size()))) {
-      ApplicableFault fault = each.fault();
-      lines.add(
-          "  %s, %s: %s".formatted(fault.component(), fault.fault().description(), effect(each)));
+      lines.add("  %s: %s".formatted(each.fault().headline(), effect(each)));
     }
     if (gaps.size() > MAX_GAPS) {
       lines.add("  and %,d more".formatted(gaps.size() - MAX_GAPS));
@@ -56,7 +53,6 @@ public final class PreviewText {
     }
     Failure failure = result.failure().get();
     String harm = failure.hurts() ? MapText.harm(failure.harm()) : "no lasting harm to requests";
-    return "%s; %s%s"
-        .formatted(harm, MapText.response(failure), result.isProvisional() ? " (provisional)" : "");
+    return "%s; %s%s".formatted(harm, MapText.response(failure), MapText.mark(result));
   }
 }
