@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 
@@ -30,6 +31,7 @@ public final class Terminal {
   private Optional<Path> cacheDirectory = Optional.empty();
   private InputStream stdin = InputStream.nullInputStream();
 
+  private volatile Supplier<String> output = () -> "";
   private final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
 
   public Terminal(SimulationRunner runner) {
@@ -75,6 +77,11 @@ public final class Terminal {
     return () -> handled.cancel(false);
   }
 
+  /** What the command that runs on another thread has printed so far. */
+  public String outputSoFar() {
+    return output.get();
+  }
+
   public Answer type(String... arguments) {
     return capture(main -> main.run(arguments));
   }
@@ -91,6 +98,7 @@ public final class Terminal {
   private Answer capture(ToIntFunction<Main> action) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
+    output = () -> out.toString(StandardCharsets.UTF_8) + err.toString(StandardCharsets.UTF_8);
     AtomicLong clockNanos = new AtomicLong();
     Services services =
         new Services(

@@ -40,6 +40,10 @@ final class LocalTuning implements FinishedTuning {
     this.console = console;
   }
 
+  TuneReport report() {
+    return report;
+  }
+
   @Override
   public TuningOutcome outcome() {
     return TuningOutcome.of(report, edited);

@@ -35,14 +35,14 @@ import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.help.OptionGroup;
-import dev.skew.serve.job.TuningOutcome;
-import dev.skew.setup.project.Project;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -81,6 +81,7 @@ import picocli.CommandLine.TypeConversionException;
 @Example(
     purpose = "Map the failures that page nobody, in the directory where you ran skew init",
     line = "skew tune --report map.html")
+@Example(purpose = "Update that map while you edit your rules", line = "skew tune --watch")
 @Example(
     purpose = "Test rules on simulated faults, and write a corrected copy",
     line = "skew tune rules.yml --write tuned.yml")
@@ -92,7 +93,7 @@ import picocli.CommandLine.TypeConversionException;
             + "--review --episodes --page-budget --holdout --use-recorded --simulate")
 @OptionGroup(
     title = "Coverage map of your system",
-    names = "--system --faults --set --until --time-budget --exhaustive")
+    names = "--system --faults --set --watch --until --time-budget --exhaustive")
 @OptionGroup(
     title = "Checks in CI",
     names = "--require --against --allow-untested --allow-assumed --allow-undelivered --export")
@@ -186,6 +187,12 @@ public final class TuneCommand extends CliCommand {
       description = "Parallel runs (default: number of CPUs).")
   private @Nullable Integer jobs;
 
+  @Option(
+      names = "--watch",
+      description =
+          "Keep running: repeat the audit and the coverage map whenever one of their files is saved, and print what has changed.")
+  private boolean watches;
+
   @Mixin private CacheOptions caching = new CacheOptions();
 
   @Mixin private EffortOptions effort = new EffortOptions();
@@ -199,9 +206,6 @@ public final class TuneCommand extends CliCommand {
   @Mixin private SearchOptions policy = new SearchOptions();
 
   @Mixin private ReviewOptions review = new ReviewOptions();
-
-  /** The files of the project to audit, unless options replace its rules or routing. */
-  private List<RepositoryFile> projectMonitoring = List.of();
 
   /** Reads the list of {@code --require}. */
   static final class Requirements implements ITypeConverter<List<Requirement>> {
@@ -218,26 +222,68 @@ public final class TuneCommand extends CliCommand {
 
   @Override
   public Integer call() throws Exception {
-    boolean isProject = rules.isEmpty() && useProject();
-    validateOptions();
-    TuneBaseline baseline = TuneBaseline.of(against, scenarios.hasSystem());
-    TuneTarget target = scenarios.read(baseline.system(), seeds != null, console);
-    TuneInputs inputs = inputs(read(rules, target), baseline.rules(), target);
-    inputs.request().notes().forEach(console::note);
+    TuneFiles files = resolveFiles();
+    validateOptions(files);
     Optional<CacheSpace> space =
         server.isGiven() || scenarios.isDryRun()
             ? Optional.empty()
             : caching.space(services.cacheDirectory());
     try {
-      return tune(
-          inputs, isProject, space.map(each -> DiskCache.in(each).get()).orElse(RunCache.NONE));
+      RunCache cache = space.map(each -> DiskCache.in(each).get()).orElse(RunCache.NONE);
+      return watches ? watch(files, cache) : tune(files, cache);
     } finally {
       // If a run fails, others are still in progress, and must not write after the command ends.
       space.ifPresent(CacheSpace::close);
     }
   }
 
-  private int tune(TuneInputs inputs, boolean isProject, RunCache cache) throws BadFileException {
+  private TuneFiles resolveFiles() {
+    return TuneFiles.resolve(rules, Optional.ofNullable(routing), scenarios, services.directory());
+  }
+
+  private int watch(TuneFiles first, RunCache cache) {
+    WatchedFiles watched = new WatchedFiles(services.wallNanos());
+    watched.add(pathsOf(first));
+    TuneWatch.Round round =
+        isStopped -> {
+          TuneFiles files = resolveFiles();
+          watched.add(pathsOf(files));
+          TuneInputs inputs = read(files);
+          watched.add(inputs.rules().templates().stream().map(each -> each.values().path()));
+          TuneReport report = run(new TuneJob(inputs.request(), cache), cache, isStopped);
+          return local(report, files, inputs);
+        };
+    return new TuneWatch(round, watched, outputs, console).run(services.interrupts());
+  }
+
+  /** A project also finds its files by their names in the working directory. */
+  private Stream<Path> pathsOf(TuneFiles files) {
+    return Stream.of(
+            files.paths(),
+            scenarios.systemFiles(),
+            against.stream(),
+            Stream.of(services.directory()).filter(directory -> rules.isEmpty()))
+        .flatMap(each -> each);
+  }
+
+  private LocalTuning local(TuneReport report, TuneFiles files, TuneInputs inputs) {
+    return new LocalTuning(
+        report.with(commands(files, inputs.request())),
+        inputs.rules(),
+        outputs,
+        services.runner(),
+        console);
+  }
+
+  private MapCommands commands(TuneFiles files, TuneRequest request) {
+    return new MapCommands(
+        services.program(),
+        files.isWholeProject() ? "" : systemArguments(files),
+        request.seeds().first());
+  }
+
+  private int tune(TuneFiles files, RunCache cache) throws BadFileException {
+    TuneInputs inputs = read(files);
     TuneRequest request = inputs.request();
     Optional<TuneJob> local =
         server.isGiven() ? Optional.empty() : Optional.of(new TuneJob(request, cache));
@@ -248,9 +294,6 @@ public final class TuneCommand extends CliCommand {
       return ExitCode.MET;
     }
     TuneOutputs.Targets targets = outputs.prepare(inputs.rules());
-    MapCommands commands =
-        new MapCommands(
-            services.program(), isProject ? "" : systemArguments(), request.seeds().first());
     Optional<TuneJob> job = review.isRequested() ? local.map(this::afterReview) : local;
     try (Interruption interruption = new Interruption(services.interrupts(), console)) {
       if (scenarios.hasSystem()) {
@@ -260,16 +303,10 @@ public final class TuneCommand extends CliCommand {
       }
       Optional<FinishedTuning> tuning =
           job.isPresent()
-              ? Optional.of(
-                  new LocalTuning(
-                      run(job.get(), cache, interruption).with(commands),
-                      inputs.rules(),
-                      outputs,
-                      services.runner(),
-                      console))
-              : submit(inputs, commands, interruption);
+              ? Optional.of(local(run(job.get(), cache, interruption::isRequested), files, inputs))
+              : submit(inputs, commands(files, request), interruption);
       if (tuning.isPresent()) {
-        deliver(tuning.get(), targets, request);
+        deliver(tuning.get(), targets, files, request);
       }
       if (interruption.isRequested()) {
         return ExitCode.INTERRUPTED;
@@ -289,14 +326,24 @@ public final class TuneCommand extends CliCommand {
         .map(status -> new RemoteTuning(status, inputs.rules(), console));
   }
 
-  private void deliver(FinishedTuning tuning, TuneOutputs.Targets targets, TuneRequest request)
+  private void deliver(
+      FinishedTuning tuning, TuneOutputs.Targets targets, TuneFiles files, TuneRequest request)
       throws BadFileException {
     outputs.report(tuning, console);
     if (tuning.outcome().partial()) {
       return;
     }
     Optional<RuleOutput> output = targets.rules();
-    output.ifPresent(each -> write(each, tuning, request.seeds()));
+    WriteNotice notice =
+        new WriteNotice(
+            services.program(), files, repeatedOptions(files), history.isGiven(), console);
+    if (output.isPresent()) {
+      List<Path> written = output.get().write(tuning);
+      if (outputs.format() == TuneFormat.TEXT) {
+        notice.print(
+            output.get(), outputs.rulePath().orElseThrow(), written, tuning, request.seeds());
+      }
+    }
     if (targets.export().isPresent()) {
       Optional<RuleFiles> written =
           output.isEmpty()
@@ -306,10 +353,19 @@ public final class TuneCommand extends CliCommand {
     }
   }
 
-  private TuneInputs inputs(RuleFiles files, List<Path> earlierRules, TuneTarget target) {
+  private TuneInputs read(TuneFiles files) {
+    TuneBaseline baseline = TuneBaseline.of(against, scenarios.hasSystem());
+    TuneTarget target = scenarios.read(baseline.system(), seeds != null, console);
+    TuneInputs inputs = inputs(files, baseline.rules(), target);
+    inputs.request().notes().forEach(console::note);
+    return inputs;
+  }
+
+  private TuneInputs inputs(TuneFiles paths, List<Path> earlierRules, TuneTarget target) {
+    RuleFiles files = read(paths.rules(), target);
+    List<RepositoryFile> projectMonitoring = paths.monitoring();
     Optional<SourceText> routingText =
-        Optional.ofNullable(routing)
-            .map(file -> new SourceText(file.toString(), InputFiles.routingText(file)));
+        paths.routing().map(file -> new SourceText(file.toString(), InputFiles.routingText(file)));
     Optional<Routing> routes = routingText.map(RuleFiles::routing);
     routes.ifPresent(each -> each.notes().forEach(console::note));
     Optional<RuleFiles> earlier =
@@ -336,7 +392,7 @@ public final class TuneCommand extends CliCommand {
                     ? Optional.empty()
                     : history.request(console, services, caching.isOff()),
                 scenarios.isDryRun() ? SearchPolicy.DEFAULT : searchPolicy()),
-            gate(),
+            gate(paths),
             OptionStyle.FLAGS);
     return new TuneInputs(
         request,
@@ -362,52 +418,33 @@ public final class TuneCommand extends CliCommand {
     }
   }
 
-  private Gate gate() {
+  private Gate gate(TuneFiles files) {
     return new Gate(
-        requirements, routing != null, allowsUntested, allowsUndelivered, allowsAssumed);
+        requirements,
+        files.routing().isPresent(),
+        allowsUntested,
+        allowsUndelivered,
+        allowsAssumed);
   }
 
-  private TuneReport run(TuneJob job, RunCache cache, Interruption interruption) {
-    try (LocalJob local =
-        new LocalJob(services, console, Threads.count(jobs), interruption::isRequested)) {
+  private TuneReport run(TuneJob job, RunCache cache, BooleanSupplier isStopped) {
+    try (LocalJob local = new LocalJob(services, console, Threads.count(jobs), isStopped)) {
       return job.run(local.context(), cache, new TuneProgress(console, services.wallNanos()));
     }
   }
 
-  /** Takes the missing inputs from the project. Returns whether it gave all of them. */
-  private boolean useProject() {
-    boolean isComplete = routing == null && !scenarios.overridesProject();
-    Optional<Project> project =
-        scenarios.hasSystem()
-            ? Project.find(services.directory())
-            : Optional.of(
-                Project.require(
-                    services.directory(), "missing RULES; name rule files or a built-in"));
-    project.ifPresent(
-        each -> {
-          if (each.rules().isEmpty() && !scenarios.hasSystem()) {
-            throw new BadInputException(
-                "this project has no alert rules, so no failure pages; put yours in rules.yml, or try the built-in ones with --system "
-                    + each.system());
-          }
-          projectMonitoring =
-              routing == null && !each.rules().isEmpty() ? each.monitoringFiles() : List.of();
-          rules = each.rules();
-          routing = routing == null ? each.routing().orElse(null) : routing;
-          scenarios.defaultTo(each);
-        });
-    if (rules.isEmpty() && (!scenarios.hasSystem() || outputs.rulePath().isPresent())) {
-      throw new BadInputException("missing RULES; name rule files or a built-in");
-    }
-    return isComplete && project.isPresent();
-  }
-
-  private String systemArguments() {
+  private String systemArguments(TuneFiles files) {
     return scenarios.systemArguments()
-        + rules.stream()
+        + files.rules().stream()
             .map(path -> " --rules " + DisplayText.quoted(path.toString()))
             .collect(Collectors.joining())
-        + (routing == null ? "" : " --routing " + DisplayText.quoted(routing.toString()));
+        + files.routingArgument();
+  }
+
+  private String repeatedOptions(TuneFiles files) {
+    return scenarios.arguments()
+        + files.routingArgument()
+        + (routine == null ? "" : " --routine " + DisplayText.quoted(routine));
   }
 
   private Map<String, Double> rates() {
@@ -418,49 +455,13 @@ public final class TuneCommand extends CliCommand {
     }
   }
 
-  private void write(RuleOutput output, FinishedTuning tuning, Seeds tuned) {
-    List<Path> written = output.write(tuning);
-    TuningOutcome outcome = tuning.outcome();
-    if (outputs.format() != TuneFormat.TEXT) {
-      return;
+  private void validateOptions(TuneFiles files) {
+    if (outputs.rulePath().isPresent()) {
+      files.requireOwnRules();
     }
-    Path outputPath = outputs.rulePath().orElseThrow();
-    String target = String.valueOf(written.size() == 1 ? written.get(0) : outputPath);
-    if (!output.rules().templates().isEmpty()) {
-      console.printf("%nWritten to %s: %s.%n", target, output.describeValues(tuning));
-      return;
+    if (watches) {
+      TuneWatch.validate(scenarios, outputs, server.isGiven() || history.isGiven());
     }
-    if (!outcome.advised()) {
-      console.printf("%nRules written to %s, unchanged.%n", target);
-      return;
-    }
-    if (!outcome.simulated()) {
-      console.printf("%nRecommended rules written to %s.%n", target);
-      return;
-    }
-    SeedRange used = new SeedRange(tuned.first(), tuned.last());
-    StringBuilder options = new StringBuilder();
-    if (!rules.contains(outputPath)) {
-      rules.forEach(
-          path -> options.append(" --against ").append(DisplayText.quoted(path.toString())));
-    }
-    options.append(scenarios.arguments());
-    options.append(routing == null ? "" : " --routing " + DisplayText.quoted(routing.toString()));
-    options.append(routine == null ? "" : " --routine " + DisplayText.quoted(routine));
-    console.printf(
-        "%nRecommended rules written to %s. To validate them on new seeds:%n  %s tune %s%s --seeds %d..%d%n",
-        target,
-        services.program(),
-        DisplayText.quoted(target),
-        options,
-        used.last() + 1,
-        used.last() + used.count());
-    if (history.isGiven()) {
-      console.println("Repeat the history options to include its false positives.");
-    }
-  }
-
-  private void validateOptions() {
     outputs.validate();
     server.validate();
     review.validate(server, history.isGiven(), scenarios.isDryRun());
@@ -474,7 +475,7 @@ public final class TuneCommand extends CliCommand {
       throw new BadInputException(
           "--dry-run has no results; remove --require, --format, --write, --report and --export");
     }
-    outputs.format().requireContent(gate(), OptionStyle.FLAGS);
+    outputs.format().requireContent(gate(files), OptionStyle.FLAGS);
   }
 
   private RuleFiles read(List<Path> paths, TuneTarget target) {

@@ -97,12 +97,16 @@ final class TuneOutputs {
   /** Prints the report, writes its page, and says which files a partial one leaves out. */
   void report(FinishedTuning tuning, Console console) {
     tuning.print();
-    if (reportFile != null) {
-      OutputFile.replace(reportFile, tuning.html());
-    }
+    writePage(tuning);
     if (tuning.outcome().partial()) {
       rulePath().ifPresent(path -> warnOfOmission("--write", path, console));
       exportPath().ifPresent(path -> warnOfOmission("--export", path, console));
+    }
+  }
+
+  void writePage(FinishedTuning tuning) {
+    if (reportFile != null) {
+      OutputFile.replace(reportFile, tuning.html());
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,7 +32,7 @@ final class TuneScenarios {
       description =
           "Print the coverage map of this system: a scenario file or built-in name. Skew "
               + "chooses the faults and ignores the scenario's timeline.")
-  private @Nullable Path system;
+  private @Nullable Path namedSystem;
 
   @Option(
       names = "--scenario",
@@ -79,22 +80,36 @@ final class TuneScenarios {
   @Option(names = "--dry-run", description = "List the automatic plan without running it.")
   private boolean isDryRun;
 
-  @Mixin private ProfileOption profile = new ProfileOption();
+  @Mixin private ProfileOption namedProfile = new ProfileOption();
   @Mixin private AdoptOption adoption = new AdoptOption();
   @Mixin private ModelOption model = new ModelOption();
+
+  /** The system and the profile in effect; see {@link #resolveIn}. */
+  private @Nullable Path system;
+
+  private ProfileOption profile = new ProfileOption();
+
+  boolean namesSystem() {
+    return namedSystem != null;
+  }
 
   boolean hasSystem() {
     return system != null;
   }
 
-  /** Takes the files that no option names from a project. */
-  void defaultTo(Project project) {
-    if (system == null && files.isEmpty()) {
-      system = project.system();
-    }
-    if (!profile.isGiven()) {
-      project.profile().ifPresent(profile::select);
-    }
+  /** Takes the files that no option names from any project. Call it before each {@link #read}. */
+  void resolveIn(Optional<Project> project) {
+    system =
+        namedSystem == null && files.isEmpty()
+            ? project.map(Project::system).orElse(null)
+            : namedSystem;
+    profile = new ProfileOption();
+    namedProfile.file().or(() -> project.flatMap(Project::profile)).ifPresent(profile::select);
+  }
+
+  /** The files of the system and its profile. */
+  Stream<Path> systemFiles() {
+    return Stream.concat(Stream.ofNullable(system), profile.file().stream());
   }
 
   /** Reads a system, and applies the profile to it. */
@@ -174,10 +189,10 @@ final class TuneScenarios {
 
   /** Whether an option chooses the system, its scenarios or their monitoring. */
   boolean overridesProject() {
-    return system != null
+    return namedSystem != null
         || !files.isEmpty()
         || isPerEntry
-        || profile.isGiven()
+        || namedProfile.isGiven()
         || !adoption.adopts()
         || model.value() != null;
   }

@@ -35,6 +35,10 @@ public final class ProfileOption {
     profile = null;
   }
 
+  public Optional<Path> file() {
+    return Optional.ofNullable(file);
+  }
+
   /** The selected profile, or the default one. */
   public MonitoringProfile value() {
     if (profile == null) {
