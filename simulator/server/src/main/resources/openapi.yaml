@@ -4051,7 +4051,7 @@ paths:
                   items: { $ref: "#/components/schemas/NamedFile" }
                 environment: { type: string, description: "The one to read, such as `staging`. By default, the nearest to production." }
                 corrections:
-                  description: "`NAME=KIND`, `CALLER:CALLEE=required|optional|none|20%`, `users=200/s`, `zones=3`, or an answer such as `api:postgres.timeout=none`."
+                  description: "`NAME=KIND`, `CALLER:CALLEE=required|optional|none|20%`, `users=200/s`, `zones=3`, `NAME.replicas=3`, `env=NAME`, or an answer such as `api:db.timeout=none`. Each can end in its source, as in `# src/app.js:41 catches the error`."
                   type: array
                   maxItems: 1000
                   items: { type: string }
@@ -5253,7 +5253,7 @@ components:
         problem: { type: string, description: Reason the scenario cannot run. }
     SystemDraft:
       type: object
-      required: [read, parts, edges, findings, questions, notes, kinds, corrections, scenario, profile, rules, builtInRules, routing, project]
+      required: [read, parts, edges, findings, questions, firstQuestions, stated, notes, kinds, corrections, scenario, profile, rules, builtInRules, routing, project]
       properties:
         read: { type: string, examples: ["1 Compose file, 2 rule files"] }
         healthy: { type: [boolean, "null"], description: "Whether requests succeed until the fault. Null for a draft from rules alone, which is not run." }
@@ -5262,9 +5262,12 @@ components:
           type: array
           items:
             type: object
-            required: [name, role, product, instances]
+            required: [name, ownName, role, product, instances, reached, job]
             properties:
-              name: { type: string }
+              name: { type: string, description: Its name in the scenario. }
+              ownName: { type: string, description: What your files call it. Corrections take both names. }
+              reached: { type: boolean, description: "Whether a request or a job reaches it. Otherwise a map does not test its failures." }
+              job: { type: boolean, description: Whether it makes its calls on a schedule. }
               role: { type: string, examples: [application, ingress, cache, queue, stand-in, external, system] }
               product: { type: string, description: The well-known program that it is; otherwise empty. }
               instances: { type: integer }
@@ -5272,8 +5275,13 @@ components:
           type: array
           items:
             type: object
-            required: [from, to, optional, share, evidence]
+            required: [from, to, ownFrom, ownTo, optional, share, evidence, source, corrected, answers]
             properties:
+              ownFrom: { type: string }
+              ownTo: { type: string }
+              source: { $ref: "#/components/schemas/DraftSource" }
+              corrected: { type: boolean, description: Whether a correction states the call. Its `evidence` then includes the source. }
+              answers: { type: array, items: { $ref: "#/components/schemas/DraftCorrection" }, description: The stated settings of this call. }
               from: { type: string }
               to: { type: string }
               optional: { type: boolean }
@@ -5285,11 +5293,31 @@ components:
           type: array
           items:
             type: object
-            required: [weight, text, remedy]
+            required: [weight, text, remedy, decisions]
             properties:
               weight: { type: integer, minimum: 0, maximum: 100 }
               text: { type: string }
               remedy: { type: string, description: An edit or an option. A correction follows `--set`. }
+              decisions:
+                description: The things that it asks about and that corrections can settle.
+                type: array
+                items:
+                  type: object
+                  required: [kind, subject, prompt, choices]
+                  properties:
+                    kind: { type: string, enum: [environment, unreached, component, call, system, correction] }
+                    subject: { type: string, examples: [orders, "web:stock"] }
+                    prompt: { type: string }
+                    choices:
+                      type: array
+                      items:
+                        type: object
+                        required: [label, corrections]
+                        properties:
+                          label: { type: string }
+                          corrections: { type: array, items: { type: string }, description: Append these to the request's to give this answer. }
+        firstQuestions: { type: integer, description: How many of the questions `skew init` asks. }
+        stated: { type: array, items: { $ref: "#/components/schemas/DraftCorrection" }, description: The parts of each of `corrections`. }
         notes:
           description: What else was assumed or not modeled, by heading.
           type: object
@@ -5305,6 +5333,21 @@ components:
         builtInRules: { type: array, items: { type: string }, description: The names of the rules that apply if there are none. }
         routing: { type: string, description: The uploaded Alertmanager configuration without credentials; otherwise empty. }
         project: { type: string, contentEncoding: base64, description: A zip archive of the project directory. }
+    DraftSource:
+      description: Where your files show something. Null if that is unknown.
+      type: [object, "null"]
+      required: [file, line]
+      properties:
+        file: { type: string }
+        line: { type: [integer, "null"] }
+    DraftCorrection:
+      type: object
+      required: [subject, statement, source, reason]
+      properties:
+        subject: { type: string, examples: ["web:stock"] }
+        statement: { type: string, examples: ["web:stock=optional"] }
+        source: { $ref: "#/components/schemas/DraftSource" }
+        reason: { type: string }
     NamedFile:
       type: object
       required: [name, text]

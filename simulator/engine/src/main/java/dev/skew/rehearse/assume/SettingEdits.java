@@ -45,7 +45,22 @@ public final class SettingEdits {
 
   /** Whether the scenario has the component or the call of a setting. */
   public boolean has(SettingName name) {
-    return known.stream().anyMatch(name::includes);
+    return known.stream().anyMatch(resolve(name)::includes);
+  }
+
+  /** A setting under the names of the scenario, given those or the user's own. */
+  public SettingName resolve(SettingName name) {
+    return new SettingName(
+        resolve(name.component()),
+        name.callee().isEmpty() ? "" : resolve(name.callee()),
+        name.aspect());
+  }
+
+  private String resolve(String component) {
+    boolean isExact =
+        services.graph.serviceNames().contains(component)
+            || services.graph.edges().stream().anyMatch(each -> each.to().equals(component));
+    return isExact ? component : ComponentNames.of(services.scenario).resolve(component);
   }
 
   /**
@@ -59,7 +74,9 @@ public final class SettingEdits {
       if (!has(each.name())) {
         throw new IllegalArgumentException(whyUnknown(each.name()));
       }
-      known.stream().filter(each.name()::includes).forEach(name -> last.put(name, each.value()));
+      known.stream()
+          .filter(resolve(each.name())::includes)
+          .forEach(name -> last.put(name, each.value()));
     }
     // A stated wait replaces the one that comes with a timeout.
     last.entrySet().stream()
@@ -72,6 +89,8 @@ public final class SettingEdits {
     List<String> alike =
         known.stream()
             .filter(each -> each.aspect() == name.aspect())
+            .sorted(
+                Comparator.comparing(each -> !each.component().equals(resolve(name.component()))))
             .map(SettingName::text)
             .toList();
     return "%s has no setting %s; %s"

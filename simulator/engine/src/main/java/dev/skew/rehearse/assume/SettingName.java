@@ -12,6 +12,11 @@ public record SettingName(String component, String callee, Aspect aspect) {
     return component + (callee.isEmpty() ? "" : ":" + callee) + "." + aspect.label();
   }
 
+  /** Whether it is a setting of one call or of all, as opposed to one of the component itself. */
+  public boolean isOfCalls() {
+    return aspect.scope == Aspect.Scope.CALL;
+  }
+
   /** Whether it names another setting, alone or with those of the other calls. */
   boolean includes(SettingName other) {
     return aspect == other.aspect

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * A value for a setting, such as {@code api:postgres.timeout=none}: an answer, or an assumption.
  */
 public record SettingValue(SettingName name, String value) {
-  private static final String NAME = "[A-Za-z0-9][\\w-]{0,62}";
+  private static final String NAME = ComponentNames.FORM;
   private static final Pattern FORM =
       Pattern.compile("(" + NAME + ")(?::(" + NAME + "))?\\.(\\w{1,30})=(.*)");
 
@@ -24,16 +24,17 @@ public record SettingValue(SettingName name, String value) {
 
   /** Whether a text is meant as one, as opposed to another kind of correction. */
   public static boolean isMeantBy(String text) {
-    return text.split("=", 2)[0].contains(".");
+    String subject = text.split("=", 2)[0].strip().toLowerCase(Locale.ROOT);
+    return Stream.of(Aspect.values()).anyMatch(each -> subject.endsWith("." + each.label()));
   }
 
   /**
-   * Reads the argument of {@code --set}.
+   * Reads the argument of {@code --set}, without any comment after a {@code #}.
    *
    * @throws IllegalArgumentException with what was expected
    */
   public static SettingValue parse(String text) {
-    Matcher parts = FORM.matcher(text.replaceAll("\\s", ""));
+    Matcher parts = FORM.matcher(text.replaceAll("(?s)#.*|\\s", ""));
     if (!parts.matches()) {
       throw new IllegalArgumentException(
           "expected NAME.SETTING=VALUE or CALLER:CALLEE.SETTING=VALUE, such as api:db.timeout=none");

@@ -2,6 +2,7 @@ package dev.skew.rehearse.init;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,7 +22,37 @@ public record Component(
     Listener listener,
     List<Setting> settings,
     List<String> dependsOn,
-    Optional<Container> container) {
+    Optional<Container> container,
+    Declaration declaration) {
+
+  public Component(
+      String name,
+      String namespace,
+      String image,
+      int replicas,
+      Listener listener,
+      List<Setting> settings,
+      List<String> dependsOn,
+      Optional<Container> container) {
+    this(
+        name,
+        namespace,
+        image,
+        replicas,
+        listener,
+        settings,
+        dependsOn,
+        container,
+        new Declaration(name, Map.of()));
+  }
+
+  /**
+   * How the inputs write it.
+   *
+   * @param spelling its name with any capitals
+   * @param startOrders where each of {@code dependsOn} is stated; for lookups only
+   */
+  public record Declaration(String spelling, Map<String, SourceLine> startOrders) {}
 
   /**
    * How it is reached.
@@ -72,7 +103,18 @@ public record Component(
             both(listener.hosts, other.listener.hosts), listener.ports, listener.isExposed),
         both(settings, other.settings),
         both(dependsOn, other.dependsOn),
-        container);
+        container,
+        new Declaration(declaration.spelling, other.declaration.startOrders));
+  }
+
+  public Component withReplicas(int count) {
+    return new Component(
+        name, namespace, image, count, listener, settings, dependsOn, container, declaration);
+  }
+
+  public Component withSettings(List<Setting> all) {
+    return new Component(
+        name, namespace, image, replicas, listener, all, dependsOn, container, declaration);
   }
 
   private static <T> List<T> both(List<T> first, List<T> second) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The components of a system, and the routes to them from outside. */
@@ -22,9 +23,19 @@ public final class Inventory {
    * @param name that of the object that defines it, as its metrics have it; may be empty
    */
   public record Route(
-      String host, String path, String backend, String namespace, boolean hasTls, String name) {
+      String host,
+      String path,
+      String backend,
+      String namespace,
+      boolean hasTls,
+      String name,
+      Optional<SourceLine> source) {
     public Route(String host, String path, String backend, String namespace, boolean hasTls) {
-      this(host, path, backend, namespace, hasTls, "");
+      this(host, path, backend, namespace, hasTls, "", Optional.empty());
+    }
+
+    public Route statedAt(SourceLine line) {
+      return new Route(host, path, backend, namespace, hasTls, name, Optional.of(line));
     }
 
     /** For the rule of a Traefik router. */
@@ -68,6 +79,15 @@ public final class Inventory {
           old.listener().hosts().forEach(host -> named(host).remove(old));
         });
     add(same.map(old -> old.with(component)).orElse(component));
+  }
+
+  /** Replaces the settings of each component. */
+  public void replaceSettings(Function<Component, List<Setting>> settings) {
+    List<Component> changed =
+        components.stream().map(each -> each.withSettings(settings.apply(each))).toList();
+    components.clear();
+    byHost.clear();
+    changed.forEach(this::add);
   }
 
   /** Records that a Compose file gives a component a restart policy. */

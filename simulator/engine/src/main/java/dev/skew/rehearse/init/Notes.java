@@ -1,6 +1,7 @@
 package dev.skew.rehearse.init;
 
 import dev.skew.kernel.text.YamlWriter;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,17 +28,32 @@ public final class Notes {
    *
    * @param weight how much it changes them, from 0 to 100
    * @param remedy the option or the edit that corrects it
+   * @param decisions those of its items that a correction can settle
    */
-  public record Question(int weight, String text, String remedy) {}
+  public record Question(int weight, String text, String remedy, List<Decision> decisions) {}
 
   /**
    * Asks the user to confirm something. Items with the same topic share a question, which has the
    * weight and the remedy of the first.
    */
   public void ask(int weight, String topic, String remedy, String... items) {
-    String line = add(asked, topic, items);
-    questions.putIfAbsent(
-        line, new Question(weight, line, YamlWriter.oneLine(remedy, MAX_LINE_LENGTH)));
+    ask(weight, topic, remedy, List.of(), items);
+  }
+
+  /** The same, with the ready answers for these items. */
+  public void ask(int weight, String topic, String remedy, Decision decision, String... items) {
+    ask(weight, topic, remedy, List.of(decision), items);
+  }
+
+  private void ask(
+      int weight, String topic, String remedy, List<Decision> decisions, String... items) {
+    String shownRemedy = YamlWriter.oneLine(remedy, MAX_LINE_LENGTH);
+    questions
+        .computeIfAbsent(
+            add(asked, topic, items),
+            line -> new Question(weight, line, shownRemedy, new ArrayList<>()))
+        .decisions
+        .addAll(decisions);
   }
 
   /** The most important first. */
@@ -48,7 +64,8 @@ public final class Notes {
                 new Question(
                     each.weight,
                     line(each.text, asked.getOrDefault(each.text, Set.of()), MAX_QUESTION_LENGTH),
-                    each.remedy))
+                    each.remedy,
+                    each.decisions.stream().distinct().toList()))
         .sorted(Comparator.comparing(each -> -each.weight))
         .toList();
   }

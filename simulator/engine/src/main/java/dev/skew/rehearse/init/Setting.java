@@ -1,12 +1,22 @@
 package dev.skew.rehearse.init;
 
+import java.util.Optional;
+
 /**
  * A text in the configuration of a component, which may contain addresses.
  *
  * @param key the name of the variable, or a description of the place
  * @param bundle the set of variables from which it was imported as a whole; otherwise empty
+ * @param source where the inputs state the value
+ * @param path for a file, where the container has it; otherwise empty
  */
-public record Setting(String key, String value, Origin origin, String bundle) {
+public record Setting(
+    String key,
+    String value,
+    Origin origin,
+    String bundle,
+    Optional<SourceLine> source,
+    String path) {
 
   /** Where the value comes from. */
   public enum Origin {
@@ -17,11 +27,25 @@ public record Setting(String key, String value, Origin origin, String bundle) {
     /** No part of the value may be copied. */
     SECRET,
     /** The inputs lack the value. In its place is the name of the object that has it, if any. */
-    MISSING
+    MISSING,
+    /** An address to which a proxy's configuration passes some of the requests. */
+    UPSTREAM
+  }
+
+  public Setting(String key, String value, Origin origin, String bundle) {
+    this(key, value, origin, bundle, Optional.empty(), "");
   }
 
   public Setting(String key, String value, Origin origin) {
     this(key, value, origin, "");
+  }
+
+  public Setting statedAt(SourceLine line) {
+    return new Setting(key, value, origin, bundle, Optional.of(line), path);
+  }
+
+  public Setting placedAt(String pathInContainer) {
+    return new Setting(key, value, origin, bundle, source, pathInContainer);
   }
 
   @Override

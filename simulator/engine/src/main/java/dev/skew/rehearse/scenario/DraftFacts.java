@@ -1,6 +1,9 @@
 package dev.skew.rehearse.scenario;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * How far a scenario rests on a team's own files. It does not affect a run.
@@ -9,6 +12,8 @@ import java.util.List;
  *     another name is not wrong
  * @param added the components that no input has, whose failures say nothing about the real system
  * @param guessed the components of which no input says how users or jobs depend on them
+ * @param unreached the components that no request or job is known to reach
+ * @param names the components by the other names that the inputs have for them
  * @param incomplete the metrics of which the real system has further series about these components
  * @param assumed the values that the draft wrote without evidence
  */
@@ -16,10 +21,12 @@ public record DraftFacts(
     boolean partial,
     List<String> added,
     List<String> guessed,
+    List<String> unreached,
+    Map<String, String> names,
     List<String> incomplete,
     List<String> assumed) {
   private static final DraftFacts NONE =
-      new DraftFacts(false, List.of(), List.of(), List.of(), List.of());
+      new DraftFacts(false, List.of(), List.of(), List.of(), Map.of(), List.of(), List.of());
   private static final String DOC = "What `skew init` could not take from your files.";
 
   static final Section<DraftFacts> SECTION =
@@ -42,6 +49,17 @@ public record DraftFacts(
                   DraftFacts::guessed,
                   "Components whose share of the requests, or whose schedule, no input states. A map says so at their gaps.")
               .field(
+                  "unreached",
+                  Shapes.list(Scalars.name("a component name"), 0, 100),
+                  DraftFacts::unreached,
+                  "Components that no request or job is known to reach. A map does not test their failures.")
+              .field(
+                  "names",
+                  new MapShape<>(
+                      Scalars.name("a name in your files"), Scalars.name("a component name")),
+                  DraftFacts::names,
+                  "The component for each name of yours that the scenario spells differently. `--set` takes both.")
+              .field(
                   "incomplete",
                   Shapes.list(Scalars.text(200), 0, 100),
                   DraftFacts::incomplete,
@@ -58,6 +76,8 @@ public record DraftFacts(
   public DraftFacts {
     added = List.copyOf(added);
     guessed = List.copyOf(guessed);
+    unreached = List.copyOf(unreached);
+    names = Collections.unmodifiableMap(new TreeMap<>(names));
     incomplete = List.copyOf(incomplete);
     assumed = List.copyOf(assumed);
   }

@@ -28,16 +28,20 @@ public final class DraftJob {
 
   private final DraftRequest request;
   private final SimulationRunner runner;
+  private final Corrections corrections;
   private final Notes notes = new Notes();
   private final Inputs inputs;
   private final Measurements measurements;
 
-  private DraftJob(DraftRequest request, SimulationRunner runner) {
+  private DraftJob(DraftRequest request, Corrections corrections, SimulationRunner runner) {
+    this.corrections = corrections;
     this.request = request;
     this.runner = runner;
     this.inputs =
         new Inputs(
-            notes, request.environment(), request.rendering().map(each -> each.renderer(notes)));
+            notes,
+            request.environment().or(corrections::environment),
+            request.rendering().map(each -> each.renderer(notes)));
     this.measurements = new Measurements(request.matchers());
   }
 
@@ -51,11 +55,15 @@ public final class DraftJob {
    */
   public static DraftReport run(DraftRequest request, SimulationRunner runner)
       throws BadFileException {
-    DraftJob job = new DraftJob(request, runner);
     try {
-      return request.project().isPresent()
-          ? job.draftInto(request.project().get())
-          : job.draftOnly();
+      if (request.project().isEmpty()) {
+        return new DraftJob(request, Corrections.parse(request.corrections()), runner).draftOnly();
+      }
+      Path directory = request.project().get();
+      ProjectWriter project = new ProjectWriter(directory);
+      project.requireAbsentOrDrafted(List.of(Starter.SCENARIO_FILE, Starter.PROFILE_FILE));
+      Corrections corrections = StoredCorrections.update(project, request.corrections());
+      return new DraftJob(request, corrections, runner).draftInto(directory, project);
     } catch (InitException e) {
       throw new BadInputException(e.problems());
     }
@@ -64,16 +72,13 @@ public final class DraftJob {
   private DraftReport draftOnly() throws BadFileException {
     readSources(List.of());
     Optional<SourceFile> routing = chooseRouting(inputs.alerting().routingFiles());
-    return draft(Corrections.parse(request.corrections()), routing);
+    return draft(routing);
   }
 
-  private DraftReport draftInto(Path directory) throws BadFileException {
-    ProjectWriter project = new ProjectWriter(directory);
-    project.requireAbsentOrDrafted(List.of(Starter.SCENARIO_FILE, Starter.PROFILE_FILE));
-    Corrections corrections = StoredCorrections.update(project, request.corrections());
+  private DraftReport draftInto(Path directory, ProjectWriter project) throws BadFileException {
     readSources(project.generatedFiles());
     Optional<SourceFile> routing = chooseRouting(inputs.alerting().routingFiles());
-    DraftReport report = draft(corrections, routing);
+    DraftReport report = draft(routing);
     AlertingFiles alerting = AlertingFiles.of(inputs, routing, report.routing(), request.sources());
     project.putDraft(report.draft(), alerting.texts(directory));
     Workflow.addTo(project, !report.rules().isEmpty());
@@ -91,8 +96,7 @@ public final class DraftJob {
     return candidates.stream().findFirst();
   }
 
-  private DraftReport draft(Corrections corrections, Optional<SourceFile> routing)
-      throws BadFileException {
+  private DraftReport draft(Optional<SourceFile> routing) throws BadFileException {
     Optional<String> routingText =
         routing.isPresent()
             ? Optional.of(FoundRouting.read(routing.get().name(), routing.get().text()).text())
@@ -109,7 +113,7 @@ public final class DraftJob {
         inputs.summary(),
         draft,
         notes,
-        corrections.lines(),
+        corrections.stated(),
         rules,
         routingText,
         ProjectChanges.NONE);

@@ -4,6 +4,7 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.observe.alert.RuleSource;
+import dev.skew.rehearse.init.Decision;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Model;
@@ -20,15 +21,18 @@ import dev.skew.setup.project.ProjectArchive;
 import dev.skew.setup.project.ProjectChanges;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A drafted system, with what it assumes.
  *
  * @param read what has been read, such as {@code 2 Compose files, 1 dashboard}
  * @param draft without the user's edits of an earlier draft
- * @param corrections those in effect
+ * @param stated the corrections in effect
  * @param rules the rules of each input file that has any
  * @param routing the team's Alertmanager configuration without credentials, or an assumed one
  * @param changes what was written to a local project; only the text shows it
@@ -37,28 +41,41 @@ public record DraftReport(
     String read,
     Starter draft,
     Notes notes,
-    List<String> corrections,
+    List<Corrections.Stated> stated,
     List<SourceText> rules,
     Optional<String> routing,
     ProjectChanges changes) {
 
-  private static final int MAX_QUESTIONS_IN_TEXT = 6;
+  private static final int FIRST_QUESTIONS = 6;
+  private static final int MAX_SOURCES_IN_TEXT = 30;
 
   DraftReport with(ProjectChanges written) {
-    return new DraftReport(read, draft, notes, corrections, rules, routing, written);
+    return new DraftReport(read, draft, notes, stated, rules, routing, written);
+  }
+
+  /** The corrections in effect, each with its citation, as a request takes them. */
+  public List<String> corrections() {
+    return stated.stream().map(Corrections.Stated::text).toList();
+  }
+
+  /** The most important questions, which are the ones that every interface asks. */
+  public List<Notes.Question> firstQuestions() {
+    return notes.questions().stream().limit(FIRST_QUESTIONS).toList();
   }
 
   public void writeJson(JsonObject json) {
-    byte[] archive = new ProjectArchive(draft, rules, routing, corrections).zip();
+    byte[] archive = new ProjectArchive(draft, rules, routing, corrections()).zip();
     json.put("read", read)
         .put("healthy", wasRun() ? draft.isHealthy() : null)
-        .put("parts", draft.graph().parts())
-        .putObjects("edges", draft.graph().edges(), DraftReport::writeEdge)
+        .putObjects("parts", draft.graph().parts(), DraftJson::part)
+        .putObjects("edges", draft.graph().edges(), DraftJson::edge)
         .put("findings", notes.findings())
-        .put("questions", notes.questions())
+        .putObjects("questions", notes.questions(), DraftJson::question)
+        .put("firstQuestions", firstQuestions().size())
         .put("notes", notes.sections())
         .put("kinds", Corrections.kinds())
-        .put("corrections", corrections)
+        .put("corrections", corrections())
+        .putObjects("stated", stated, DraftJson::stated)
         .put("scenario", draft.scenario())
         .put("profile", draft.profile())
         .put("rules", rules)
@@ -67,24 +84,28 @@ public record DraftReport(
         .put("project", Base64.getEncoder().encodeToString(archive));
   }
 
-  private static void writeEdge(JsonObject json, DraftGraph.Edge edge) {
-    json.put("from", edge.from())
-        .put("to", edge.to())
-        .put("optional", edge.isOptional())
-        .put("share", edge.share())
-        .put("evidence", edge.evidence());
-  }
-
   /** Whether the draft works, and what to confirm. The caller adds the commands to run next. */
   public Opening opening() {
     Opening opening = new Opening();
+    decisions(Decision.Kind.ENVIRONMENT)
+        .forEach(
+            each ->
+                opening.result(
+                    Paint.STRONG,
+                    "%s The draft is of %s; choose with %s."
+                        .formatted(
+                            each.prompt(),
+                            each.choices().get(0).label(),
+                            each.choices().stream()
+                                .map(choice -> "--env " + choice.label())
+                                .collect(Collectors.joining(" or ")))));
     opening.result(Paint.STRONG, conclusion());
     opening.result(
         "The end of " + Starter.SCENARIO_FILE + " lists all that it assumes and leaves out.");
     if (!notes.findings().isEmpty()) {
       opening.fix("Read %s below.".formatted(Sentences.count(notes.findings().size(), "finding")));
     }
-    int questions = Math.min(MAX_QUESTIONS_IN_TEXT, notes.questions().size());
+    int questions = firstQuestions().size();
     if (questions > 0) {
       opening.fix(
           "Confirm or correct %s below, on which the results depend."
@@ -100,6 +121,7 @@ public record DraftReport(
     return List.of(
         new Items(Items.Style.LINES, files),
         calls(),
+        sources(),
         Section.of("Findings", Paragraph.all(notes.findings().stream())),
         questions());
   }
@@ -111,10 +133,30 @@ public record DraftReport(
         Items.of(Items.Style.LINES, draft.graph().lines()));
   }
 
+  /** Those that the user has stated come first. */
+  private Section sources() {
+    List<String> all =
+        draft.graph().edges().stream()
+            .filter(each -> !each.citation().isEmpty())
+            .sorted(Comparator.comparing(each -> !each.isCorrected() && each.answers().isEmpty()))
+            .map(each -> "%s:%s  %s".formatted(each.ownFrom(), each.ownTo(), each.citation()))
+            .toList();
+    List<String> lines = new ArrayList<>(all.stream().limit(MAX_SOURCES_IN_TEXT).toList());
+    if (all.size() > lines.size()) {
+      lines.add("and %d more, which --format json lists".formatted(all.size() - lines.size()));
+    }
+    return Section.of("Sources of the calls", Items.of(Items.Style.LINES, lines));
+  }
+
+  private Stream<Decision> decisions(Decision.Kind kind) {
+    return notes.questions().stream()
+        .flatMap(each -> each.decisions().stream())
+        .filter(each -> each.kind() == kind);
+  }
+
   private Section questions() {
     List<Items.Item> items =
-        notes.questions().stream()
-            .limit(MAX_QUESTIONS_IN_TEXT)
+        firstQuestions().stream()
             .map(each -> new Items.Item(Text.of(each.text()), List.of(Text.of(each.remedy()))))
             .toList();
     return Section.of(

@@ -66,7 +66,7 @@ class InitComposeIT {
 
     assertThat(out)
         .contains("nginx -> web\n", "web -> db, cache?, orders\n", "bus -> mailer, audit\n")
-        .contains("orders -> bus, api-pay-example\n")
+        .contains("orders -> bus, api.pay.example\n")
         .contains("close a cycle: orders -> web", "profile starts: debug", "run once: migrate")
         .contains("do not depend on: collector", "workloads replace: users");
     assertThat(project.scenario())
@@ -108,7 +108,9 @@ class InitComposeIT {
         """;
 
     assertThat(project.init(project.write("stack.yml", compose)))
-        .contains("ingress -> client-app\n", "client-app -> my-api\n", "my-api -> mysql\n");
+        .contains("ingress -> client\n", "client -> My_API\n", "My_API -> db\n");
+    assertThat(project.scenario())
+        .contains("from: client-app, to: my-api", "from: my-api, to: mysql");
     assertThat(project.scenario()).contains("{ role: mysql }");
   }
 

@@ -68,7 +68,7 @@ class InitDeploymentsTest {
 
     InitRepository.Result result = repository.read();
 
-    assertThat(result.notes()).contains("weight=100, text=Read the production", "--env staging");
+    assertThat(result.notes()).contains("weight=90, text=Read the production", "--env staging");
     assertThat(result.report().read()).isEqualTo("1 manifest file (production)");
     assertThat(repository.in("qa").refusal()).contains("the inputs have production, staging");
   }

@@ -15,17 +15,18 @@ final class AnsweredSettings {
   private AnsweredSettings() {}
 
   /** Returns the new text of a valid draft. */
-  static String write(String text, Scenario scenario, Corrections corrections, Notes notes) {
+  static String write(
+      String text, Scenario scenario, Corrections corrections, DraftGraph graph, Notes notes) {
     SettingEdits edits = new SettingEdits(text, scenario).markAsDrafted();
     corrections.answers().stream()
         .map(SettingValue::name)
         .filter(name -> !edits.has(name))
-        .forEach(name -> Corrections.askAboutUnused(name.text(), notes));
+        .forEach(name -> Decisions.askAboutUnused(name.text(), graph, notes));
     List<SettingValue> answers =
         Stream.concat(impliedBy(corrections.calls()), corrections.answers().stream())
             .filter(each -> edits.has(each.name()))
             .toList();
-    return edits.state(answers).text();
+    return AnswerComments.write(edits.state(answers).text(), edits, corrections.statedAnswers());
   }
 
   private static Stream<SettingValue> impliedBy(List<Corrections.Call> calls) {

@@ -94,7 +94,9 @@ final class Caches {
             "Servers of queues that also seem to cache reads",
             "--set %s=none, or =required if it holds sessions or locks"
                 .formatted(caller.pair(cache)),
-            "%s (%s)".formatted(cache.server().name, caller.callTo(cache).orElseThrow().evidence));
+            Decisions.call(caller, cache),
+            "%s (%s)"
+                .formatted(cache.server().ownName, caller.callTo(cache).orElseThrow().evidence));
         notes.assume(
             "Caches that answer 90% of reads, since the lookups of queues hide the real ratio",
             cache.name);
@@ -110,17 +112,28 @@ final class Caches {
         && !callers.isEmpty()
         && callers.stream().allMatch(each -> canDoWithout(each, node))) {
       node.becomeCache();
+      callers.forEach(each -> askAboutCache(each, node));
       callers.forEach(each -> readThrough(each, node));
-      notes.ask(
-          Weights.ASSUMED_CACHE,
-          "Caches that answer %s of reads, and that requests can do without"
-              .formatted(Units.percent(hitRatio(node))),
-          "--set %s=required if it holds sessions or locks".formatted(callers.get(0).pair(node)),
-          node.name);
     } else {
       notes.omit(
           "Protocols, replication and exporters of products for which a plain service stands in",
           "%s (%s)".formatted(node.name, node.product.orElseThrow().title()));
+    }
+  }
+
+  private void askAboutCache(Node caller, Node cache) {
+    String topic =
+        "Caches that answer %s of reads, and that requests can do without"
+            .formatted(Units.percent(hitRatio(cache)));
+    if (caller.callTo(cache).orElseThrow().basis == Call.Basis.CORRECTION) {
+      notes.assume(topic, cache.ownName);
+    } else {
+      notes.ask(
+          Weights.ASSUMED_CACHE,
+          topic,
+          "--set %s=required if it holds sessions or locks".formatted(caller.pair(cache)),
+          Decisions.call(caller, cache),
+          cache.ownName);
     }
   }
 
@@ -131,7 +144,9 @@ final class Caches {
   }
 
   private static void readThrough(Node caller, Node cache) {
-    cacheableCall(caller).orElseThrow().cache = cache;
+    Call origin = cacheableCall(caller).orElseThrow();
+    origin.cache = cache;
+    origin.lookup = caller.callTo(cache);
     caller.removeCalls(each -> each.to == cache);
   }
 

@@ -1,6 +1,8 @@
 package dev.skew.setup.draft;
 
 import dev.skew.rehearse.init.Product;
+import dev.skew.rehearse.init.Setting;
+import dev.skew.rehearse.init.SourceLine;
 import dev.skew.setup.metrics.ObservedCall;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -42,6 +44,9 @@ final class Call {
   /** The paths of a route, each with the name of the object that defines it. */
   final Map<String, String> paths = new LinkedHashMap<>();
 
+  /** Where the inputs or the user's correction show the call. */
+  Optional<SourceLine> source = Optional.empty();
+
   /** The fraction of the caller's requests that make this call. */
   double share;
 
@@ -53,6 +58,9 @@ final class Call {
 
   /** The cache that the caller tries first. */
   @Nullable Node cache;
+
+  /** The call to that cache, as the inputs or the user stated it. */
+  Optional<Call> lookup = Optional.empty();
 
   /** The endpoints that try the cache; empty for all that read. */
   Optional<Endpoints> cachedBy = Optional.empty();
@@ -79,8 +87,25 @@ final class Call {
     return new Call(to, basis, evidence, /* isByName= */ false);
   }
 
-  static Call byName(Node to, String setting) {
-    return new Call(to, Basis.ADDRESS, "by the name " + setting, /* isByName= */ true);
+  static Call byName(Node to, String name, Setting setting) {
+    return new Call(to, Basis.ADDRESS, "by the name " + name, /* isByName= */ true)
+        .at(setting.source());
+  }
+
+  /** A call that the user states. */
+  static Call corrected(Node to, Citation citation) {
+    String evidence =
+        citation.source().isPresent() || citation.isEmpty()
+            ? citation.text()
+            : "corrected: " + citation.text();
+    return of(to, Basis.CORRECTION, evidence.isEmpty() ? "corrected" : evidence)
+        .at(citation.source());
+  }
+
+  /** Sets the source, and returns this call. */
+  Call at(Optional<SourceLine> line) {
+    source = line;
+    return this;
   }
 
   /** Whether the user stated the call or traffic shows it, so that no guess may change it. */

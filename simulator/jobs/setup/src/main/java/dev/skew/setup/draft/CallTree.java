@@ -1,8 +1,11 @@
 package dev.skew.setup.draft;
 
+import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.init.Component;
+import dev.skew.rehearse.init.Decision;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
+import dev.skew.rehearse.init.SourceLine;
 import dev.skew.setup.question.Weights;
 import dev.skew.world.application.Application;
 import java.util.ArrayDeque;
@@ -41,7 +44,7 @@ final class CallTree {
   /** The nodes whose calls have been followed. The accepted calls never form a cycle. */
   private final Set<Node> reached = new LinkedHashSet<>();
 
-  private final Set<Node> addedPublishers = new HashSet<>(); // never iterated
+  private final List<Node> addedPublishers = new ArrayList<>();
 
   private CallTree(Nodes nodes, Notes notes) {
     this.nodes = nodes;
@@ -54,7 +57,10 @@ final class CallTree {
     CallTree tree = new CallTree(nodes, notes);
     tree.assumeDataUsers();
     nodes.all().forEach(tree::makeCallsPending);
+    List<Node> jobs = nodes.all().stream().filter(each -> each.isJob).toList();
+    jobs.forEach(each -> each.isBackground = true);
     ingresses.forEach(tree::follow);
+    jobs.forEach(tree::follow);
     tree.followListedCalls();
     tree.connectQueues();
     tree.followBackground();
@@ -65,7 +71,12 @@ final class CallTree {
     caches.connect();
     tree.reached.addAll(nodes.with(Node.Role.CACHE));
     tree.explain();
-    return tree.sorted(ingresses);
+    List<Node> order = tree.sorted(ingresses);
+    Unreached.mark(
+        order,
+        Stream.of(ingresses, jobs, tree.addedPublishers).flatMap(List::stream).toList(),
+        notes);
+    return order;
   }
 
   /**
@@ -87,7 +98,7 @@ final class CallTree {
       if (!data.holdsData() || data.isUsedBySystem || !nodes.callersOf(data).isEmpty()) {
         continue;
       }
-      String name = Nodes.plain(data.component.name());
+      String name = ComponentNames.plain(data.component.name());
       List<Node> owners =
           applications.stream()
               .filter(each -> name.startsWith(each.name + "-") || name.endsWith("-" + each.name))
@@ -132,6 +143,15 @@ final class CallTree {
   private boolean accept(Node caller, Call call) {
     pending(caller).remove(call);
     if (call.to.reach().contains(caller)) {
+      if (call.basis == Call.Basis.CORRECTION) {
+        notes.ask(
+            Weights.UNUSED_CORRECTION,
+            "Stated calls that are left out, because they would close a cycle",
+            "--set CALLER:CALLEE=none for another call of the cycle",
+            Decisions.withdrawal(
+                caller.pair(call.to), "The call %s would close a cycle. Withdraw it?"),
+            caller.arrow(call.to));
+      }
       notes.omit("Calls that would close a cycle", caller.arrow(call.to));
       return false;
     }
@@ -177,7 +197,12 @@ final class CallTree {
         && (node.subscriptions.contains(broker)
             || (mayConsume
                 && !reached.contains(node)
-                && pending(node).stream().anyMatch(call -> call.to == broker)));
+                && pending(node).stream()
+                    .anyMatch(call -> call.to == broker && !isStatedPublication(node, call))));
+  }
+
+  private static boolean isStatedPublication(Node caller, Call call) {
+    return call.basis == Call.Basis.CORRECTION && !caller.isWorker();
   }
 
   /** Each message goes to one of the consumers, which has a queue of its own. */
@@ -188,10 +213,18 @@ final class CallTree {
       producers.add(outsidePublishers(broker));
     }
     for (Node consumer : consumers) {
+      Optional<SourceLine> address =
+          pending(consumer).stream()
+              .filter(call -> call.to == broker)
+              .findFirst()
+              .flatMap(call -> call.source);
+      Call delivery =
+          consumer.deliveries.getOrDefault(
+              broker, Call.of(consumer, Call.Basis.ADDRESS, "").at(address));
       pending(consumer).removeIf(call -> call.to == broker);
       Node queue = consumer == consumers.get(0) ? broker : addQueue(broker, consumer);
       queue.becomeQueueOf(broker);
-      queue.addCall(consumer, Call.Basis.ADDRESS, "");
+      queue.addCall(delivery);
       reached.add(queue);
       producers.forEach(each -> publish(each, broker, queue, consumers.size()));
       if (!consumer.subscriptions.contains(broker)) {
@@ -199,6 +232,7 @@ final class CallTree {
             Weights.ASSUMED_CONSUMER,
             "Consumers of queues, which no request reaches",
             "--set %s=none".formatted(broker.pair(consumer)),
+            Decisions.consumer(broker, consumer),
             broker.arrow(consumer));
       }
     }
@@ -254,7 +288,10 @@ final class CallTree {
     }
   }
 
-  /** Starts with the applications that nothing calls, so that only they need a schedule. */
+  /**
+   * Starts with the applications that nothing calls. Only one that looks like a scheduler, or whose
+   * calls are measured, gets a schedule.
+   */
   private void followBackground() {
     Predicate<Node> isCalled =
         node -> pending.values().stream().flatMap(List::stream).anyMatch(call -> call.to == node);
@@ -263,7 +300,9 @@ final class CallTree {
     for (Node node : applications) {
       if (!reached.contains(node)) {
         follow(node);
-        node.isBackground = !node.calls().isEmpty();
+        node.isBackground =
+            node.isScheduler()
+                || (!node.isServer() && node.calls().stream().anyMatch(Call::isMeasured));
       }
     }
   }
@@ -279,50 +318,49 @@ final class CallTree {
         notes.omit(
             "Possible calls, whose address is in a list of all services", node.arrow(call.to));
       }
-      if (node.isBackground && !addedPublishers.contains(node)) {
+      if (node.isBackground && !node.isJob && !addedPublishers.contains(node)) {
         notes.ask(
             Weights.ASSUMED_SCHEDULE,
             "No request reaches them, so they make their calls on a schedule",
-            "--set CALLER:%s=required".formatted(node.name),
-            node.name);
-      } else if (!node.isUsedBySystem
-          && !node.isAuxiliary()
-          && (!reached.contains(node) || isIdle(node))) {
-        notes.ask(
-            node.holdsData() ? Weights.UNCALLED_DATA_STORE : Weights.UNCALLED_SERVICE,
-            "No input names a caller, so nothing calls",
-            "--set CALLER:%s=required, or --set %1$s=none".formatted(node.name),
-            node.name);
+            "--set %s=job, or --set CALLER:%1$s=required".formatted(node.ownName),
+            Decisions.schedule(node),
+            node.ownName);
       }
     }
   }
 
   private void explain(Node node, Call call) {
     String set = "--set " + node.pair(call.to);
+    Decision decision = Decisions.call(node, call.to);
     if (call.isOptional) {
-      notes.ask(Weights.OPTIONAL_CALL, "Requests succeed without", set + "=required", call.to.name);
+      notes.ask(
+          Weights.OPTIONAL_CALL,
+          "Requests succeed without",
+          set + "=required",
+          decision,
+          call.to.ownName);
     } else if (call.basis == Call.Basis.ASSUMED) {
       notes.ask(
-          Weights.ASSUMED_CALL, "Calls that no input states", set + "=none", node.arrow(call.to));
+          Weights.ASSUMED_CALL,
+          "Calls that no input states",
+          set + "=none",
+          decision,
+          node.arrow(call.to));
     } else if (call.to.role() == Node.Role.EXTERNAL) {
       notes.ask(
           Weights.REQUIRED_OUTSIDE_SERVICE,
           "Requests fail without these outside services",
           set + "=optional, or a share such as 5%",
-          call.to.name);
+          decision,
+          call.to.ownName);
     } else if (call.basis == Call.Basis.START_ORDER && call.to.role() == Node.Role.APPLICATION) {
       notes.ask(
           Weights.CALL_FROM_START_ORDER,
           "Required calls that only a start order suggests",
           set + "=none, or =optional",
+          decision,
           node.arrow(call.to));
     }
-  }
-
-  private boolean isIdle(Node node) {
-    return node.role() == Node.Role.APPLICATION
-        && !node.isBackground
-        && nodes.callersOf(node).isEmpty();
   }
 
   private List<Node> sorted(List<Node> ingresses) {

@@ -46,11 +46,13 @@ final class CorrectedCalls {
     if (from.isEmpty() || to.isEmpty() || from.equals(to)) {
       return Optional.empty();
     }
-    return Optional.of(new Edge(from.get(), to.get(), correction.use(), correction.share()));
+    return Optional.of(
+        new Edge(
+            from.get(), to.get(), correction.use(), correction.share(), correction.citation()));
   }
 
   /** A correction with its nodes. */
-  private record Edge(Node from, Node to, Use use, OptionalDouble share) {
+  private record Edge(Node from, Node to, Use use, OptionalDouble share, Citation citation) {
 
     /** Returns false unless the edge leads from a broker to an application. */
     boolean correctSubscription() {
@@ -60,7 +62,9 @@ final class CorrectedCalls {
       if (use == Use.NONE) {
         from.exclude(to);
       } else {
+        from.allow(to);
         to.subscriptions.add(from);
+        to.deliveries.put(from, Call.corrected(to, citation));
       }
       return true;
     }
@@ -93,7 +97,9 @@ final class CorrectedCalls {
     /** The new call keeps what the correction does not contradict. */
     private void replaceCall() {
       Optional<Call> old = from.callTo(to);
-      Call call = from.addCall(to, Call.Basis.CORRECTION, "corrected");
+      from.allow(to);
+      Call call = Call.corrected(to, citation);
+      from.replaceCall(call);
       old.ifPresent(each -> call.paths.putAll(each.paths));
       switch (use) {
         case REQUIRED -> {

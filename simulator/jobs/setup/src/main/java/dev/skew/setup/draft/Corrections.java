@@ -1,12 +1,11 @@
 package dev.skew.setup.draft;
 
 import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.assume.SettingValue;
 import dev.skew.rehearse.init.InitException;
-import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
-import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,18 +13,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * What a user says about a draft, which outranks all evidence: {@code NAME=KIND}, {@code
- * CALLER:CALLEE=USE}, {@code users=RATE}, {@code zones=COUNT}, and the answers to the questions of
- * a map.
+ * CALLER:CALLEE=USE}, {@code users=RATE}, {@code zones=COUNT}, {@code NAME.replicas=COUNT}, {@code
+ * env=NAME}, and the answers to the questions of a map. Each can end in a {@code #} and a {@link
+ * Citation}.
  */
 public final class Corrections {
 
   private static final String USERS = "users";
   private static final String ZONES = "zones";
-  private static final String NAME = "[a-z][a-z0-9-]{0,62}";
+  private static final String ENVIRONMENT = "env";
+  private static final String REPLICAS = ".replicas";
+  private static final String SUBJECT = ComponentNames.FORM + "(:" + ComponentNames.FORM + ")?";
   private static final String NOT_ZERO = "(?=.*[1-9])";
   private static final String PERCENTAGE = "100%|" + NOT_ZERO + "\\d{1,2}(\\.\\d{1,3})?%";
   private static final String RATE = NOT_ZERO + "\\d{1,6}(\\.\\d{1,3})?/s";
@@ -37,6 +40,8 @@ public final class Corrections {
     APPLICATION,
     /** An application that users call. */
     ENTRY,
+    /** An application that works on a schedule, without being called. */
+    JOB,
     /** A service of another organization. */
     EXTERNAL,
     /** It is left out. */
@@ -56,10 +61,12 @@ public final class Corrections {
   private sealed interface Correction {}
 
   /** A correction of a component. Only the kind {@code PRODUCT} has a product. */
-  record Name(String name, Kind kind, Optional<Product> product) implements Correction {}
+  record Name(String name, Kind kind, Optional<Product> product, Citation citation)
+      implements Correction {}
 
   /** A correction of a call. Only the use {@code SHARE} has a share, from 0 to 1. */
-  record Call(String from, String to, Use use, OptionalDouble share) implements Correction {}
+  record Call(String from, String to, Use use, OptionalDouble share, Citation citation)
+      implements Correction {}
 
   private record Rate(double perSecond) implements Correction {}
 
@@ -67,11 +74,35 @@ public final class Corrections {
 
   private record Answer(SettingValue value) implements Correction {}
 
-  private record Line(String text, Correction correction) {}
+  /** The number of instances of a component. */
+  record Replicas(String name, int count) implements Correction {}
+
+  private record Environment(String name) implements Correction {}
+
+  /**
+   * A correction as the user has stated it.
+   *
+   * @param statement without its citation, such as {@code web:stock=optional}
+   */
+  public record Stated(String statement, Citation citation) {
+    /** What it is about, such as {@code web:stock}. */
+    public String subject() {
+      return statement.substring(0, statement.indexOf('='));
+    }
+
+    public String text() {
+      return citation.isEmpty() ? statement : statement + " # " + citation.text();
+    }
+  }
+
+  private record Line(Stated stated, Correction correction) {}
 
   private final Map<String, Line> bySubject = new LinkedHashMap<>();
+  private final ComponentNames names;
 
-  private Corrections() {}
+  private Corrections(ComponentNames names) {
+    this.names = names;
+  }
 
   /**
    * Reads corrections. A later one replaces an earlier one of the same subject, and one without a
@@ -80,15 +111,20 @@ public final class Corrections {
    * @throws InitException for each that is invalid
    */
   public static Corrections parse(List<String> lines) {
+    return parse(lines, ComponentNames.NONE);
+  }
+
+  /** The same, where two names that an earlier draft had for one component are one subject. */
+  public static Corrections parse(List<String> lines, ComponentNames names) {
     if (lines.size() > MAX_LINES) {
       throw new InitException(
           "more than %d corrections; edit the scenario instead".formatted(MAX_LINES));
     }
-    Corrections all = new Corrections();
+    Corrections all = new Corrections(names);
     List<String> problems = new ArrayList<>();
     for (String line : lines) {
       try {
-        all.add(line.toLowerCase(Locale.ROOT).replaceAll("\\s", ""));
+        all.add(line);
       } catch (InitException e) {
         problems.add(
             "the correction '%s' is invalid; %s"
@@ -101,26 +137,48 @@ public final class Corrections {
     return all;
   }
 
-  private void add(String text) {
+  private void add(String line) {
+    String text = statementOf(line);
     int equals = text.indexOf('=');
     if (equals < 0) {
       throw new InitException("expected NAME=KIND, CALLER:CALLEE=USE, users=RATE or zones=COUNT");
     }
     String subject = text.substring(0, equals);
     String value = text.substring(equals + 1);
-    if (!subject.matches(NAME + "(:" + NAME + ")?(\\.\\w*)?")) {
+    if (!subject.matches(SUBJECT)) {
       throw new InitException(
-          "expected a name as the draft has it, or two of them with a colon between");
+          "expected a name as your files or the draft have it, or two of them with a colon between");
     }
-    if (value.isEmpty()) {
-      bySubject.remove(subject);
-    } else if (SettingValue.isMeantBy(text)) {
-      // Answers can overlap, so the latest one must come last.
-      bySubject.remove(subject);
-      bySubject.put(subject, new Line(text, readAnswer(text)));
-    } else {
-      bySubject.put(subject, new Line(text, read(subject, value)));
+    // Corrections can overlap, so the latest one must come last.
+    bySubject.remove(keyOf(line));
+    if (!value.isEmpty()) {
+      Citation citation = Citation.parse(line.replaceFirst("^[^#]*#?", ""));
+      Correction correction =
+          SettingValue.isMeantBy(text) ? readAnswer(text) : read(subject, value, citation);
+      bySubject.put(keyOf(line), new Line(new Stated(text, citation), correction));
     }
+  }
+
+  private static String statementOf(String line) {
+    return line.toLowerCase(Locale.ROOT).replaceAll("(?s)#.*|\\s", "");
+  }
+
+  /** The same text for all lines about one subject, however they spell its names. */
+  public String keyOf(String line) {
+    String subject = statementOf(line).replaceFirst("=.*", "");
+    int end = isSetting(subject) ? subject.lastIndexOf('.') : subject.length();
+    return Stream.of(subject.substring(0, end).split(":", -1))
+        .map(names::resolve)
+        .collect(Collectors.joining(":", "", subject.substring(end)));
+  }
+
+  private static boolean isSetting(String subject) {
+    return SettingValue.isMeantBy(subject) || subject.endsWith(REPLICAS);
+  }
+
+  /** Whether a correction can name a component by this text. */
+  static boolean isName(String text) {
+    return text.matches(ComponentNames.FORM) && !isSetting(text.toLowerCase(Locale.ROOT));
   }
 
   private static Answer readAnswer(String text) {
@@ -131,10 +189,9 @@ public final class Corrections {
     }
   }
 
-  private static Correction read(String subject, String value) {
-    int colon = subject.indexOf(':');
-    if (colon >= 0) {
-      return readCall(subject.substring(0, colon), subject.substring(colon + 1), value);
+  private static Correction read(String subject, String value, Citation citation) {
+    if (subject.endsWith(REPLICAS)) {
+      return readReplicas(subject.substring(0, subject.lastIndexOf('.')), value);
     }
     if (subject.equals(USERS) && value.matches(RATE)) {
       return new Rate(Double.parseDouble(value.replace("/s", "")));
@@ -142,13 +199,36 @@ public final class Corrections {
     if (subject.equals(ZONES) && value.matches("[1-9]")) {
       return new ZoneCount(Integer.parseInt(value));
     }
-    return readName(subject, value);
+    if (subject.equals(ENVIRONMENT)
+        && value.matches(ComponentNames.FORM)
+        && !kinds().contains(value)) {
+      return new Environment(value);
+    }
+    int colon = subject.indexOf(':');
+    try {
+      return colon < 0
+          ? readName(subject, value, citation)
+          : readCall(subject.substring(0, colon), subject.substring(colon + 1), value, citation);
+    } catch (InitException e) {
+      // A name can have a dot, but with such a value the dot more likely precedes a setting.
+      if (subject.contains(".")) {
+        return readAnswer(subject + "=" + value);
+      }
+      throw e;
+    }
   }
 
-  private static Call readCall(String from, String to, String value) {
+  private static Replicas readReplicas(String name, String value) {
+    if (name.contains(":") || !value.matches("[1-9]\\d?|100")) {
+      throw new InitException("expected NAME.replicas with a number from 1 to 100");
+    }
+    return new Replicas(name, Integer.parseInt(value));
+  }
+
+  private static Call readCall(String from, String to, String value, Citation citation) {
     if (value.matches(PERCENTAGE)) {
       double share = Double.parseDouble(value.replace("%", "")) / 100;
-      return new Call(from, to, Use.SHARE, OptionalDouble.of(share));
+      return new Call(from, to, Use.SHARE, OptionalDouble.of(share), citation);
     }
     Use use =
         switch (value) {
@@ -159,14 +239,15 @@ public final class Corrections {
               throw new InitException(
                   "expected required, optional, none, or a share of the requests such as 20%");
         };
-    return new Call(from, to, use, OptionalDouble.empty());
+    return new Call(from, to, use, OptionalDouble.empty(), citation);
   }
 
-  private static Name readName(String name, String value) {
+  private static Name readName(String name, String value, Citation citation) {
     Kind kind =
         switch (value) {
           case "application" -> Kind.APPLICATION;
           case "entry" -> Kind.ENTRY;
+          case "job" -> Kind.JOB;
           case "external" -> Kind.EXTERNAL;
           case "none" -> Kind.NONE;
           default -> Kind.PRODUCT;
@@ -181,26 +262,13 @@ public final class Corrections {
           };
       throw new InitException("expected " + number + "one of " + String.join(", ", kinds()));
     }
-    return new Name(name, kind, product);
-  }
-
-  static void askAboutUnused(String subject, Notes notes) {
-    notes.ask(
-        Weights.UNUSED_CORRECTION,
-        "Corrections that fit nothing in the draft",
-        "--set %s= withdraws one".formatted(subject),
-        subject);
-  }
-
-  /** What a correction is about, such as {@code web:stock}. */
-  public static String subjectOf(String line) {
-    return line.toLowerCase(Locale.ROOT).replaceAll("\\s|=.*", "");
+    return new Name(ComponentNames.plain(name), kind, product, citation);
   }
 
   /** The values of {@code NAME=KIND}. */
   public static List<String> kinds() {
     return Stream.concat(
-            Stream.of("application", "entry", "external", "none"),
+            Stream.of("application", "entry", "job", "external", "none"),
             Products.dataStores().stream().map(each -> each.title().toLowerCase(Locale.ROOT)))
         .toList();
   }
@@ -214,7 +282,28 @@ public final class Corrections {
 
   /** Each correction that holds, as it is written. */
   public List<String> lines() {
-    return bySubject.values().stream().map(Line::text).toList();
+    return stated().stream().map(Stated::text).toList();
+  }
+
+  public List<Stated> stated() {
+    return bySubject.values().stream().map(Line::stated).toList();
+  }
+
+  /** The answers to the questions of a map, as they were stated. */
+  public List<Stated> statedAnswers() {
+    return bySubject.values().stream()
+        .filter(each -> each.correction instanceof Answer)
+        .map(Line::stated)
+        .toList();
+  }
+
+  /** The environment to read. */
+  public Optional<String> environment() {
+    return ofType(Environment.class).map(Environment::name).findFirst();
+  }
+
+  List<Replicas> replicas() {
+    return ofType(Replicas.class).toList();
   }
 
   List<Name> names() {

@@ -224,7 +224,7 @@ final class Dependencies {
       Node caller, Node callee, Reference reference, Call.Basis basis, int workloads) {
     Setting setting = reference.setting();
     boolean isFirst = !caller.calls(callee);
-    Call call = caller.addCall(callee, basis, setting.key());
+    Call call = caller.addCall(Call.of(callee, basis, setting.key()).at(setting.source()));
     if (isFirst) {
       if (isOutsideService(callee) && Words.OCCASIONAL.areIn(setting.key())) {
         call.isOptional = true;
@@ -267,7 +267,9 @@ final class Dependencies {
         if (!isListed && !caller.calls(callee) && onlyWaits(caller, callee, hasAddresses)) {
           notes.assume("Only a start order, and no call", caller.arrow(callee));
         } else {
-          caller.addCall(callee, Call.Basis.START_ORDER, "depends_on");
+          caller.addCall(
+              Call.of(callee, Call.Basis.START_ORDER, "depends_on")
+                  .at(Optional.ofNullable(caller.component.declaration().startOrders().get(name))));
         }
       }
     }

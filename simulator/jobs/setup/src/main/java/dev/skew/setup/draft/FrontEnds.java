@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the services that users call, and puts an ingress before them. */
 final class FrontEnds {
@@ -110,7 +111,10 @@ final class FrontEnds {
     ingress.site = ingress.site.with(route);
     Matcher prefix = PATH.matcher(route.path());
     String path = prefix.lookingAt() ? prefix.group().replaceFirst("/?\\.*$", "") : "";
-    backends.forEach(each -> route(ingress, path.isEmpty() ? "/" : path, each, route.name()));
+    for (Node backend : backends) {
+      ingress.addCall(Call.of(backend, Call.Basis.ADDRESS, "").at(route.source()));
+      route(ingress, path.isEmpty() ? "/" : path, backend, route.name());
+    }
   }
 
   private Node ingress(String host) {
@@ -155,7 +159,7 @@ final class FrontEnds {
       ingress = first;
       backends.remove(first);
       backends.addAll(0, ranked(backendsOf(first)));
-      first.removeCalls(each -> !each.isShareStated || !backends.contains(each.to));
+      keepRoutes(first, backends);
       first.becomeIngress();
       ingresses.put("", first);
       notes.assume("A proxy that becomes the ingress", first.name);
@@ -173,7 +177,22 @@ final class FrontEnds {
                   "No input has the routes of the ingress, so users call",
                   "--set %s=none, or a share such as 20%%"
                       .formatted(ingress.pair(backends.get(backends.size() - 1))),
-                  each.name));
+                  Decisions.route(ingress, each),
+                  each.ownName));
+    }
+  }
+
+  /** Leaves a proxy the stated shares and the evidence of its calls to backends, in their order. */
+  private static void keepRoutes(Node proxy, List<Node> backends) {
+    List<Call> calls = new ArrayList<>(proxy.takeCalls());
+    calls.removeIf(each -> !backends.contains(each.to));
+    calls.sort(
+        Comparator.comparing((Call each) -> !each.isShareStated)
+            .thenComparing(each -> backends.indexOf(each.to)));
+    for (Call call : calls) {
+      Call.Basis basis = call.basis == Call.Basis.CORRECTION ? call.basis : Call.Basis.ADDRESS;
+      proxy.addCall(
+          call.isShareStated ? call : Call.of(call.to, basis, call.evidence).at(call.source));
     }
   }
 
@@ -194,7 +213,8 @@ final class FrontEnds {
 
   /** The first kind of evidence that names any application decides. */
   private List<Node> candidates(Dependencies stated) {
-    List<Node> applications = nodes.with(Node.Role.APPLICATION);
+    List<Node> applications =
+        nodes.with(Node.Role.APPLICATION).stream().filter(each -> !each.isJob).toList();
     if (applications.stream().anyMatch(each -> each.isEntry)) {
       return applications.stream().filter(each -> each.isEntry).toList();
     }
@@ -221,7 +241,9 @@ final class FrontEnds {
                 Weights.ASSUMED_ENTRY,
                 "Nothing is exposed, so users call",
                 "--set NAME=entry",
-                each.name));
+                Decisions.entry(
+                    Stream.concat(fronts.stream(), servers.stream()).distinct().toList()),
+                each.ownName));
     return fronts;
   }
 

@@ -94,6 +94,9 @@ final class GraphText {
                     YamlWriter.oneLine(
                         "The runtime of %s follows from %s.".formatted(node.name, each.evidence()),
                         200)));
+        if (node.role() != Node.Role.APPLICATION) {
+          citeCalls(node, yaml);
+        }
         yaml.source(YamlText.compactItems(List.of(service(node))));
         if (node.role() == Node.Role.STAND_IN) {
           yaml.remark("stands in for " + node.product.orElseThrow().title());
@@ -101,6 +104,13 @@ final class GraphText {
       }
     }
     yaml.end();
+  }
+
+  /** Routes and deliveries are not among the edges, so their sources go above the service. */
+  private static void citeCalls(Node node, YamlWriter yaml) {
+    node.calls().stream()
+        .filter(each -> each.basis == Call.Basis.CORRECTION && each.source.isPresent())
+        .forEach(each -> yaml.comment(node.arrow(each.to) + ": " + each.evidence));
   }
 
   private void writeEdges(YamlWriter yaml) {
@@ -115,7 +125,9 @@ final class GraphText {
       for (Node caller : callers) {
         for (Call call : caller.calls()) {
           yaml.source(YamlText.compactItems(List.of(edge(caller, call))));
-          yaml.remark(YamlWriter.oneLine(call.evidence, 80));
+          yaml.remark(
+              YamlWriter.oneLine(
+                  call.evidence, call.basis == Call.Basis.CORRECTION ? Citation.MAX_LENGTH : 80));
         }
       }
       yaml.end();
@@ -149,7 +161,7 @@ final class GraphText {
           Weights.ASSUMED_WORKERS,
           "Workers per instance, which the inputs do not state",
           "edit concurrency in " + Starter.SCENARIO_FILE,
-          "%s (%d)".formatted(node.name, workers));
+          "%s (%d)".formatted(node.ownName, workers));
     }
     return (int) Math.min(MAX_WORKERS, workers * threads);
   }

@@ -82,7 +82,8 @@ final class Load {
       notes.ask(
           Weights.ASSUMED_LOAD,
           "Users send 10 requests per second, a fifth of which write",
-          "--set users=200/s, or add your Prometheus to --from");
+          "--set users=200/s, or add your Prometheus to --from",
+          Decisions.rate());
     }
     order.stream().filter(each -> each.role() != Node.Role.INGRESS).forEach(this::flow);
     for (int i = order.size() - 1; i >= 0; i--) {

@@ -148,6 +148,7 @@ final class MeasuredCalls {
             Weights.UNOBSERVED_CALL,
             "Left out, because the metrics show no such call",
             "--set %s=required".formatted(caller.pair(call.to)),
+            Decisions.call(caller, call.to),
             caller.arrow(call.to));
       }
     }

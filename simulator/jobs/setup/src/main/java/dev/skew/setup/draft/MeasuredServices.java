@@ -1,5 +1,6 @@
 package dev.skew.setup.draft;
 
+import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
@@ -48,7 +49,7 @@ final class MeasuredServices {
         (product, servers) ->
             inventory.add(Component.running(product, Math.min(servers, MAX_INSTANCES))));
     Set<String> names = new HashSet<>(); // never iterated
-    inventory.components().forEach(each -> names.add(Nodes.plain(each.name())));
+    inventory.components().forEach(each -> names.add(ComponentNames.plain(each.name())));
     measurements.calls().stream()
         .flatMap(
             each ->
@@ -56,7 +57,7 @@ final class MeasuredServices {
                     each.caller(), each.kind() == ObservedCall.Kind.QUERY ? "" : each.callee()))
         .filter(name -> !name.isEmpty() && !name.contains("."))
         .filter(name -> Products.byName(name).filter(each -> each.kind().holdsData()).isEmpty())
-        .filter(name -> names.add(Nodes.plain(name)))
+        .filter(name -> names.add(ComponentNames.plain(name)))
         .forEach(name -> inventory.add(Component.named(name, 2)));
     if (services.size() > 1 && measurements.calls().isEmpty()) {
       notes.omit("Calls between services; add manifests or Compose files for them");
@@ -119,7 +120,7 @@ final class MeasuredServices {
                   each ->
                       isOnlyPair
                           || isNamedAfter(each, server)
-                          || Nodes.plain(each.name()).equals(server.name + "-exporter"))
+                          || ComponentNames.plain(each.name()).equals(server.name + "-exporter"))
               // A job with further targets mixes several servers.
               .filter(each -> each.instances() <= server.instances())
               .findFirst()
@@ -141,8 +142,8 @@ final class MeasuredServices {
   }
 
   static boolean isNamedAfter(Program program, Node node) {
-    String name = Nodes.plain(program.name());
-    return Nodes.plain(node.component.name()).equals(name)
+    String name = ComponentNames.plain(program.name());
+    return ComponentNames.plain(node.component.name()).equals(name)
         || node.component.listener().hosts().contains(name);
   }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,6 +61,21 @@ final class Node {
   /** The brokers whose messages this node is known to consume. */
   final Set<Node> subscriptions = new LinkedHashSet<>();
 
+  /** For the subscriptions that the user has stated, the call from each broker to this node. */
+  final Map<Node, Call> deliveries = new HashMap<>(); // never iterated
+
+  /** The servers of other systems that those of this one need. */
+  final List<Node> usedSystems = new ArrayList<>();
+
+  /** What the user's files call it, if a correction can use that name; otherwise its name. */
+  String ownName;
+
+  /** Whether the user says that it works on a schedule. */
+  boolean isJob;
+
+  /** Whether a request or a job is known to reach it. */
+  boolean isReached = true;
+
   /** Whether users are known to call this node. */
   boolean isEntry;
 
@@ -69,7 +85,7 @@ final class Node {
   /** Whether it is one of several that users are only assumed to call. */
   boolean hasAssumedRoute;
 
-  /** Whether no request reaches this node, so that it makes its calls on a schedule. */
+  /** Whether this node makes its calls on a schedule. */
   boolean isBackground;
 
   /** Whether the servers of another system need this node, so that it needs no callers. */
@@ -95,6 +111,7 @@ final class Node {
   private final Set<Node> excluded = new HashSet<>(); // never iterated
   private Role role;
   private int replicas;
+  private boolean isSizeStated;
   private boolean isRemoved;
   private Node shownAs = this;
   private Node server = this;
@@ -105,6 +122,11 @@ final class Node {
     this.product = product;
     this.role = role;
     this.program = ProgramKind.of(name, component);
+    String spelling = component.declaration().spelling();
+    boolean isTitle =
+        product.filter(each -> each.title().equals(spelling)).isPresent()
+            && component.image().isEmpty();
+    this.ownName = Corrections.isName(spelling) && !isTitle ? spelling : name;
   }
 
   /** A placeholder for a component that the user has left out. Calls to it are ignored. */
@@ -200,9 +222,14 @@ final class Node {
     return program == ProgramKind.WORKER;
   }
 
+  boolean isScheduler() {
+    return program == ProgramKind.SCHEDULER;
+  }
+
   /** Whether this node may answer the requests of users or services. */
   boolean isServer() {
     return program == ProgramKind.OTHER
+        && !isJob
         && !component.listener().hosts().isEmpty()
         && !isAuxiliary();
   }
@@ -219,7 +246,14 @@ final class Node {
   }
 
   void growTo(int instances) {
-    replicas = Math.max(replicas, instances);
+    replicas = isSizeStated ? replicas : Math.max(replicas, instances);
+  }
+
+  /** Takes the number of instances that the user has stated. */
+  void resize(int instances) {
+    replicas = instances;
+    products.replaceAll((title, count) -> instances);
+    isSizeStated = true;
   }
 
   int instances() {
@@ -269,6 +303,12 @@ final class Node {
     return existing.get();
   }
 
+  /** Adds a call, in the place of any other to the same node. */
+  void replaceCall(Call call) {
+    calls.replaceAll(each -> each.to == call.to ? call : each);
+    addCall(call);
+  }
+
   private boolean mayCall(Node other) {
     return other != this && !other.isRemoved && !excludes(other);
   }
@@ -291,6 +331,11 @@ final class Node {
     removeCalls(each -> each.to == other);
   }
 
+  /** Undoes {@link #exclude}. */
+  void allow(Node other) {
+    excluded.remove(other);
+  }
+
   boolean excludes(Node other) {
     return excluded.contains(other);
   }
@@ -311,12 +356,12 @@ final class Node {
 
   /** A call as a correction names it, such as {@code web:stock}. */
   String pair(Node to) {
-    return name + ":" + to.name;
+    return ownName + ":" + to.ownName;
   }
 
   /** A call as a note names it, such as {@code web -> stock}. */
   String arrow(Node to) {
-    return name + " -> " + to.name;
+    return ownName + " -> " + to.ownName;
   }
 
   private void require(boolean condition, String problem) {

@@ -1,8 +1,10 @@
 package dev.skew.setup.draft;
 
+import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.InitSupport;
+import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
@@ -10,7 +12,10 @@ import dev.skew.setup.question.Weights;
 import dev.skew.world.application.Application;
 import dev.skew.world.plugin.Plugin;
 import dev.skew.world.plugin.Plugins;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,29 +25,37 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The nodes of a draft, under names that a scenario accepts. */
 final class Nodes {
-
-  private static final int MAX_NAME_LENGTH = 50;
+  /** As many as a scenario takes. */
+  private static final int MAX_ALIASES = 100;
 
   private final Map<String, Node> byName = new LinkedHashMap<>();
 
-  // Neither of these maps is iterated.
-  private final Map<String, Node> byComponent = new HashMap<>();
+  /** By the plain names and host names of their components. */
+  private final Map<String, Node> byComponent = new TreeMap<>();
 
   /** The stem of the name of the simulated database, by the title of its product. */
-  private final Map<String, String> simulated = new HashMap<>();
+  private final Map<String, String> simulated = new HashMap<>(); // never iterated
 
   private final Map<String, Corrections.Name> corrected = new LinkedHashMap<>();
 
   /** The corrections of names that no node has matched yet. */
   private final Set<Corrections.Name> unused;
 
+  private final List<Corrections.Replicas> openSizes;
+
+  /** The plain names of all components of the inputs, which outrank the host names of others. */
+  private final Set<String> componentNames = new HashSet<>(); // never iterated
+
   private final Notes notes;
 
   /** A database that the user names is the simulated one of its product. */
-  Nodes(Corrections corrections, Notes notes) {
+  Nodes(Inventory inventory, Corrections corrections, Notes notes) {
+    inventory.components().forEach(each -> componentNames.add(ComponentNames.plain(each.name())));
+    this.openSizes = new ArrayList<>(corrections.replicas());
     this.unused = new LinkedHashSet<>(corrections.names());
     this.notes = notes;
     for (Corrections.Name each : corrections.names()) {
@@ -61,7 +74,7 @@ final class Nodes {
   }
 
   boolean isCorrected(String name) {
-    return corrected.containsKey(plain(name));
+    return corrected.containsKey(ComponentNames.plain(name));
   }
 
   Node add(Component component, Optional<Product> product, Node.Role role) {
@@ -77,8 +90,13 @@ final class Nodes {
    * @param identity the same for the servers of one database
    */
   Node add(Component component, Optional<Product> product, Node.Role role, String identity) {
-    String own = plain(component.name());
-    String subject = corrected.containsKey(own) ? own : nameOf(component, product, role, identity);
+    String own = ComponentNames.plain(component.name());
+    String drafted = nameOf(component, product, role, identity);
+    String subject =
+        Stream.concat(Stream.of(own, drafted), hostsOf(component))
+            .filter(corrected::containsKey)
+            .findFirst()
+            .orElse(drafted);
     Corrections.Name correction = corrected.get(subject);
     if (correction == null
         || role == Node.Role.INGRESS
@@ -101,26 +119,63 @@ final class Nodes {
     Node node =
         register(component, newProduct, newRole, subject.equals(own) ? Words.stem(own) : identity);
     node.isEntry = kind == Corrections.Kind.ENTRY;
+    node.isJob = kind == Corrections.Kind.JOB;
     byComponent.put(subject, node);
     return node;
   }
 
-  /**
-   * Adds what the corrections name and the inputs lack, and returns the names that mean nothing.
-   */
-  List<String> addCorrected() {
+  /** The other names under which a component is reached, such as that of its Service. */
+  private Stream<String> hostsOf(Component component) {
+    return component.listener().hosts().stream()
+        .map(ComponentNames::plain)
+        .filter(host -> !componentNames.contains(host));
+  }
+
+  /** Gives the nodes that exist so far their stated numbers of instances. */
+  void resize() {
+    for (Corrections.Replicas each : List.copyOf(openSizes)) {
+      Optional<Node> node = find(each.name());
+      if (node.isPresent()) {
+        node.get().resize(each.count());
+        openSizes.remove(each);
+      }
+    }
+  }
+
+  /** The subjects of the corrections that fit no node. */
+  Stream<String> unused() {
+    return Stream.concat(
+        unused.stream().map(Corrections.Name::name),
+        openSizes.stream().map(each -> each.name() + ".replicas"));
+  }
+
+  /** The name of the node for each other name that {@link #find} accepts. */
+  Map<String, String> aliases() {
+    Map<String, String> aliases = new TreeMap<>();
+    byComponent.entrySet().stream()
+        .filter(each -> !byName.containsKey(each.getKey()))
+        .sorted(Comparator.comparing(each -> !componentNames.contains(each.getKey())))
+        .limit(MAX_ALIASES)
+        .forEach(each -> aliases.put(each.getKey(), each.getValue().name));
+    return aliases;
+  }
+
+  /** Adds what the corrections name and the inputs lack. */
+  void addCorrected() {
     for (Corrections.Name each : List.copyOf(unused)) {
       if (each.kind() != Corrections.Kind.NONE && each.kind() != Corrections.Kind.ENTRY) {
         String name = each.name();
         add(Component.named(name, 1), Optional.empty(), Node.Role.APPLICATION);
-        notes.ask(
-            Weights.NAME_ADDED_BY_CORRECTION,
-            "Added by a correction, although the inputs have no such name",
-            "--set %s= withdraws it".formatted(name),
-            name);
+        if (each.citation().source().isEmpty()) {
+          notes.ask(
+              Weights.NAME_ADDED_BY_CORRECTION,
+              "Added by a correction, although the inputs have no such name",
+              "--set %s= withdraws it".formatted(name),
+              Decisions.withdrawal(name, "Your files have no %s. Is the name a mistake?"),
+              name);
+        }
       }
     }
-    return unused.stream().map(Corrections.Name::name).toList();
   }
 
   private String nameOf(
@@ -141,6 +196,7 @@ final class Nodes {
           Weights.SECOND_DATABASE,
           "Only one database of a product is simulated, and plain services stand in for",
           "--set %s=%s simulates this one instead".formatted(name, title.toLowerCase(Locale.ROOT)),
+          Decisions.simulatedDatabase(name, title),
           "%s (%s)".formatted(name, title));
     } else if (role == Node.Role.SYSTEM) {
       simulated.put(product.orElseThrow().title(), identity);
@@ -148,8 +204,16 @@ final class Nodes {
     Node node =
         byName.computeIfAbsent(
             name, key -> new Node(key, component, product, isSeparate ? Node.Role.STAND_IN : role));
-    byComponent.putIfAbsent(plain(component.name()), node);
+    byComponent.putIfAbsent(ComponentNames.plain(component.name()), node);
+    hostsOf(component).forEach(host -> byComponent.putIfAbsent(host, node));
     node.addMember(component, product);
+    // An own name that leads to another node, or to only one of several servers, is of no use.
+    byName.values().stream()
+        .filter(
+            each ->
+                find(each.ownName).orElse(null) != each
+                    || (each == node && !component.equals(node.component)))
+        .forEach(each -> each.ownName = each.name);
     if (byName.size() > Application.MAX_SERVICES) {
       throw new InitException(
           "the inputs describe more than %d services; name the files of one application"
@@ -183,7 +247,9 @@ final class Nodes {
           "Added, because the simulated servers need them",
           "%s for %s".formatted(system, user.name));
     }
-    Objects.requireNonNull(byName.get(system)).isUsedBySystem = true;
+    Node used = Objects.requireNonNull(byName.get(system));
+    used.isUsedBySystem = true;
+    user.usedSystems.add(used);
   }
 
   /** Removes a node that nothing calls. */
@@ -194,7 +260,13 @@ final class Nodes {
 
   /** By its name in the draft, or that of one of its components. */
   Optional<Node> find(String name) {
-    return Optional.ofNullable(byName.getOrDefault(plain(name), byComponent.get(plain(name))));
+    return Optional.ofNullable(byName.get(name)).or(() -> findPlain(name));
+  }
+
+  private Optional<Node> findPlain(String name) {
+    return Optional.ofNullable(
+        byName.getOrDefault(
+            ComponentNames.plain(name), byComponent.get(ComponentNames.plain(name))));
   }
 
   List<Node> all() {
@@ -211,24 +283,16 @@ final class Nodes {
 
   /** Machines are named after their service, so a service cannot have the name of a role. */
   private String freeName(Component component) {
-    String base = plain(component.name());
+    String base = ComponentNames.plain(component.name());
     if (Plugins.named(Plugin.class, base).isPresent()) {
       base += "-app";
     } else if (byName.containsKey(base) && !component.namespace().isEmpty()) {
-      base = plain(base + "-" + component.namespace());
+      base = ComponentNames.plain(base + "-" + component.namespace());
     }
     String name = base;
     for (int i = 2; byName.containsKey(name); i++) {
       name = base + i;
     }
     return name;
-  }
-
-  /** Lowercase letters, digits and hyphens, starting with a letter. */
-  static String plain(String text) {
-    String name = text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
-    name = name.matches("[a-z].*") ? name : "app-" + name;
-    return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH))
-        .replaceAll("-+$|(?<=-)-", "");
   }
 }

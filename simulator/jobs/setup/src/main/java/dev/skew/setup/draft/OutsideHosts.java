@@ -1,5 +1,6 @@
 package dev.skew.setup.draft;
 
+import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
@@ -24,6 +25,8 @@ final class OutsideHosts {
   private static final Pattern OWN_ADDRESS =
       Pattern.compile("(?i)((app|server|site|web|frontend|.*external)_?)?(host|hostname|url)");
 
+  private static final String UNKNOWN =
+      "Left out, because the inputs do not say what is behind these addresses";
   private static final int MAX_ENGINE_NAME_LENGTH = 64;
 
   private final Inventory inventory;
@@ -85,7 +88,7 @@ final class OutsideHosts {
     } else if (isPrivate(reference)) {
       askAboutVariable(caller, key);
     } else if (Inventory.isInternal(host) && !nodes.isCorrected(name)) {
-      askFor(caller, host, Nodes.plain(name));
+      askAboutHost(caller, host, ComponentNames.plain(name));
     } else {
       return Optional.of(add(caller, name, Optional.empty(), host, key));
     }
@@ -114,7 +117,9 @@ final class OutsideHosts {
 
   /** Whether the host can be a secret, and so must not appear in the draft. */
   private static boolean isPrivate(Reference reference) {
-    return reference.address().isPrivate() || reference.setting().origin() == Setting.Origin.FILE;
+    return reference.address().isPrivate()
+        || reference.setting().origin() == Setting.Origin.FILE
+        || reference.setting().origin() == Setting.Origin.UPSTREAM;
   }
 
   /** A text that all hosts of one database share, such as its primary and its replicas. */
@@ -166,14 +171,22 @@ final class OutsideHosts {
         added.computeIfAbsent(
             chosen.map(Product::title).orElse("") + " " + identity,
             absent -> nodes.add(Component.named(name, 1), chosen, role, identity));
-    if (isAssumed && node.product.equals(chosen) && !nodes.isCorrected(node.name)) {
+    if (isAssumed
+        && node.product.equals(chosen)
+        && !nodes.isCorrected(node.name)
+        && !nodes.isCorrected(name)) {
       notes.ask(
           Weights.ASSUMED_DATABASE_PRODUCT,
           "No input names the product of a database, so it is taken for "
               + chosen.orElseThrow().title(),
           "--set %s=%s, another product, or none"
-              .formatted(node.name, alternativeTo(chosen.orElseThrow())),
-          evidence + " of " + caller.name);
+              .formatted(node.ownName, alternativeTo(chosen.orElseThrow())),
+          Decisions.product(
+              node,
+              List.of(
+                  chosen.orElseThrow().title().toLowerCase(Locale.ROOT),
+                  alternativeTo(chosen.orElseThrow()))),
+          evidence + " of " + caller.ownName);
     }
     notes.assume("Known only from an address, and added with one instance", node.name);
     return node;
@@ -223,14 +236,20 @@ final class OutsideHosts {
 
   /** Asks about a variable whose host is secret or missing, and so cannot name the callee. */
   void askAboutVariable(Node caller, String key) {
-    askFor(caller, key, "NAME");
+    notes.ask(
+        Weights.UNKNOWN_ADDRESS, UNKNOWN, remedy(caller, "NAME"), key + " of " + caller.ownName);
   }
 
-  private void askFor(Node caller, String what, String name) {
+  private void askAboutHost(Node caller, String host, String name) {
     notes.ask(
         Weights.UNKNOWN_ADDRESS,
-        "Left out, because the inputs do not say what is behind these addresses",
-        "--set %s=external --set %s:%1$s=required".formatted(name, caller.name),
-        what + " of " + caller.name);
+        UNKNOWN,
+        remedy(caller, name),
+        Decisions.unknownHost(caller, name),
+        host + " of " + caller.ownName);
+  }
+
+  private static String remedy(Node caller, String name) {
+    return "--set %s=external --set %s:%1$s=required".formatted(name, caller.ownName);
   }
 }

@@ -32,16 +32,23 @@ final class ScenarioText {
   private static final int FAILING_SECONDS = 110;
 
   private final List<Node> order;
+  private final Map<String, String> aliases;
   private final Load load;
   private final GraphText graph;
   private final ProbeDraft probes;
   private final List<String> incomplete;
   private final YamlWriter yaml = new YamlWriter();
 
-  ScenarioText(List<Node> order, Load load, MonitoringDraft monitoring, Notes notes) {
+  ScenarioText(
+      List<Node> order,
+      Map<String, String> aliases,
+      Load load,
+      MonitoringDraft monitoring,
+      Notes notes) {
     this.probes = monitoring.probes();
     this.incomplete = monitoring.incompleteMetrics();
     this.order = order;
+    this.aliases = aliases;
     this.load = load;
     this.graph = new GraphText(order, load, probes, notes);
   }
@@ -93,6 +100,13 @@ final class ScenarioText {
                         added,
                         "guessed",
                         order.stream().filter(this::isGuessed).map(each -> each.name).toList(),
+                        "unreached",
+                        order.stream()
+                            .filter(each -> !each.isReached)
+                            .map(each -> each.name)
+                            .toList(),
+                        "names",
+                        aliases.isEmpty() ? null : aliases,
                         "incomplete",
                         incomplete))))
         .blankLine();

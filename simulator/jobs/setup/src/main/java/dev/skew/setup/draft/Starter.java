@@ -6,6 +6,7 @@ import dev.skew.kernel.text.YamlWriter;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.adopt.AlertGroup;
+import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
@@ -23,7 +24,6 @@ import dev.skew.setup.metrics.Program;
 import dev.skew.setup.metrics.Traffic;
 import dev.skew.setup.read.Inputs;
 import dev.skew.setup.read.MonitoringSources;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -84,11 +84,13 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
             "the draft would be invalid; correct the inputs, or name fewer:");
     String text = bare.scenario;
     if (planned.isEmpty()) {
-      text = AnsweredSettings.write(text, scenario, corrections, notes);
+      text = AnsweredSettings.write(text, scenario, corrections, bare.graph, notes);
       scenario =
           requireValid(text, bare.profile, "your answers make the draft invalid; change them:");
     } else {
-      corrections.answers().forEach(each -> Corrections.askAboutUnused(each.name().text(), notes));
+      corrections
+          .answers()
+          .forEach(each -> Decisions.askAboutUnused(each.name().text(), bare.graph, notes));
     }
     boolean isHealthy = planned.isPresent() || isHealthy(scenario, runner, notes);
     YamlWriter head =
@@ -156,12 +158,14 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
       Measurements measurements,
       Corrections corrections,
       Notes notes) {
-    Nodes nodes = new Nodes(corrections, notes);
+    Nodes nodes = new Nodes(inventory, corrections, notes);
     Dependencies stated = new Dependencies(inventory, nodes, notes);
     Map<Node, Traffic> traffic =
         new MeasuredCalls(inventory, nodes, stated.outside(), notes).apply(measurements.calls());
     MeasuredServices.matchRedis(measurements, nodes);
-    List<Node> order = connect(inventory, stated, nodes, corrections, notes);
+    nodes.addCorrected();
+    CorrectedCalls corrected = new CorrectedCalls(corrections, nodes);
+    List<Node> order = connect(inventory, stated, nodes, corrected, notes);
     Node main = order.get(0).calls().get(0).to;
     List<Node> applications = nodes.with(Node.Role.APPLICATION);
     Map<Node, Program> programs = MeasuredServices.match(measurements, applications, main, notes);
@@ -200,12 +204,12 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     scraped.forEach((node, each) -> profile.nameQueue(node, each, nodes.with(Node.Role.QUEUE)));
     Map<String, Object> places =
         new MonitoringPlaces(inventory, inputs.platform(), zones).settings(notes);
-    return new Starter(
-        new ScenarioText(order, load, monitoring, notes)
-            .write(layout, zones, places, inventory.hasDockerRestarts()),
-        profile.text(),
-        DraftGraph.of(order),
-        true);
+    DraftGraph graph = DraftGraph.of(order, nodes, corrections, inputs::relative);
+    Stream.concat(nodes.unused(), corrected.unused().stream())
+        .forEach(each -> Decisions.askAboutUnused(each, graph, notes));
+    ScenarioText text = new ScenarioText(order, nodes.aliases(), load, monitoring, notes);
+    String scenario = text.write(layout, zones, places, inventory.hasDockerRestarts());
+    return new Starter(scenario, profile.text(), graph, true);
   }
 
   /** The first that metrics or rules name; otherwise empty. */
@@ -223,7 +227,10 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
         .map(
             each ->
                 new Platform.Hosted(
-                    each.component, each.name, each.addresses, load.busyCores(each)))
+                    each.component.withReplicas(each.instances()),
+                    each.name,
+                    each.addresses,
+                    load.busyCores(each)))
         .toList();
   }
 
@@ -238,23 +245,24 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
                 each.name.equals(group.name())
                     || (each.role() == Node.Role.APPLICATION
                         && !isNamespace(group)
-                        && ("-" + Nodes.plain(group.name()) + "-").contains("-" + each.name + "-")))
+                        && ("-" + ComponentNames.plain(group.name()) + "-")
+                            .contains("-" + each.name + "-")))
         .max(Comparator.comparingInt(each -> each.name.length()));
   }
 
   /** All nodes, each before those that it calls, starting with an ingress. */
   private static List<Node> connect(
-      Inventory inventory, Dependencies stated, Nodes nodes, Corrections corrections, Notes notes) {
-    List<String> unused = new ArrayList<>(nodes.addCorrected());
+      Inventory inventory,
+      Dependencies stated,
+      Nodes nodes,
+      CorrectedCalls corrected,
+      Notes notes) {
+    nodes.resize();
     nodes.completeSystems();
-    CorrectedCalls corrected = new CorrectedCalls(corrections, nodes);
     corrected.apply();
-    List<Node> order =
-        CallTree.build(
-            FrontEnds.find(inventory, stated, nodes, corrected, notes), nodes, corrected, notes);
-    unused.addAll(corrected.unused());
-    unused.forEach(each -> Corrections.askAboutUnused(each, notes));
-    return order;
+    List<Node> ingresses = FrontEnds.find(inventory, stated, nodes, corrected, notes);
+    nodes.resize();
+    return CallTree.build(ingresses, nodes, corrected, notes);
   }
 
   private static boolean isNamespace(AlertGroup group) {

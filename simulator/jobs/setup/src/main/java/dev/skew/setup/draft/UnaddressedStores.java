@@ -36,7 +36,8 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
   private void addByScheme(Node caller, Setting setting) {
     Matcher url = WITHOUT_HOST.matcher(setting.value());
     if (url.matches()) {
-      Setting missing = new Setting(setting.key(), "", Setting.Origin.MISSING);
+      Setting missing =
+          new Setting(setting.key(), "", Setting.Origin.MISSING, "", setting.source(), "");
       Products.byScheme(url.group(1))
           .filter(product -> product.kind().holdsData())
           .ifPresent(product -> addForAddress(caller, missing, product));
@@ -62,7 +63,7 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
   private void addForCredential(Node caller, Setting setting, Product product) {
     if (caller.calls().stream().noneMatch(call -> fits(call.to, product))) {
       existingStore(product, "")
-          .ifPresent(store -> caller.addCall(Call.byName(store, setting.key())));
+          .ifPresent(store -> caller.addCall(Call.byName(store, setting.key(), setting)));
     }
   }
 
@@ -81,13 +82,15 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
     // Except for an SQL database, an empty variable more often turns a feature off.
     boolean isSet = !setting.value().isEmpty() || Pools.isPooled(product.system());
     if (existing.isPresent()) {
-      caller.addCall(Call.byName(existing.get(), evidence));
+      caller.addCall(Call.byName(existing.get(), evidence, setting));
     } else if (isSet && outside.deployed(node -> fits(node, product)).isEmpty()) {
       String identity = product.isDatabase() ? stem : "";
       String name = identity.isEmpty() ? product.title() : secret;
       caller.addCall(
           Call.byName(
-              outside.add(caller, name, Optional.of(product), identity, evidence), evidence));
+              outside.add(caller, name, Optional.of(product), identity, evidence),
+              evidence,
+              setting));
     }
   }
 
@@ -144,7 +147,8 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
     notes.ask(
         Weights.MISSING_VARIABLES,
         "These sets of variables are not among the inputs, and can name a database",
-        "--set db=%s --set %s:db=required".formatted(usualDatabase, caller.name),
+        "--set db=%s --set %s:db=required".formatted(usualDatabase, caller.ownName),
+        Decisions.missingDatabase(caller, usualDatabase),
         name);
   }
 }

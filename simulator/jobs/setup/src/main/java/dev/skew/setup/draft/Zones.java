@@ -89,7 +89,8 @@ final class Zones {
       notes.ask(
           Weights.ASSUMED_ZONES,
           "There are %d zones; the manifests use several, but do not say how many".formatted(count),
-          "--set zones=2");
+          "--set zones=2",
+          Decisions.zones());
       return count;
     }
     if (named.size() > 1) {
@@ -103,7 +104,8 @@ final class Zones {
       notes.ask(
           Weights.SINGLE_ZONE,
           "Everything runs in one zone, so the loss of a zone is not tested",
-          "--set zones=3");
+          "--set zones=3",
+          Decisions.zones());
     }
     return 1;
   }
@@ -125,7 +127,7 @@ final class Zones {
           Weights.ASSUMED_ZONES,
           "Machines that take the zones in turn, starting with " + zones.get(0),
           "edit topology in " + Starter.SCENARIO_FILE,
-          node.name);
+          node.ownName);
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
+import dev.skew.setup.draft.AnswerComments;
 import dev.skew.setup.draft.Corrections;
 import dev.skew.setup.draft.Starter;
 import java.nio.file.Files;
@@ -23,8 +24,7 @@ public final class ProjectAnswers {
 
   /** Other corrections, and the withdrawal of an answer, need the inputs of the draft. */
   public static boolean areAll(List<String> corrections) {
-    return corrections.stream()
-        .allMatch(each -> SettingValue.isMeantBy(each) && !each.strip().endsWith("="));
+    return corrections.stream().allMatch(each -> !parse(List.of(each)).isEmpty());
   }
 
   /**
@@ -33,7 +33,7 @@ public final class ProjectAnswers {
    * @throws BadInputException if an answer does not fit, in which case nothing has been written
    */
   public static ProjectChanges write(Path directory, List<String> lines) {
-    List<SettingValue> answers = parse(lines);
+    List<Corrections.Stated> answers = parse(lines);
     Path system =
         Project.require(directory, "--set found no project; name its directory, add --from")
             .system();
@@ -50,16 +50,19 @@ public final class ProjectAnswers {
     if (name.equals(Starter.SCENARIO_FILE) && project.read(drafted).isPresent()) {
       // Otherwise the next draft would take the answers for edits, which outlast their withdrawal.
       SettingEdits edits = editsOf(project.path(drafted));
-      List<SettingValue> fitting = answers.stream().filter(each -> edits.has(each.name())).toList();
+      List<Corrections.Stated> fitting =
+          answers.stream()
+              .filter(each -> edits.has(SettingValue.parse(each.statement()).name()))
+              .toList();
       project.put(drafted, answered(project.path(drafted), edits, fitting));
-      StoredCorrections.update(project, fitting.stream().map(SettingValue::text).toList());
+      StoredCorrections.update(project, fitting.stream().map(Corrections.Stated::text).toList());
     }
     return project.write();
   }
 
-  private static List<SettingValue> parse(List<String> lines) {
+  private static List<Corrections.Stated> parse(List<String> lines) {
     try {
-      return Corrections.parse(lines).answers();
+      return Corrections.parse(lines).statedAnswers();
     } catch (InitException e) {
       throw new BadInputException(e.problems());
     }
@@ -75,15 +78,16 @@ public final class ProjectAnswers {
     return new SettingEdits(text, read(file, text, "correct the scenario first:"));
   }
 
-  private static String answered(Path file, SettingEdits edits, List<SettingValue> answers) {
+  private static String answered(Path file, SettingEdits edits, List<Corrections.Stated> answers) {
     try {
-      edits.state(answers);
+      edits.state(answers.stream().map(each -> SettingValue.parse(each.statement())).toList());
     } catch (IllegalArgumentException e) {
       throw new BadInputException(file + ": " + e.getMessage());
     }
     String text =
         edits
             .textInPlace()
+            .map(each -> AnswerComments.write(each, edits, answers))
             .orElseThrow(
                 () ->
                     new BadInputException(

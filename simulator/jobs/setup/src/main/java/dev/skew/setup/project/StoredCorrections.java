@@ -1,16 +1,22 @@
 package dev.skew.setup.project;
 
+import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.setup.draft.Corrections;
 import dev.skew.setup.draft.Starter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The file in which a project keeps its corrections, one on each line, with comments after a #. */
+/**
+ * The file in which a project keeps its corrections, one on each line, with its source after a #.
+ */
 public final class StoredCorrections {
 
   private StoredCorrections() {}
@@ -23,22 +29,36 @@ public final class StoredCorrections {
   public static Corrections update(ProjectWriter project, List<String> added) {
     List<String> lines =
         project.read(Starter.CORRECTIONS_FILE).orElse("").lines().map(String::strip).toList();
-    List<String> stored =
-        lines.stream()
-            .map(line -> line.replaceFirst("#.*", ""))
-            .filter(line -> !line.isEmpty())
-            .toList();
+    List<String> stored = lines.stream().filter(StoredCorrections::isCorrection).toList();
     requireValid(stored, project.path(Starter.CORRECTIONS_FILE));
-    Corrections all = Corrections.parse(Stream.concat(stored.stream(), added.stream()).toList());
+    Corrections all =
+        Corrections.parse(
+            Stream.concat(stored.stream(), added.stream()).toList(), namesOfLastDraft(project));
     if (!added.isEmpty()) {
-      List<String> subjects = added.stream().map(Corrections::subjectOf).toList();
-      Predicate<String> isChanged = line -> subjects.contains(Corrections.subjectOf(line));
+      List<String> subjects = added.stream().map(all::keyOf).toList();
+      Predicate<String> isChanged =
+          line -> isCorrection(line) && subjects.contains(all.keyOf(line));
       List<String> updated = new ArrayList<>(lines);
       updated.removeIf(isChanged);
       all.lines().stream().filter(isChanged).forEach(updated::add);
       project.put(Starter.CORRECTIONS_FILE, String.join("\n", updated) + "\n");
     }
     return all;
+  }
+
+  private static boolean isCorrection(String line) {
+    return !line.isEmpty() && !line.startsWith("#");
+  }
+
+  private static ComponentNames namesOfLastDraft(ProjectWriter project) {
+    Optional<String> text = project.read(ProjectWriter.draftedCopyOf(Starter.SCENARIO_FILE));
+    try {
+      return text.isEmpty()
+          ? ComponentNames.NONE
+          : ComponentNames.of(ScenarioReader.read(Starter.SCENARIO_FILE, text.get()));
+    } catch (ScenarioException e) {
+      return ComponentNames.NONE; // the new draft replaces a damaged copy
+    }
   }
 
   private static void requireValid(List<String> stored, Path file) {

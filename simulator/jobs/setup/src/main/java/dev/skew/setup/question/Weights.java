@@ -6,16 +6,17 @@ package dev.skew.setup.question;
  */
 public final class Weights {
 
-  public static final int CHOSEN_DEPLOYMENT = 100;
+  public static final int SEVERAL_PRODUCTIONS = 100;
   public static final int PARTIAL_METRICS = 100;
-  public static final int UNREAD_WORKLOADS = 100;
+  public static final int UNREACHED = 99;
+  public static final int UNREAD_WORKLOADS = 98;
   public static final int UNUSED_CORRECTION = 95;
+  public static final int CHOSEN_DEPLOYMENT = 90;
   public static final int SKIPPED_ALERTING = 88;
   public static final int ASSUMED_DATABASE_PRODUCT = 85;
   public static final int MISSING_VARIABLES = 82;
   public static final int ASSUMED_CALL = 80;
   public static final int LIMIT_RAISED_FOR_STATED_POOLS = 80;
-  public static final int UNCALLED_DATA_STORE = 78;
   public static final int ASSUMED_ENTRY = 75;
   public static final int REQUIRED_OUTSIDE_SERVICE = 70;
   public static final int ASSUMED_JOB = 70;
@@ -33,7 +34,6 @@ public final class Weights {
   public static final int ASSUMED_TASK = 52;
   public static final int ASSUMED_CACHE = 50;
   public static final int SECOND_DATABASE = 50;
-  public static final int UNCALLED_SERVICE = 48;
   public static final int ASSUMED_ZONES = 46;
   public static final int ASSUMED_SCHEDULE = 45;
   public static final int UNKNOWN_ADDRESS = 45;

@@ -6,6 +6,7 @@ import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.init.Setting;
+import dev.skew.rehearse.init.SourceLine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -36,13 +37,20 @@ final class ComposeService {
   record Definition(YamlValue value, SourceFile base, Variables variables) {}
 
   private final String name;
+  private final String spelling;
   private final Notes notes;
+
+  // Where each variable, each start order and the command is stated. No map is iterated.
+  private final Map<String, SourceLine> fileLines = new HashMap<>();
+  private final Map<String, SourceLine> settingLines = new HashMap<>();
+  private final Map<String, SourceLine> startOrders = new HashMap<>();
 
   /** The merged entries of each attribute, whether it is a map, a list or a single value. */
   private final Map<String, Map<String, String>> attributes = new HashMap<>(); // never iterated
 
   ComposeService(String name, Notes notes) {
     this.name = name.toLowerCase(Locale.ROOT);
+    this.spelling = name;
     this.notes = notes;
   }
 
@@ -57,6 +65,7 @@ final class ComposeService {
               }
               if (!value.hasTag("!reset") && !value.isEmpty()) {
                 apply(key, value, definition);
+                locate(key, value);
               }
             });
   }
@@ -93,6 +102,20 @@ final class ComposeService {
         Optional.ofNullable(value.at("resources")).ifPresent(each -> entries.put("resources", ""));
       }
       default -> entries.put("", "");
+    }
+  }
+
+  private void locate(String key, YamlValue value) {
+    Map<String, YamlValue> entries = new LinkedHashMap<>(value.peekEntries());
+    value.itemsAt().forEach(each -> entries.put(each.textAt().split("[=:]", 2)[0], each));
+    switch (key) {
+      case "environment" ->
+          entries.forEach((each, at) -> settingLines.put(each, SourceLine.of(at)));
+      case "command", "entrypoint" -> settingLines.put("command", SourceLine.of(value));
+      case "depends_on", "links" ->
+          entries.forEach(
+              (each, at) -> startOrders.put(each.toLowerCase(Locale.ROOT), SourceLine.of(at)));
+      default -> {}
     }
   }
 
@@ -140,7 +163,10 @@ final class ComposeService {
         definition.variables().expand(entry.isMap() ? entry.textAt("path") : entry.text());
     Variables.file(definition.base(), path, notes)
         .ifPresentOrElse(
-            file -> attribute("env_file").putAll(definition.variables().read(file)),
+            file -> {
+              attribute("env_file").putAll(definition.variables().read(file));
+              fileLines.putAll(Variables.linesOf(file));
+            },
             () -> notes.omit("Missing files, whose addresses are unknown", path));
   }
 
@@ -197,7 +223,8 @@ final class ComposeService {
                 each -> Stream.of(each.value().split("\\w+://|[^\\w-]")).anyMatch(hosts::contains))
             .toList();
     List<String> dependsOn = all.dependsOn().stream().filter(hosts::contains).toList();
-    return new Component(name, "", "", 1, all.listener(), settings, dependsOn, Optional.empty());
+    return new Component(
+        name, "", "", 1, all.listener(), settings, dependsOn, Optional.empty(), all.declaration());
   }
 
   /** Whether it waits until another service has exited. */
@@ -240,9 +267,18 @@ final class ComposeService {
                     key,
                     value,
                     value.isEmpty() ? Setting.Origin.MISSING : Setting.Origin.VARIABLE,
-                    attribute("environment").containsKey(key) ? "" : "env_file")));
+                    attribute("environment").containsKey(key) ? "" : "env_file",
+                    Optional.ofNullable(settingLines.getOrDefault(key, fileLines.get(key))),
+                    "")));
     String command = text("entrypoint") + " " + text("command");
-    settings.add(new Setting("command", command, Setting.Origin.ARGUMENTS));
+    settings.add(
+        new Setting(
+            "command",
+            command,
+            Setting.Origin.ARGUMENTS,
+            "",
+            Optional.ofNullable(settingLines.get("command")),
+            ""));
     attribute("volumes")
         .forEach((path, text) -> settings.add(new Setting(path, text, Setting.Origin.FILE)));
     List<String> dependsOn =
@@ -251,7 +287,15 @@ final class ComposeService {
             .toList();
     int replicas = text("scale").isEmpty() ? 1 : Integer.parseInt(text("scale"));
     return new Component(
-        name, "", text("image"), replicas, listener(), settings, dependsOn, Optional.empty());
+        name,
+        "",
+        text("image"),
+        replicas,
+        listener(),
+        settings,
+        dependsOn,
+        Optional.empty(),
+        new Component.Declaration(spelling, Map.copyOf(startOrders)));
   }
 
   private Component.Listener listener() {

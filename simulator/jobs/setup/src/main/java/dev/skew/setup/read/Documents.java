@@ -6,6 +6,7 @@ import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.RuleDocument;
 import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.SourceLine;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,10 +30,12 @@ public final class Documents {
       Pattern.compile("(?m)^kind: *[\"']?(Deployment|StatefulSet|Rollout|HelmRelease)\\b");
 
   private final Map<String, List<YamlValue>> parsed = new HashMap<>(); // never iterated
+  private final Map<String, SourceFile> files = new HashMap<>(); // never iterated
   private final Map<String, Problems> problems = new LinkedHashMap<>();
 
   /** The documents of a file; none if it is invalid. */
   public List<YamlValue> of(SourceFile file) {
+    files.putIfAbsent(file.name(), file);
     return parsed.computeIfAbsent(
         file.name(),
         name -> YamlValue.readAll(yaml(file), KIND, problems.computeIfAbsent(name, Problems::new)));
@@ -45,6 +48,12 @@ public final class Documents {
   static String yaml(SourceFile file) {
     String text = NamespaceVariables.withDefaults(file.text());
     return MESSAGES.matcher(text).replaceAll(each -> each.group().replaceAll(".+", ""));
+  }
+
+  /** A line under the path that its file has below the searched directory. */
+  SourceLine relative(SourceLine line) {
+    SourceFile file = files.get(line.file());
+    return file == null ? line : new SourceLine(file.path(), line.line());
   }
 
   /** Whether a text has no such messages. */

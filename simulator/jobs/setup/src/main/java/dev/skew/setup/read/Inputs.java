@@ -13,6 +13,7 @@ import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Platform;
+import dev.skew.rehearse.init.SourceLine;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.setup.question.Weights;
 import dev.skew.world.plugin.Plugins;
@@ -353,6 +354,11 @@ public final class Inputs {
     }
     groups.values().removeIf(each -> Manifests.applications(each).isEmpty());
     return groups;
+  }
+
+  /** A line under the path that its file has below the searched directory. */
+  public SourceLine relative(SourceLine line) {
+    return documents.relative(line);
   }
 
   /** Throws if a reader has rejected a value. */

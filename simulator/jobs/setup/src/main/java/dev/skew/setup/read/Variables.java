@@ -3,6 +3,7 @@ package dev.skew.setup.read;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.SourceLine;
 import dev.skew.setup.question.Weights;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -95,6 +96,20 @@ final class Variables {
       scope.values.put(line.group(1), value);
     }
     return own;
+  }
+
+  /** The line of each assignment of an environment file. */
+  static Map<String, SourceLine> linesOf(SourceFile file) {
+    Map<String, SourceLine> lines = new LinkedHashMap<>();
+    SourceLine line = new SourceLine(file.path(), 1);
+    for (String text : file.text().replace("\uFEFF", "").lines().toList()) {
+      Matcher assignment = ASSIGNMENT.matcher(text);
+      if (assignment.lookingAt()) {
+        lines.put(assignment.group(1), line);
+      }
+      line = line.below(1);
+    }
+    return lines;
   }
 
   /** Replaces {@code $A}, {@code ${A}} and the forms with a default or an alternative. */

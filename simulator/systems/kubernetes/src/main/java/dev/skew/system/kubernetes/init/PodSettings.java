@@ -3,6 +3,7 @@ package dev.skew.system.kubernetes.init;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Setting;
+import dev.skew.rehearse.init.SourceLine;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,8 +38,9 @@ final class PodSettings {
     workload.containers().forEach(pod::addContainer);
     workload.template().itemsAt("spec", "initContainers").forEach(pod::addContainer);
     for (YamlValue volume : workload.template().itemsAt("spec", "volumes")) {
-      pod.addFiles(volume);
-      volume.itemsAt("projected", "sources").forEach(pod::addFiles);
+      String name = volume.textAt("name");
+      pod.addFiles(name, volume);
+      volume.itemsAt("projected", "sources").forEach(each -> pod.addFiles(name, each));
     }
     return pod.settings;
   }
@@ -51,7 +53,7 @@ final class PodSettings {
       Optional<Source> source = sources.find(kind(isSecret), name, workload);
       if (source.isEmpty()) {
         notes.omit("Missing objects, whose addresses are unknown", kind(isSecret) + " " + name);
-        settings.add(new Setting("", name, Setting.Origin.MISSING));
+        settings.add(new Setting("", name, Setting.Origin.MISSING).statedAt(SourceLine.of(from)));
       }
       source
           .map(Source::data)
@@ -59,11 +61,15 @@ final class PodSettings {
           .forEach(
               (key, value) -> {
                 String variable = from.textAt("prefix") + key;
-                variables.put(variable, new Setting(variable, value, origin(isSecret), name));
+                variables.put(
+                    variable,
+                    new Setting(variable, value, origin(isSecret), name)
+                        .statedAt(SourceLine.of(source.orElseThrow().entry(key))));
               });
     }
     for (YamlValue variable : container.itemsAt("env")) {
-      variables.put(variable.textAt("name"), variable(variable, variables));
+      variables.put(
+          variable.textAt("name"), variable(variable, variables).statedAt(SourceLine.of(variable)));
     }
     settings.addAll(variables.values());
     String arguments =
@@ -71,7 +77,14 @@ final class PodSettings {
             .flatMap(key -> container.itemsAt(key).stream())
             .map(YamlValue::textAt)
             .collect(Collectors.joining(" "));
-    settings.add(expand("args", arguments, Setting.Origin.ARGUMENTS, variables));
+    YamlValue place =
+        Stream.of("args", "command")
+            .flatMap(key -> Stream.ofNullable(container.at(key)))
+            .findFirst()
+            .orElse(container);
+    settings.add(
+        expand("args", arguments, Setting.Origin.ARGUMENTS, variables)
+            .statedAt(SourceLine.of(place)));
   }
 
   private Setting variable(YamlValue variable, Map<String, Setting> earlier) {
@@ -109,13 +122,12 @@ final class PodSettings {
         key, reference.appendTail(value).toString(), isSecret ? Setting.Origin.SECRET : origin);
   }
 
-  private void addFiles(YamlValue volume) {
+  private void addFiles(String volumeName, YamlValue volume) {
     String secret = volume.textAt("secret", "secretName") + volume.textAt("secret", "name");
-    List<String> keys =
-        Stream.of("configMap", "secret")
-            .flatMap(kind -> volume.itemsAt(kind, "items").stream())
-            .map(each -> each.textAt("key"))
-            .toList();
+    Map<String, String> paths = new LinkedHashMap<>();
+    Stream.of("configMap", "secret")
+        .flatMap(kind -> volume.itemsAt(kind, "items").stream())
+        .forEach(each -> paths.put(each.textAt("key"), each.textAt("path")));
     for (Source source :
         Stream.of(
                 sources.find(kind(false), volume.textAt("configMap", "name"), workload),
@@ -123,12 +135,31 @@ final class PodSettings {
             .flatMap(Optional::stream)
             .toList()) {
       source.data().entrySet().stream()
-          .filter(each -> keys.isEmpty() || keys.contains(each.getKey()))
+          .filter(each -> paths.isEmpty() || paths.containsKey(each.getKey()))
           .forEach(
               each ->
                   settings.add(
-                      new Setting(source.toString(), each.getValue(), Setting.Origin.FILE)));
+                      new Setting(source.toString(), each.getValue(), Setting.Origin.FILE)
+                          .statedAt(SourceLine.ofText(source.entry(each.getKey())))
+                          .placedAt(
+                              mountPath(
+                                  volumeName, paths.getOrDefault(each.getKey(), each.getKey())))));
     }
+  }
+
+  /** Where the first container that mounts a file of a volume has it; otherwise empty. */
+  private String mountPath(String volume, String file) {
+    return workload.containers().stream()
+        .flatMap(each -> each.itemsAt("volumeMounts").stream())
+        .filter(each -> each.textAt("name").equals(volume))
+        .filter(each -> each.textAt("subPath").isEmpty() || each.textAt("subPath").equals(file))
+        .map(
+            each ->
+                each.textAt("subPath").isEmpty()
+                    ? each.textAt("mountPath").replaceFirst("/$", "") + "/" + file
+                    : each.textAt("mountPath"))
+        .findFirst()
+        .orElse("");
   }
 
   static String kind(boolean isSecret) {

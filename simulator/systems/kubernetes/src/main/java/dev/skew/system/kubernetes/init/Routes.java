@@ -2,8 +2,10 @@ package dev.skew.system.kubernetes.init;
 
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.init.Inventory;
+import dev.skew.rehearse.init.SourceLine;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Reads the routes of Ingress objects, the Gateway API, Istio, Traefik and OpenShift. */
 final class Routes {
@@ -33,6 +35,7 @@ final class Routes {
       case "IngressRoute" -> routes.traefikRoute();
       case "Route" ->
           routes.add(
+              routes.spec,
               routes.spec.textAt("host"),
               routes.spec.textAt("path"),
               routes.spec.textAt("to", "name"));
@@ -43,10 +46,10 @@ final class Routes {
   private void ingress() {
     for (YamlValue rule : spec.itemsAt("rules")) {
       for (YamlValue path : rule.itemsAt("http", "paths")) {
-        add(rule.textAt("host"), path.textAt("path"), backend(path, "backend"));
+        add(path, rule.textAt("host"), path.textAt("path"), backend(path, "backend"));
       }
     }
-    add("", "/", backend(spec, "defaultBackend") + backend(spec, "backend"));
+    add(spec, "", "/", backend(spec, "defaultBackend") + backend(spec, "backend"));
   }
 
   private static String backend(YamlValue parent, String key) {
@@ -57,10 +60,11 @@ final class Routes {
     for (YamlValue route : spec.itemsAt("routes")) {
       inventory.add(
           Inventory.Route.ofTraefik(
-              route.textAt("match"),
-              first(route.itemsAt("services"), "name"),
-              source.namespace(),
-              spec.at("tls") != null));
+                  route.textAt("match"),
+                  first(route.itemsAt("services"), "name"),
+                  source.namespace(),
+                  spec.at("tls") != null)
+              .statedAt(SourceLine.of(route)));
     }
   }
 
@@ -69,6 +73,7 @@ final class Routes {
       for (YamlValue backend : rule.itemsAt("backendRefs")) {
         String namespace = backend.textAt("namespace");
         add(
+            backend,
             first(spec.itemsAt("hostnames")),
             first(rule.itemsAt("matches"), "path", "value"),
             backend.textAt("name") + (namespace.isEmpty() ? "" : "." + namespace + ".svc"));
@@ -85,6 +90,7 @@ final class Routes {
     for (YamlValue rule : spec.itemsAt("http")) {
       List<YamlValue> matches = rule.itemsAt("match");
       add(
+          rule,
           host.equals("*") ? "" : host,
           first(matches, "uri", "prefix") + first(matches, "uri", "exact"),
           first(rule.itemsAt("route"), "destination", "host"));
@@ -95,7 +101,7 @@ final class Routes {
     return items.isEmpty() ? "" : items.get(0).textAt(keys);
   }
 
-  private void add(String host, String path, String backend) {
+  private void add(YamlValue place, String host, String path, String backend) {
     if (!backend.isEmpty()) {
       YamlValue tls = spec.at("tls");
       boolean hasTls = tls != null && (tls.isMap() || !tls.itemsAt().isEmpty());
@@ -106,7 +112,8 @@ final class Routes {
               backend,
               source.namespace(),
               hasTls,
-              source.kind().equals("Ingress") ? source.name() : ""));
+              source.kind().equals("Ingress") ? source.name() : "",
+              Optional.of(SourceLine.of(place))));
     }
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +83,14 @@ record Source(String kind, String namespace, String name, YamlValue value) {
           .forEach((key, each) -> data.put(key, isEncoded ? decode(each.textAt()) : each.textAt()));
     }
     return data;
+  }
+
+  /** Where an entry of {@link #data} is. */
+  YamlValue entry(String key) {
+    return Stream.of("stringData", "data")
+        .flatMap(field -> Stream.ofNullable(value.at(field, key)))
+        .findFirst()
+        .orElse(value);
   }
 
   private static String decode(String base64) {
