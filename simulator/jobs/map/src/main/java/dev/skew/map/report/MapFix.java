@@ -110,8 +110,11 @@ public sealed interface MapFix {
 
     @Override
     public String instruction(int faults) {
-      String verb = rule.missingMetric().map("Export %s and add"::formatted).orElse("Add");
-      return "%s the alert %s, to close %s.".formatted(verb, subject(), gaps(faults));
+      return "Add the alert %s, to close %s.%s"
+          .formatted(
+              subject(),
+              gaps(faults),
+              rule.missingMetric().isEmpty() ? "" : " You may have to export its metric first.");
     }
 
     @Override

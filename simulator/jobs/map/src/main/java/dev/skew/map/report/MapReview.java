@@ -72,11 +72,13 @@ public record MapReview(CoverageMap map) {
         Table.of(
             List.of(),
             components.entrySet(),
-            each ->
-                Row.of(
-                    Text.of(each.getKey().tone, each.getKey().text),
-                    Text.of(String.join(", ", each.getValue()))));
+            each -> Row.of(label(each.getKey()), Text.of(String.join(", ", each.getValue()))));
     return Section.of("If a whole component is down", table);
+  }
+
+  private Text label(Loss loss) {
+    boolean mayPage = loss == Loss.UNPAGED && !map.untested().isEmpty();
+    return Text.of(loss.tone, mayPage ? "no tested alert pages" : loss.text);
   }
 
   private static String component(FaultResult loss) {
