@@ -119,6 +119,20 @@ class MapStagesTest {
     assertThat(named.at("/map/faults/0/reason").asText()).isEqualTo("unreached");
   }
 
+  @Test
+  void aJobThatADraftHasMadeUpReachesNothing() throws IOException {
+    site.services(
+        "graph: [{ name: web }, { name: orders, jobs: [{ name: poll, every: 5s, calls: [stock] }] }, { name: stock }]",
+        "web",
+        "orders",
+        "stock");
+    site.add("draft: { unreached: [orders] }");
+
+    JsonNode map = json(site.map("app-outage-stock")).get("map");
+
+    assertThat(map.at("/faults/0/outcome").asText()).isEqualTo("not-tested");
+  }
+
   private TuneReport report(TuneCase request) throws IOException {
     return request.job().run(new TestCaller().context(), cache, TuneListener.NONE);
   }

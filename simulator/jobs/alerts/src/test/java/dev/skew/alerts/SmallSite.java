@@ -23,6 +23,7 @@ final class SmallSite {
       """;
 
   private final CaseFiles files;
+  private String system = "";
 
   SmallSite(Path directory) throws IOException {
     files = new CaseFiles(directory);
@@ -35,7 +36,13 @@ final class SmallSite {
         Stream.of(names)
             .map("{ role: service, service: %s }"::formatted)
             .collect(Collectors.joining(", "));
-    files.write("site.yaml", SYSTEM.formatted(nodes, section));
+    system = SYSTEM.formatted(nodes, section);
+    files.write("site.yaml", system);
+  }
+
+  /** Adds a top-level key to the system. */
+  void add(String key) throws IOException {
+    files.write("site.yaml", system + key + "\n");
   }
 
   void rules(String... rules) throws IOException {

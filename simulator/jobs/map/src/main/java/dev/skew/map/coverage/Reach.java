@@ -1,6 +1,7 @@
 package dev.skew.map.coverage;
 
 import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.DraftFacts;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
@@ -32,7 +33,7 @@ final class Reach {
     if (system.workloads().isEmpty()) {
       return Set.of();
     }
-    List<String> doubted = List.of();
+    List<String> doubted = DraftFacts.of(system).unreached();
     Reach reach = new Reach(graph.application(), usage);
     reach.add(usage.calledByUsers());
     system

@@ -103,7 +103,9 @@ class SystemTuningIT {
     assertThat(Contract.errors("Tuning", status)).isEmpty();
     assertThat(status.get("seeds").asInt()).isEqualTo(2);
     // Two seeds without a fault, and one for each fault, because neither is near a threshold.
-    assertThat(status.get("runsDone").asInt()).isEqualTo(status.get("runs").asInt()).isEqualTo(4);
+    assertThat(status.at("/result/runs").asInt()).isEqualTo(4);
+    // The progress also counts the trial of the shortcuts, and reruns.
+    assertThat(status.get("runsDone").asInt()).isEqualTo(status.get("runs").asInt()).isEqualTo(6);
     assertThat(status.has("gaps")).isFalse();
     assertThat(status.at("/result/map/components").findValuesAsText("text"))
         .containsExactly("1 gap", "1 of 1 paged");
