@@ -95,7 +95,7 @@ public final class TuneDocument {
   private List<Block> shortReview(boolean hasRest) {
     MapSections map = map().orElseThrow();
     List<Block> blocks = new ArrayList<>(opening.review());
-    blocks.addAll(List.of(mapChanges(), verdicts.requirements(/* isBrief= */ true)));
+    blocks.addAll(List.of(mapChanges(), verdicts.requirements(/* isBrief= */ hasRest)));
     if (!tuning.isPartial()) {
       blocks.add(verdicts.differences());
       if (tuning.history().isPresent()) {

@@ -163,10 +163,10 @@ final class TuneTasks {
   }
 
   private void change(RuleTuning rule) {
-    List<String> steps = new ArrayList<>(TuneRecommendations.fixes(rule));
-    rule.advice()
-        .map(each -> "Set " + String.join(" and ", TuningFormat.changes(rule, each.variant())))
-        .ifPresent(steps::add);
+    List<Text> steps = new ArrayList<>(Text.all(TuneRecommendations.fixes(rule)));
+    rule.advice().stream()
+        .flatMap(each -> TuningFormat.changes(rule, each.variant()).stream())
+        .forEach(each -> steps.add(Text.code(each)));
     if (!steps.isEmpty()) {
       Verdict verdict = rule.verdict();
       String why =
@@ -175,7 +175,7 @@ final class TuneTasks {
               : "";
       tasks.add(
           Task.fix(Topic.CHANGE, 1, "Change your alert %s%s.".formatted(rule.name(), why))
-              .with(Text.all(steps)));
+              .with(steps));
     }
   }
 

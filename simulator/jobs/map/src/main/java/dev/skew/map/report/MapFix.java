@@ -5,12 +5,13 @@ import dev.skew.map.coverage.Failure;
 import dev.skew.map.coverage.FaultResult;
 import dev.skew.map.coverage.OpenSetting;
 import dev.skew.map.coverage.SymptomRule;
+import dev.skew.rehearse.assume.SettingValue;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.tune.Targets;
 import dev.skew.runs.document.Text;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a team can do about some failures of a coverage map, and its wording. */
 public sealed interface MapFix {
@@ -217,7 +218,7 @@ public sealed interface MapFix {
 
     @Override
     public String instruction(int faults) {
-      return "Let the map finish, to get rules for the %s so far.".formatted(gaps(faults));
+      return "Let the map finish, to learn what closes %s.".formatted(gaps(faults));
     }
 
     @Override
@@ -246,17 +247,21 @@ public sealed interface MapFix {
 
     @Override
     public List<Text> how() {
-      return List.of(Text.of(whereToLook()), Text.of("Answer with " + options()));
+      return List.of(Text.of(whereToLook()), Text.of("Answer with ").then(options()));
     }
 
     String whereToLook() {
       return "Look at " + open.assumed().name().aspect().whereToLook() + ".";
     }
 
-    String options() {
-      return open.others().stream()
-          .map(each -> ", or --set " + each.text())
-          .collect(Collectors.joining("", "--set " + open.assumed().text() + " (assumed)", ""));
+    Text options() {
+      Stream<Text> assumed = Stream.of(option(open.assumed()).then(" (assumed)"));
+      Stream<Text> others = open.others().stream().map(Answer::option);
+      return Text.join(", or ", Stream.concat(assumed, others).toList());
+    }
+
+    private static Text option(SettingValue value) {
+      return Text.code("--set " + value.text());
     }
   }
 }

@@ -78,7 +78,7 @@ public record MapSections(
     List<String> columns = List.of("requests", "fault", "caught by", "what happens");
     return Section.of("Failures that hurt users and page nobody")
         .withGist(Text.of(Tone.BAD, Sentences.count(map.results(Outcome.GAP).size(), "gap")))
-        .then(table(GAPS, columns, gaps.stream().map(this::gap)))
+        .then(table(GAPS, columns, gaps.stream().map(each -> withCatchers(gap(each), each))))
         .then(catchers(gaps, List.of()))
         .then(causes())
         .then(Paragraph.onlyIf(anyLacksRemedy(gaps), NO_CATCHER));
@@ -125,13 +125,15 @@ public record MapSections(
     List<String> columns = List.of("requests", "fault", "caught by", "result");
     return Section.of("Failures that depend on an assumption")
         .counting(failures, "failure")
-        .then(table(GAPS, columns, failures.stream().map(this::condition)))
+        .then(
+            table(
+                GAPS, columns, failures.stream().map(each -> withCatchers(condition(each), each))))
         .then(catchers(failures, map.gaps()))
         .then(
             Paragraph.onlyIf(anyLacksRemedy(failures) && !anyLacksRemedy(map.gaps()), NO_CATCHER));
   }
 
-  private Row condition(Failure failure) {
+  private static Row condition(Failure failure) {
     String result =
         failure.isUnpaged() && !failure.alerts().isEmpty()
             ? MapText.response(failure)
@@ -165,7 +167,7 @@ public record MapSections(
             number + ".",
             answer.instruction(new MapAction(answer, open.failures()).faults().size())),
         Row.of("", answer.whereToLook()),
-        Row.of("", answer.options()));
+        Row.of(Text.EMPTY, answer.options()));
   }
 
   /** The rules that would catch some failures, except those that an earlier table has. */
@@ -188,7 +190,8 @@ public record MapSections(
     List<String> columns = List.of("fault", "caught by", "what happens");
     return Section.of("Other damage that notifies nobody")
         .counting(risks, "failure")
-        .then(table(OTHER_ROWS, columns, risks.stream().map(this::risk)))
+        .then(
+            table(OTHER_ROWS, columns, risks.stream().map(each -> withCatchers(risk(each), each))))
         .then(catchers(risks, map.where(each -> each.isGap() || !each.flips().isEmpty())))
         .then(
             Paragraph.onlyIf(
@@ -279,8 +282,16 @@ public record MapSections(
         + (map.components().isGuessed(failure.fault().component()) ? " (its use is a guess)" : "");
   }
 
-  private Text catcher(Failure failure) {
-    return Text.of(MapText.catcher(failure, isDetailed));
+  private static Text catcher(Failure failure) {
+    return Text.of(MapText.catcher(failure, /* isDetailed= */ false));
+  }
+
+  /** Spells out below a row what its column {@code caught by} only counts. */
+  private Row withCatchers(Row row, Failure failure) {
+    String all = MapText.catcher(failure, isDetailed);
+    return all.equals(catcher(failure).plain())
+        ? row
+        : row.withNotes(List.of(Text.of("  under all assumed settings: " + all)));
   }
 
   private static Row remark(Failure failure, String text) {
