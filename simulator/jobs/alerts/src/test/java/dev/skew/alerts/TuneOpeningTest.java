@@ -6,6 +6,7 @@ import dev.skew.alerts.report.TuneDocument;
 import dev.skew.alerts.report.TuneFormat;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.runs.document.Printer;
+import dev.skew.runs.document.TerminalWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,5 +43,24 @@ class TuneOpeningTest {
               "skew tune RULES --prometheus URL")
           .doesNotContain("Nothing to fix");
     }
+  }
+
+  @Test
+  void aReportWithoutAMapHasThreeTasksAndCountsTheOthers(@TempDir Path directory)
+      throws IOException {
+    CaseFiles files = new CaseFiles(directory);
+    files.rules(
+        "rules.yml",
+        "alert: Always, expr: zebra_stripes == bool 0",
+        "alert: Never, expr: zebra_stripes > 5 < 3",
+        "alert: Unknown, expr: zebra_stripes > 1");
+    TuneReport report = files.tune("rules.yml").report();
+
+    String brief = TerminalWriter.text(new TuneDocument(report, false, false).forTerminal());
+    String whole = TerminalWriter.text(new TuneDocument(report, true, false).forTerminal());
+
+    assertThat(brief.lines().filter(line -> line.startsWith("  - "))).hasSize(3);
+    assertThat(brief).contains("--verbose also lists 1 further step").doesNotContain("Next, score");
+    assertThat(whole).containsSubsequence("More to do", "Next, score");
   }
 }
