@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The measuring observers of a run: one evaluator per expectation and one meter per measure. */
 public final class Observers implements StepObserver, HistoryObserver {
@@ -57,7 +58,11 @@ public final class Observers implements StepObserver, HistoryObserver {
   private final List<StepExpectations> ofSteps = new ArrayList<>();
   private final Map<MeasureType, Meter> reported = new LinkedHashMap<>();
   private final List<Meter> meters;
-  private final DegradationMeter degradation;
+
+  /** Null if the report has no measures. */
+  private final @Nullable DegradationMeter degradation;
+
+  private final boolean tracksRecovery;
   private final AuditTrail audit = new AuditTrail();
 
   private final List<Meter> invocationMeters;
@@ -66,12 +71,16 @@ public final class Observers implements StepObserver, HistoryObserver {
   private final List<ExpectationEvaluator> completionEvaluators;
   private final List<ExpectationEvaluator> stepEvaluators;
 
+  /**
+   * @param hasMeasures whether to measure more than the expectations need
+   */
   public Observers(
       Cluster cluster,
       Nemesis nemesis,
       Scenario scenario,
       Verdicts verdicts,
-      TelemetryMeters telemetry) {
+      TelemetryMeters telemetry,
+      boolean hasMeasures) {
     this.telemetry = telemetry;
     this.cluster = cluster;
     this.nemesis = nemesis;
@@ -89,17 +98,26 @@ public final class Observers implements StepObserver, HistoryObserver {
       ofSteps.add(new StepExpectations(addEvaluators(step.expect(), factory, scenario), telemetry));
     }
 
-    List<MeasureType> measures = new ArrayList<>(REPORTED);
-    cluster.deployments().forEach(system -> measures.addAll(system.reportedMeasures()));
-    measures.forEach(measure -> reported.put(measure, factory.of(measure, WorkloadScope.ALL)));
-    degradation = DegradationMeter.of(cluster, DegradationMeter::degradedSeconds);
-    reported.put(Measure.DEGRADED_TIME, degradation);
+    degradation = hasMeasures ? addReportedMeters(factory) : null;
+    tracksRecovery =
+        hasMeasures
+            || scenario.allExpectations().stream()
+                .anyMatch(each -> each.probe() instanceof Probe.OfMeasure);
     meters = List.copyOf(reported.values());
     invocationMeters = meters.stream().filter(Meter::followsInvocations).toList();
     completionMeters = meters.stream().filter(Meter::followsCompletions).toList();
     invocationEvaluators = evaluatorsThat(Meter::followsInvocations);
     completionEvaluators = evaluatorsThat(Meter::followsCompletions);
     stepEvaluators = evaluatorsThat(Meter::followsSteps);
+  }
+
+  private DegradationMeter addReportedMeters(MeterFactory factory) {
+    List<MeasureType> measures = new ArrayList<>(REPORTED);
+    cluster.deployments().forEach(system -> measures.addAll(system.reportedMeasures()));
+    measures.forEach(measure -> reported.put(measure, factory.of(measure, WorkloadScope.ALL)));
+    DegradationMeter meter = DegradationMeter.of(cluster, DegradationMeter::degradedSeconds);
+    reported.put(Measure.DEGRADED_TIME, meter);
+    return meter;
   }
 
   private List<ExpectationEvaluator> addEvaluators(
@@ -162,8 +180,10 @@ public final class Observers implements StepObserver, HistoryObserver {
 
   /** Called once per virtual second. */
   public void onSample(long atNanos) {
-    recovery.onSample(atNanos);
-    recovery.storm().onSample(atNanos);
+    if (tracksRecovery) {
+      recovery.onSample(atNanos);
+      recovery.storm().onSample(atNanos);
+    }
     for (Meter meter : meters) {
       meter.onSample(atNanos);
     }
@@ -184,7 +204,9 @@ public final class Observers implements StepObserver, HistoryObserver {
   /** The measures of every report, by name, without those that have no finite value. */
   public Map<String, Number> measures(long atNanos) {
     Map<String, Number> values = new LinkedHashMap<>();
-    values.put(Measure.FAILED_TIME.label(), degradation.failedSeconds());
+    if (degradation != null) {
+      values.put(Measure.FAILED_TIME.label(), degradation.failedSeconds());
+    }
     reported.forEach(
         (measure, meter) -> {
           double value = meter.value(atNanos);
@@ -202,6 +224,9 @@ public final class Observers implements StepObserver, HistoryObserver {
    * @param dueCommands the IDs of the operator commands that were due
    */
   public List<Criterion> criteria(boolean isFinal, long atNanos, List<String> dueCommands) {
+    if (degradation == null) {
+      return List.of();
+    }
     return List.of(
         Criteria.dataLoss(
             Criteria.Loss.of(verdicts, isFinal), verdicts.dataLossBeyondRetention() > 0),
@@ -255,7 +280,7 @@ public final class Observers implements StepObserver, HistoryObserver {
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
     boolean isUsers = cluster.isFromWorkload(invocation);
-    if (isUsers) {
+    if (isUsers && tracksRecovery) {
       recovery.onCompleted(invocation, completion);
       recovery.storm().onCompleted(invocation, completion);
     }

@@ -19,7 +19,10 @@ import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The metrics that a profile's bindings give a target. */
 final class BoundSeries {
@@ -87,9 +90,24 @@ final class BoundSeries {
     };
   }
 
-  /** The series that these signals would have, without target labels. */
-  static List<Labels> of(Scenario scenario, DiscoveredTarget target, PossibleSignals signals) {
-    return of(bindingsOf(scenario, target), scenario.monitoring().mode(), target, signals);
+  /** The series that these signals would have in the wanted metrics, without target labels. */
+  static List<Labels> of(
+      Scenario scenario,
+      DiscoveredTarget target,
+      PossibleSignals signals,
+      Predicate<String> isWanted) {
+    List<Binding> all = bindingsOf(scenario, target);
+    // The bindings of one name make one metric together.
+    Set<String> wanted =
+        all.stream()
+            .filter(each -> each.sampleNames().stream().anyMatch(isWanted))
+            .map(Binding::name)
+            .collect(Collectors.toSet());
+    return of(
+        all.stream().filter(each -> wanted.contains(each.name())).toList(),
+        scenario.monitoring().mode(),
+        target,
+        signals);
   }
 
   static List<Labels> of(

@@ -385,6 +385,11 @@ public record Calibration(
     }
 
     @Override
+    public boolean discardsMeasures() {
+      return true;
+    }
+
+    @Override
     public long nextNanos() {
       return run.isComplete() ? Long.MAX_VALUE : run.nextMillis() * SimTime.MILLISECOND;
     }

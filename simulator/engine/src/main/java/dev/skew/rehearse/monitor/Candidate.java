@@ -1,9 +1,12 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** An endpoint under a profile, which service discovery may list. Equal only to itself. */
 final class Candidate {
@@ -33,6 +36,20 @@ final class Candidate {
 
   boolean isListed() {
     return isListed.getAsBoolean();
+  }
+
+  /**
+   * The series that it may export later, without target labels.
+   *
+   * @param isWanted selects metrics by name, unless relabeling may rename them
+   */
+  List<Labels> failureSeries(Predicate<String> isWanted) {
+    if (lasting.config().orElseThrow().metricRelabeling().isPresent()) {
+      return endpoint.failureSeries();
+    }
+    return endpoint.failureSeries(isWanted).stream()
+        .filter(each -> isWanted.test(each.metric()))
+        .toList();
   }
 
   /** The target with all its series. */

@@ -27,6 +27,9 @@ public final class ExampleSignals {
           "INGRESS", "gateway", "CACHE", "pages", "QUEUE", "emails", "MESSAGE", "mailer", "PROBE",
           "prober");
 
+  private static final List<String> ALL_COMPONENTS =
+      Stream.of(Signal.values()).map(ExampleSignals::componentOf).distinct().toList();
+
   /** They need settings that the planned application does not have. */
   private static final Set<Signal> UNPLANNED =
       EnumSet.of(
@@ -62,7 +65,7 @@ public final class ExampleSignals {
 
   /** The services of the planned application that have signals. */
   public static List<String> components() {
-    return Stream.of(Signal.values()).map(ExampleSignals::componentOf).distinct().toList();
+    return ALL_COMPONENTS;
   }
 
   /** The signals of a service that only calls other services. */

@@ -11,6 +11,7 @@ import dev.skew.rehearse.scenario.Scraping;
 import dev.skew.world.node.NodeHandle;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -70,5 +71,10 @@ record ExporterEndpoint(
   @Override
   public List<Labels> failureSeries() {
     return service.failureSeries();
+  }
+
+  @Override
+  public List<Labels> failureSeries(Predicate<String> isWanted) {
+    return service.failureSeries(isWanted);
   }
 }

@@ -164,11 +164,9 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     return scenario;
   }
 
-  /** The series that the current targets export only after a failure, as they would be stored. */
-  List<Labels> failureSeries() {
-    return manager.listed().stream()
-        .flatMap(each -> scraper.storedAs(each.target(), each.endpoint().failureSeries()).stream())
-        .toList();
+  /** The series that a target exports only after a failure, as they would be stored. */
+  List<Labels> failureSeries(Candidate target, Predicate<String> isWanted) {
+    return scraper.storedAs(target.target(), target.failureSeries(isWanted));
   }
 
   /** The current targets. */
@@ -268,6 +266,11 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     scraper.restrictTo(
         new MetricDemand(Stream.concat(groups.stream(), others.stream()).toList(), queries)
             .or(metrics));
+  }
+
+  /** Keeps one series of each metric that nothing reads. Call it after {@link #restrictTo}. */
+  void keepOnlyNamesOfUnread() {
+    scraper.keepOnlyNamesOfUnread();
   }
 
   /** Computes a past only for the metrics that the scraper keeps. Call it before the run. */

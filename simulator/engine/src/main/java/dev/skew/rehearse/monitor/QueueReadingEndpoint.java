@@ -17,6 +17,7 @@ import dev.skew.world.meter.SignalSink;
 import dev.skew.world.node.NodeHandle;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The page of an application that reads the sizes of its queues during each scrape, as with
@@ -83,5 +84,10 @@ record QueueReadingEndpoint(ScrapeEndpoint application, List<NodeHandle> servers
   @Override
   public List<Labels> failureSeries() {
     return application.failureSeries();
+  }
+
+  @Override
+  public List<Labels> failureSeries(Predicate<String> isWanted) {
+    return application.failureSeries(isWanted);
   }
 }

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -45,11 +46,18 @@ public final class ReferenceSeries {
   private static final Map<String, List<Labels>> EXPOSED =
       SeriesListing.read(ReferenceSeries.class, "reference-series.txt");
 
+  /** A tuning lints its rules several times under one profile. */
+  private static final ValueCache<MonitoringProfile, List<Labels>> LATEST = new ValueCache<>(1);
+
+  private static final Pattern OF_ANY_PROCESS = Pattern.compile("up|(scrape|process)_.*");
+
   private ReferenceSeries() {}
 
   /** All series as they are stored under a profile. */
   public static List<Labels> of(MonitoringProfile profile) {
-    return byTarget(profile, metric -> true).values().stream().flatMap(List::stream).toList();
+    return LATEST.get(
+        profile,
+        any -> byTarget(profile, metric -> true).values().stream().flatMap(List::stream).toList());
   }
 
   /** Analyzes rules against the series and scrape intervals of a profile. */
@@ -239,7 +247,7 @@ public final class ReferenceSeries {
     List<Labels> series = new ArrayList<>();
     for (Labels each : exposed(target.job(), profile.metrics().versionOf(target.job()))) {
       String name = names.getOrDefault(each.metric(), each.metric());
-      if (filter.test(name) && (isServer || name.matches("up|(scrape|process)_.*"))) {
+      if (filter.test(name) && (isServer || OF_ANY_PROCESS.matcher(name).matches())) {
         series.add(each.with(Labels.NAME, name));
       }
     }

@@ -55,7 +55,7 @@ public final class RunCoverage {
         .series()
         .select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE)
         .forEach(each -> all.add(each.labels()));
-    all.addAll(monitoring.failureSeries());
+    monitoring.listed().forEach(each -> all.addAll(monitoring.failureSeries(each, metric -> true)));
     return all;
   }
 }

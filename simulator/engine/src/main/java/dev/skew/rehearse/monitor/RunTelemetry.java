@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -69,7 +70,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
   public static final class Recorder {
     private final RunRequest request;
     private final Monitoring monitoring;
-    private final Map<String, Boolean> answers = new TreeMap<>();
+    private final Map<String, Boolean> answers = new HashMap<>(); // sorted to be written
     private final Predicate<String> isRead;
 
     public Recorder(RunRequest request, Monitoring monitoring, Predicate<String> demand) {
@@ -77,6 +78,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
       this.monitoring = monitoring;
       this.isRead = name -> answers.computeIfAbsent(name, demand::test);
       monitoring.restrictTo(List.of(), isRead);
+      monitoring.keepOnlyNamesOfUnread();
     }
 
     /** Also computes a past only for the metrics in demand. */
@@ -99,15 +101,25 @@ public final class RunTelemetry implements ScrapedTarget.Index {
       check(historyMillis >= 0, "the history is shorter than %d ms", earlierMillis);
       RunTelemetry run =
           new RunTelemetry(request, answers, monitoring.millisAt(0) - earlierMillis, historyMillis);
+      Set<String> listed = new HashSet<>(); // never iterated
+      Consumer<Labels> list =
+          each -> {
+            boolean isNew = listed.add(each.metric());
+            if (isRead.test(each.metric()) || isNew) {
+              run.series.add(each);
+            }
+          };
       for (Series each : monitoring.series().select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE)) {
-        run.series.add(each.labels());
+        list.accept(each.labels());
         if (isRead.test(each.labels().metric())) {
           run.add(KeptSeries.of(each, continuation, run.pastValues));
         }
       }
-      run.series.addAll(monitoring.failureSeries());
-      Set<String> listed = new HashSet<>(); // never iterated
-      run.series.removeIf(each -> !isRead.test(each.metric()) && !listed.add(each.metric()));
+      for (Candidate target : monitoring.listed()) {
+        monitoring
+            .failureSeries(target, name -> !listed.contains(name) || isRead.test(name))
+            .forEach(list);
+      }
       monitoring.allTargets().forEach(run::add);
       run.downtime = monitoring.downtime();
       return run;
@@ -121,7 +133,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
    */
   public static Optional<RunTelemetry> read(
       Packed.In in, RunRequest request, Predicate<String> demand) {
-    Map<String, Boolean> answers = new TreeMap<>();
+    Map<String, Boolean> answers = new HashMap<>(); // sorted to be written
     in.list(() -> Map.entry(in.text(), in.flag()))
         .forEach(each -> answers.put(each.getKey(), each.getValue()));
     if (answers.entrySet().stream()
@@ -148,7 +160,8 @@ public final class RunTelemetry implements ScrapedTarget.Index {
 
   /** Call it after the queries, which determine the values of history that it holds. */
   public void write(Packed.Out out) {
-    out.list(demand.entrySet(), each -> out.text(each.getKey()).flag(each.getValue()));
+    out.list(
+        new TreeMap<>(demand).entrySet(), each -> out.text(each.getKey()).flag(each.getValue()));
     out.number(startMillis).number(historyMillis);
     Map<Labels, KeptSeries> left = new HashMap<>(); // never iterated
     byName.values().forEach(left::putAll);

@@ -9,6 +9,7 @@ import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A metrics page in a run. As an exporter, it writes the series that history can precede. */
 public interface ScrapeEndpoint extends Exporter {
@@ -46,4 +47,9 @@ public interface ScrapeEndpoint extends Exporter {
 
   /** The series that it may export later, such as after a failure, without target labels. */
   List<Labels> failureSeries();
+
+  /** The same, but it may leave out the metrics that are not wanted. */
+  default List<Labels> failureSeries(Predicate<String> isWanted) {
+    return failureSeries();
+  }
 }

@@ -46,14 +46,19 @@ public final class SteadyTelemetry {
    * Call it once the run has begun.
    *
    * @param isRead selects the metrics that matter
+   * @param scrapeMillisByJob from {@link RunCoverage#scrapeMillisByJob}
    * @param jobCycleMillis after which all scheduled jobs and scrapes repeat; 0 without jobs
    */
   public SteadyTelemetry(
-      Monitoring monitoring, Calibration healthy, Predicate<String> isRead, long jobCycleMillis) {
+      Monitoring monitoring,
+      Calibration healthy,
+      Predicate<String> isRead,
+      Map<String, Long> scrapeMillisByJob,
+      long jobCycleMillis) {
     this.monitoring = monitoring;
     this.isRead = isRead;
     this.jobCycleMillis = jobCycleMillis;
-    this.scrapeMillisByJob = RunCoverage.scrapeMillisByJob(monitoring.scenario());
+    this.scrapeMillisByJob = scrapeMillisByJob;
     this.motions = HealthyMotion.in(healthy.runs().get(0), isRead);
     if (jobCycleMillis > 0) {
       monitoring.listed().forEach(this::addScheduledMetrics);

@@ -90,7 +90,8 @@ public final class SystemSeries {
       exposed.addAll(each.endpoint().failureSeries());
       PossibleSignals injected = each.endpoint().possibleSignals();
       exposed.addAll(
-          BoundSeries.of(system, discovered, injected.withStatuses(ExampleSignals.STATUSES)));
+          BoundSeries.of(
+              system, discovered, injected.withStatuses(ExampleSignals.STATUSES), metric -> true));
       if (discovered.settings(system.monitoring()).metricRelabeling().isEmpty()) {
         exposed.removeIf(series -> !filter.test(series.metric()));
       }

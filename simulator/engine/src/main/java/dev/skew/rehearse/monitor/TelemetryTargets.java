@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -275,9 +276,14 @@ public final class TelemetryTargets {
 
     @Override
     public List<Labels> failureSeries() {
+      return failureSeries(metric -> true);
+    }
+
+    @Override
+    public List<Labels> failureSeries(Predicate<String> isWanted) {
       List<Labels> series =
           new ArrayList<>(FailureSeries.of(target.job().label(), scenario, target.host()));
-      series.addAll(BoundSeries.of(scenario, target, possibleSignals()));
+      series.addAll(BoundSeries.of(scenario, target, possibleSignals(), isWanted));
       return series;
     }
 
@@ -324,6 +330,10 @@ public final class TelemetryTargets {
 
   /** Moves custom metrics out of the way of bindings that have the same name. */
   private record RenamingSink(Map<String, String> names, MetricSink sink) implements MetricSink {
+    @Override
+    public boolean needsAny(List<Metric> metrics) {
+      return sink.needsAny(metrics.stream().map(this::renamed).toList());
+    }
 
     @Override
     public void sample(Metric metric, Labels labels, double value) {

@@ -111,7 +111,9 @@ public final class Run implements AutoCloseable {
     this.refusals = new RefusalLog(commands, targets);
     cluster.readInjectionsFrom(nemesis::active);
     TelemetryMeters telemetry = new TelemetryMeters(request, listener, timeline);
-    this.observers = new Observers(cluster, nemesis, scenario, verdicts, telemetry);
+    this.observers =
+        new Observers(
+            cluster, nemesis, scenario, verdicts, telemetry, !listener.discardsMeasures());
     this.invariants = new InvariantChecks(cluster, scenario, verdicts, timeline);
     subscribeObservers();
     MonitoringPool monitoring = new MonitoringPool(request, cluster, listener.onlookers(cluster));

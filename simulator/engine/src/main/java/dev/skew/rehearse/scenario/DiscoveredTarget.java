@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -302,21 +303,22 @@ public record DiscoveredTarget(
   }
 
   private static Duration duration(String text, String setting, long minMillis) {
-    String message =
-        "the %s must be a duration such as 30s, from %s to %s, got \"%s\""
-            .formatted(
-                setting,
-                Durations.format(minMillis),
-                Durations.format(MAX_MILLIS),
-                YamlNodes.shorten(text));
+    Supplier<String> message =
+        () ->
+            "the %s must be a duration such as 30s, from %s to %s, got \"%s\""
+                .formatted(
+                    setting,
+                    Durations.format(minMillis),
+                    Durations.format(MAX_MILLIS),
+                    YamlNodes.shorten(text));
     long millis;
     try {
       millis = Durations.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(message, e);
+      throw new IllegalArgumentException(message.get(), e);
     }
     if (millis < minMillis || millis > MAX_MILLIS) {
-      throw new IllegalArgumentException(message);
+      throw new IllegalArgumentException(message.get());
     }
     return Duration.ofMillis(millis);
   }

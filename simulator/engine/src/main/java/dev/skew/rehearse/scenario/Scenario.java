@@ -446,7 +446,13 @@ public record Scenario(
 
     /** The settings of a system: those listed here, or else the defaults of its {@link Section}. */
     public <T> T section(Class<T> type) {
-      return Stream.concat(sections.stream(), Section.all().stream().map(Section::defaults))
+      for (Object each : sections) {
+        if (type.isInstance(each)) {
+          return type.cast(each);
+        }
+      }
+      return Section.all().stream()
+          .map(Section::defaults)
           .filter(type::isInstance)
           .map(type::cast)
           .findFirst()

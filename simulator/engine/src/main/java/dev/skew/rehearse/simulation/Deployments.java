@@ -4,7 +4,9 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.check.StoreView;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The deployed systems of a run, with the queries that span all of them. */
@@ -12,7 +14,10 @@ final class Deployments {
 
   private final List<Deployment> deployments = new ArrayList<>();
 
+  private final Map<Class<?>, Optional<?>> found = new HashMap<>(); // never iterated
+
   void add(Deployment deployment) {
+    found.clear();
     deployments.add(deployment);
   }
 
@@ -28,6 +33,15 @@ final class Deployments {
   }
 
   <T> Optional<T> find(Class<T> type, Scenario scenario) {
+    Optional<?> known = found.get(type);
+    if (known == null) {
+      known = search(type, scenario);
+      found.put(type, known);
+    }
+    return known.map(type::cast);
+  }
+
+  private Optional<?> search(Class<?> type, Scenario scenario) {
     List<Object> parts = new ArrayList<>();
     for (Deployment each : deployments) {
       parts.addAll(List.of(each, each.health()));
@@ -35,7 +49,7 @@ final class Deployments {
           .section()
           .ifPresent(own -> parts.add(scenario.machinery().section(own.defaults().getClass())));
     }
-    return parts.stream().filter(type::isInstance).map(type::cast).findFirst();
+    return parts.stream().filter(type::isInstance).findFirst();
   }
 
   boolean holds(String key, String value) {

@@ -41,6 +41,11 @@ public record Listeners(List<RunListener> all) implements RunListener {
   }
 
   @Override
+  public boolean discardsMeasures() {
+    return all.stream().anyMatch(RunListener::discardsMeasures);
+  }
+
+  @Override
   public List<Alarm> alarms() {
     return all.stream().flatMap(listener -> listener.alarms().stream()).toList();
   }

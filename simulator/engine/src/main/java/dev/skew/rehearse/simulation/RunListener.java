@@ -41,6 +41,11 @@ public interface RunListener {
     return List.of();
   }
 
+  /** Whether nobody reads the measures and criteria of the report, which then has none. */
+  default boolean discardsMeasures() {
+    return false;
+  }
+
   /** Its own pages so far. They count only if the listener provides no alert rules. */
   default List<Alarm> alarms() {
     return List.of();

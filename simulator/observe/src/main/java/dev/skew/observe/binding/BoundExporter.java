@@ -25,7 +25,11 @@ public final class BoundExporter implements Exporter {
   private final Map<Signal, Map<List<String>, List<Route>>> routes = new EnumMap<>(Signal.class);
 
   /** Where a binding puts one series of a signal, and the series that exist along with it. */
-  private record Route(Binding binding, BoundMetric.Cell cell, List<BoundMetric.Cell> siblings) {}
+  private record Route(
+      Binding binding,
+      BoundMetric metric,
+      BoundMetric.Cell cell,
+      List<BoundMetric.Cell> siblings) {}
 
   /**
    * Creates the exporter of one instance of a service.
@@ -45,21 +49,26 @@ public final class BoundExporter implements Exporter {
 
   @Override
   public void collect(MetricSink sink) {
+    metrics.values().forEach(each -> each.begin(sink));
     source.accept(
         new SignalSink() {
           @Override
           public void value(Signal signal, List<String> attributes, double value) {
             for (Route route : routesOf(signal, attributes)) {
-              route.cell().add(route.binding(), value);
-              route.siblings().forEach(BoundMetric.Cell::touch);
+              if (route.metric().isNeeded()) {
+                route.cell().add(route.binding(), value);
+                route.siblings().forEach(BoundMetric.Cell::touch);
+              }
             }
           }
 
           @Override
           public void durations(Signal signal, List<String> attributes, Durations durations) {
             for (Route route : routesOf(signal, attributes)) {
-              route.cell().add(durations);
-              route.siblings().forEach(BoundMetric.Cell::touch);
+              if (route.metric().isNeeded()) {
+                route.cell().add(durations);
+                route.siblings().forEach(BoundMetric.Cell::touch);
+              }
             }
           }
         });
@@ -81,7 +90,7 @@ public final class BoundExporter implements Exporter {
       if (!labels.isEmpty()) {
         BoundMetric metric = Objects.requireNonNull(metrics.get(binding.name()));
         List<BoundMetric.Cell> cells = labels.stream().map(metric::cell).toList();
-        found.add(new Route(binding, cells.get(0), cells.subList(1, cells.size())));
+        found.add(new Route(binding, metric, cells.get(0), cells.subList(1, cells.size())));
       }
     }
     return found;

@@ -6,6 +6,7 @@ import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.observe.telemetry.TimeValue;
 import dev.skew.world.meter.Durations;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -18,6 +19,9 @@ final class BoundMetric {
   private final double[] bounds;
   private final long[] boundsNanos;
   private final Map<Labels, Cell> cells = new TreeMap<>();
+  private final List<Metric> written;
+  private boolean hasBeenWritten;
+  private boolean isNeeded = true;
 
   /** The value of one exported series in the current scrape. */
   final class Cell {
@@ -66,6 +70,8 @@ final class BoundMetric {
           case SUMMARY -> Metric.counter(first.name() + "_count", first.help());
         };
     this.summarySum = Metric.counter(first.name() + "_sum", first.help());
+    this.written =
+        first.form() == Binding.Form.SUMMARY ? List.of(metric, summarySum) : List.of(metric);
     this.bounds = first.buckets().stream().mapToDouble(Double::doubleValue).toArray();
     this.boundsNanos = first.buckets().stream().mapToLong(first.unit()::toNanos).toArray();
   }
@@ -77,16 +83,30 @@ final class BoundMetric {
         : gauge;
   }
 
+  /** Starts a scrape. The first series are written even if nothing reads them, to show the name. */
+  void begin(MetricSink sink) {
+    isNeeded = !hasBeenWritten || sink.needsAny(written);
+  }
+
+  /** Whether the current scrape takes its series. */
+  boolean isNeeded() {
+    return isNeeded;
+  }
+
   Cell cell(Labels labels) {
     return cells.computeIfAbsent(labels, key -> new Cell());
   }
 
   /** Writes the series that this scrape has seen, in label order, and resets them. */
   void flush(MetricSink sink) {
+    if (!isNeeded) {
+      return;
+    }
     cells.forEach(
         (labels, cell) -> {
           if (cell.isPresent) {
             cell.isPresent = false;
+            hasBeenWritten = true;
             write(sink, labels, cell);
           }
         });

@@ -78,6 +78,9 @@ public final class InHouseExporter implements Exporter {
     Outcomes outcomes = new Outcomes(path);
     return new InHouseExporter(
         writer -> {
+          if (!writer.sink().needsAny(METRICS)) {
+            return;
+          }
           writer.count(REQUESTS, first, counters.firstAttempts());
           writer.count(REQUESTS, retry, counters.retries());
           writer.histogram(DURATION, path, counters.answered());
@@ -100,6 +103,11 @@ public final class InHouseExporter implements Exporter {
     return sink ->
         exporter.collect(
             new MetricSink() {
+              @Override
+              public boolean needsAny(List<Metric> metrics) {
+                return sink.needsAny(metrics);
+              }
+
               @Override
               public void sample(Metric metric, Labels labels, double value) {
                 if (!metric.equals(OUTCOMES) && !metric.equals(USER_REQUESTS)) {

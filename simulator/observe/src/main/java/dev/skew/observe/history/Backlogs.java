@@ -31,7 +31,7 @@ final class Backlogs {
    * @param levels by run, at each slot boundary
    * @param atJoin the level when history ends
    */
-  private record Gauge(List<double[]> levels, double atJoin, double variation, boolean isQueue) {
+  record Gauge(List<double[]> levels, double atJoin, double variation, boolean isQueue) {
     double at(double run, int boundary) {
       double lower = levels.get((int) run)[boundary];
       return lower + (levels.get((int) Math.ceil(run))[boundary] - lower) * (run - (int) run);
@@ -51,6 +51,12 @@ final class Backlogs {
    * @param runs in order of load; the methods take a fractional index into them
    */
   Backlogs(HealthyRun own, List<HealthyRun> runs) {
+    this.gauges = own.backlogsAmong(runs);
+    this.implied = gauges.stream().mapToDouble(Gauge::atJoin).toArray();
+  }
+
+  /** The gauges to balance, which are the same for every draw from these runs. */
+  static List<Gauge> gaugesOf(HealthyRun own, List<HealthyRun> runs) {
     List<Gauge> found = new ArrayList<>();
     own.targets()
         .forEach(
@@ -61,8 +67,7 @@ final class Backlogs {
                     .values()
                     .forEach(parts -> addIfNew(gauge(identity, parts, runs), found)));
     found.sort(Comparator.comparing(Gauge::isQueue).thenComparing(Gauge::variation).reversed());
-    this.gauges = found.stream().limit(MAX_GAUGES).toList();
-    this.implied = gauges.stream().mapToDouble(Gauge::atJoin).toArray();
+    return found.stream().limit(MAX_GAUGES).toList();
   }
 
   private static boolean isBacklog(Reading reading) {

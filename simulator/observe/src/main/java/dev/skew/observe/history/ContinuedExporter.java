@@ -5,11 +5,14 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Exposes a target's history until it joins the run, and from then on the target's own metrics as
@@ -28,6 +31,7 @@ final class ContinuedExporter implements Exporter {
   private final LongSupplier clock;
   private final LongSupplier join;
   private final Map<Reading.Key, Continued> metrics = new LinkedHashMap<>();
+  private final Set<String> names = new HashSet<>(); // never iterated
   private long lastScrapeMillis = NEVER;
   private boolean hasRestarted;
 
@@ -48,6 +52,7 @@ final class ContinuedExporter implements Exporter {
     this.join = join;
     history.forEach(
         each -> metrics.put(each.reading().key(), new Continued(each, plannedJoinMillis)));
+    metrics.keySet().forEach(key -> names.add(key.metric()));
   }
 
   @Override
@@ -101,9 +106,29 @@ final class ContinuedExporter implements Exporter {
       this.nowMillis = nowMillis;
     }
 
+    /**
+     * A metric with history is needed even if nothing reads it, because its absence would look like
+     * a restart. The first scrape shows which metrics the target has besides those.
+     */
+    @Override
+    public boolean needsAny(List<Metric> offered) {
+      for (Metric each : offered) {
+        if (names.contains(each.name())) {
+          return true;
+        }
+      }
+      return lastScrapeMillis == NEVER || sink.needsAny(offered);
+    }
+
+    private @Nullable Continued find(Metric metric, Labels labels) {
+      return names.contains(metric.name())
+          ? metrics.get(new Reading.Key(metric.name(), labels))
+          : null;
+    }
+
     @Override
     public void sample(Metric metric, Labels labels, double value) {
-      Continued known = metrics.get(new Reading.Key(metric.name(), labels));
+      Continued known = find(metric, labels);
       if (known == null) {
         sink.sample(metric, labels, value);
       } else {
@@ -115,7 +140,7 @@ final class ContinuedExporter implements Exporter {
     @Override
     public void histogram(
         Metric metric, Labels labels, double[] upperBounds, long[] counts, double sum) {
-      Continued known = metrics.get(new Reading.Key(metric.name(), labels));
+      Continued known = find(metric, labels);
       if (known == null) {
         sink.histogram(metric, labels, upperBounds, counts, sum);
       } else {

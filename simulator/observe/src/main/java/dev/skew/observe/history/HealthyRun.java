@@ -36,6 +36,11 @@ public final class HealthyRun {
   private int taken;
   private boolean keepsAges;
 
+  // Every run with this history needs them, so they are computed once.
+  private long estimatedBytes;
+  private List<HealthyRun> backlogRuns = List.of();
+  private List<Backlogs.Gauge> backlogs = List.of();
+
   /**
    * @param startMillis the start of the run, since the epoch
    * @param joinMillis when history ends, from the start
@@ -128,11 +133,25 @@ public final class HealthyRun {
     return targets.values().stream().mapToInt(target -> target.readings.size()).sum();
   }
 
-  long estimatedBytes() {
-    return targets.values().stream()
-        .flatMap(target -> target.readings.values().stream())
-        .mapToLong(Reading::estimatedBytes)
-        .sum();
+  /** The size of a complete run. */
+  synchronized long estimatedBytes() {
+    if (estimatedBytes == 0) {
+      estimatedBytes =
+          targets.values().stream()
+              .flatMap(target -> target.readings.values().stream())
+              .mapToLong(Reading::estimatedBytes)
+              .sum();
+    }
+    return estimatedBytes;
+  }
+
+  /** The backlogs of a complete run, with their levels in the runs that history is drawn from. */
+  synchronized List<Backlogs.Gauge> backlogsAmong(List<HealthyRun> runs) {
+    if (!backlogRuns.equals(runs)) {
+      backlogs = Backlogs.gaugesOf(this, runs);
+      backlogRuns = runs;
+    }
+    return backlogs;
   }
 
   /** The snapshots of one target. */

@@ -5,6 +5,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
@@ -37,7 +38,12 @@ public final class ScrapedHistory implements SeriesSource {
   private static final Pattern SHOWS_RESTART =
       Pattern.compile("process_(cpu|start)|uptime|boot_time");
 
-  private static final List<String> HISTOGRAM_SUFFIXES = List.of("_bucket", "_sum", "_count");
+  /** Why a metric would get a past if only some do. */
+  private enum Need {
+    READ,
+    SHOWS_RESTART,
+    NONE
+  }
 
   private final Seams store;
   private final HealthyRun own;
@@ -49,6 +55,7 @@ public final class ScrapedHistory implements SeriesSource {
   private final IdentityHashMap<ScrapeTarget, List<MetricHistory>> pasts =
       new IdentityHashMap<>(); // never iterated
   private Optional<Predicate<String>> demand = Optional.empty();
+  private final Map<Metric, Need> needs = new HashMap<>(); // never iterated
   private long joinMillis;
   private long estimatedBytes;
 
@@ -154,20 +161,19 @@ public final class ScrapedHistory implements SeriesSource {
     if (demand.isEmpty() || target.config().orElseThrow().metricRelabeling().isPresent()) {
       return all;
     }
-    if (all.stream().noneMatch(this::isRead)) {
-      return List.of();
-    }
-    return all.stream()
-        .filter(each -> isRead(each) || SHOWS_RESTART.matcher(each.metric().name()).find())
-        .toList();
+    List<Reading> needed = all.stream().filter(each -> needOf(each) != Need.NONE).toList();
+    return needed.stream().anyMatch(each -> needOf(each) == Need.READ) ? needed : List.of();
   }
 
-  private boolean isRead(Reading reading) {
-    String name = reading.metric().name();
-    Predicate<String> isRead = demand.orElseThrow();
-    return reading.isHistogram()
-        ? HISTOGRAM_SUFFIXES.stream().anyMatch(suffix -> isRead.test(name + suffix))
-        : isRead.test(name);
+  private Need needOf(Reading reading) {
+    return needs.computeIfAbsent(
+        reading.metric(),
+        metric -> {
+          if (metric.sampleNames().stream().anyMatch(demand.orElseThrow())) {
+            return Need.READ;
+          }
+          return SHOWS_RESTART.matcher(metric.name()).find() ? Need.SHOWS_RESTART : Need.NONE;
+        });
   }
 
   /** Ends history at a time since the epoch, if it still replaces the boot then. */

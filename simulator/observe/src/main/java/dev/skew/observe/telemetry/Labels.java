@@ -143,6 +143,27 @@ public final class Labels implements Comparable<Labels> {
     return new Labels(extended);
   }
 
+  /** Returns a copy with the labels of another set whose names it lacks. */
+  Labels joinedWith(Labels other) {
+    String[] joined = new String[pairs.length + other.pairs.length];
+    int length = 0;
+    int own = 0;
+    int added = 0;
+    while (own < pairs.length && added < other.pairs.length) {
+      int order = pairs[own].compareTo(other.pairs[added]);
+      System.arraycopy(
+          order <= 0 ? pairs : other.pairs, order <= 0 ? own : added, joined, length, 2);
+      length += 2;
+      own += order <= 0 ? 2 : 0;
+      added += order >= 0 ? 2 : 0;
+    }
+    System.arraycopy(pairs, own, joined, length, pairs.length - own);
+    length += pairs.length - own;
+    System.arraycopy(other.pairs, added, joined, length, other.pairs.length - added);
+    length += other.pairs.length - added;
+    return new Labels(length == joined.length ? joined : Arrays.copyOf(joined, length));
+  }
+
   /** Returns a copy without the metric name. */
   public Labels withoutName() {
     return has(NAME) ? without(Set.of(NAME)) : this;

@@ -1,5 +1,6 @@
 package dev.skew.observe.telemetry;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -54,6 +55,13 @@ public record Metric(String name, Type type, String help, Optional<TimeValue> ti
 
   public static Metric untyped(String name, String help) {
     return new Metric(name, Type.UNTYPED, help);
+  }
+
+  /** The names of its series. */
+  public List<String> sampleNames() {
+    return type == Type.HISTOGRAM
+        ? List.of(name + "_bucket", name + "_sum", name + "_count")
+        : List.of(name);
   }
 
   public Metric withTime(TimeValue value) {

@@ -5,7 +5,7 @@ import java.util.List;
 /** Receives an exporter's samples, for a scrape, a text page or a test. */
 public interface MetricSink {
 
-  /** Whether anything reads one of these gauges or counters. If not, an exporter may skip them. */
+  /** Whether anything reads one of these metrics. If not, an exporter may skip them. */
   default boolean needsAny(List<Metric> metrics) {
     return true;
   }

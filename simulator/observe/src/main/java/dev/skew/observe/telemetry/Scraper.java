@@ -29,7 +29,7 @@ public final class Scraper {
       new PriorityQueue<>(
           Comparator.comparingLong(TargetLoop::dueNanos).thenComparingLong(TargetLoop::sequence));
   private long added;
-  private @Nullable Predicate<String> isRead;
+  private @Nullable ScrapeDemand isRead;
   private Set<String> lingering = Set.of(); // never iterated
 
   /**
@@ -54,8 +54,14 @@ public final class Scraper {
             "scrape_samples_post_metric_relabeling",
             "scrape_series_added")
         .noneMatch(demand)) {
-      Map<String, Boolean> cache = new HashMap<>();
-      isRead = name -> cache.computeIfAbsent(name, demand::test);
+      isRead = new ScrapeDemand(demand);
+    }
+  }
+
+  /** Once it is restricted, stores only the first series of each metric that nothing reads. */
+  public void keepOnlyNamesOfUnread() {
+    if (isRead != null) {
+      isRead.keepOnlyNames();
     }
   }
 

@@ -51,11 +51,11 @@ final class SeriesLabeler {
   }
 
   Labels seriesLabels(String name, Labels exposed) {
-    Map<String, String> all = exposed.toMap();
-    if (honorLabels) {
-      target.forEach(all::putIfAbsent);
-      return Labels.of(all).with(Labels.NAME, name);
+    Labels joined = exposed.joinedWith(target);
+    if (honorLabels || joined.size() == exposed.size() + target.size()) {
+      return joined.with(Labels.NAME, name);
     }
+    Map<String, String> all = exposed.toMap();
     List<String> conflicting = new ArrayList<>(target.names());
     conflicting.removeIf(label -> !exposed.has(label));
     conflicting.sort(Comparator.comparingInt(String::length));

@@ -50,7 +50,10 @@ final class TargetLoop implements MetricSink {
   private boolean isInvalid;
 
   /** Which metrics are read; null for all. */
-  private final @Nullable Predicate<String> isRead;
+  private final @Nullable ScrapeDemand isRead;
+
+  /** Whether a whole page has shown which metrics the target has. */
+  private boolean hasShownMetrics;
 
   /** Which metrics get no staleness markers. */
   private final Predicate<String> lingers;
@@ -64,7 +67,7 @@ final class TargetLoop implements MetricSink {
       TimeSeriesStore store,
       ScrapeSettings settings,
       long sequence,
-      @Nullable Predicate<String> isRead,
+      @Nullable ScrapeDemand isRead,
       Predicate<String> lingers) {
     this.lingers = lingers;
     this.isRead = isRead;
@@ -166,6 +169,7 @@ final class TargetLoop implements MetricSink {
       markVanishedStale();
     }
     isStale = false;
+    hasShownMetrics |= samples > 0;
     List<ScrapeCacheEntry> old = last;
     last = current;
     current = old;
@@ -195,20 +199,34 @@ final class TargetLoop implements MetricSink {
 
   @Override
   public boolean needsAny(List<Metric> metrics) {
-    if (isRead == null || last.isEmpty() || config.metricRelabeling().isPresent()) {
+    if (isRead == null || !hasShownMetrics || config.metricRelabeling().isPresent()) {
       return true;
     }
-    return metrics.stream().anyMatch(each -> isRead.test(each.name()));
+    for (Metric each : metrics) {
+      if (isRead.reads(each)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Relabeling can give any sample a name that is read. */
+  private boolean skips(Metric metric) {
+    return isRead != null && config.metricRelabeling().isEmpty() && !isRead.admits(metric);
   }
 
   @Override
   public void sample(Metric metric, Labels labels, double value) {
-    put(find(metric, labels, NO_BOUNDS).series(0), value);
+    put(skips(metric) ? null : find(metric, labels, NO_BOUNDS).series(0), value);
   }
 
   @Override
   public void histogram(
       Metric metric, Labels labels, double[] upperBounds, long[] counts, double sum) {
+    if (skips(metric)) {
+      samples += counts.length + 2;
+      return;
+    }
     ScrapeCacheEntry entry = find(metric, labels, upperBounds);
     long total = 0;
     for (int i = 0; i < counts.length; i++) {

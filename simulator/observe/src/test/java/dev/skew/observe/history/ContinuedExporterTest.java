@@ -26,11 +26,13 @@ class ContinuedExporterTest {
   private final Exporter exporter =
       sink ->
           live.forEach(
-              (name, value) ->
-                  sink.sample(
-                      name.equals(STARTED) ? Metric.gauge(name, "") : Metric.counter(name, ""),
-                      Labels.EMPTY,
-                      value));
+              (name, value) -> {
+                Metric metric =
+                    name.equals(STARTED) ? Metric.gauge(name, "") : Metric.counter(name, "");
+                if (sink.needsAny(List.of(metric))) {
+                  sink.sample(metric, Labels.EMPTY, value);
+                }
+              });
   private final ContinuedExporter continued = continued();
   private long nowMillis;
 
@@ -72,6 +74,11 @@ class ContinuedExporterTest {
     continued.collect(
         new MetricSink() {
           @Override
+          public boolean needsAny(List<Metric> metrics) {
+            return metrics.stream().anyMatch(each -> each.name().equals("read_total"));
+          }
+
+          @Override
           public void sample(Metric metric, Labels labels, double value) {
             scraped.put(metric.name(), value);
           }
@@ -92,6 +99,16 @@ class ContinuedExporterTest {
     scrape(30, Map.of("all_total", 20.0));
 
     assertThat(scrape(45, Map.of("all_total", 170.0, "rare_total", 2.0))).isEqualTo(live);
+  }
+
+  @Test
+  void afterTheFirstScrapeItSkipsWhatIsNeitherReadNorHasAPast() {
+    Map<String, Double> values = Map.of("all_total", 150.0, "read_total", 1.0, "other_total", 1.0);
+
+    assertThat(scrape(15, values)).containsKeys("all_total", "read_total", "other_total");
+    assertThat(scrape(30, values))
+        .containsKeys("all_total", "read_total")
+        .doesNotContainKey("other_total");
   }
 
   @Test

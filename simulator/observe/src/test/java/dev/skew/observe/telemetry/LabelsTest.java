@@ -27,6 +27,15 @@ class LabelsTest {
   }
 
   @Test
+  void joinedLabelsKeepTheirOwnValues() {
+    Labels own = Labels.of("b", "own", "d", "own");
+
+    assertThat(own.joinedWith(Labels.of("a", "1", "b", "2", "c", "3", "e", "4")))
+        .isEqualTo(Labels.of("a", "1", "b", "own", "c", "3", "d", "own", "e", "4"));
+    assertThat(own.joinedWith(Labels.EMPTY)).isEqualTo(Labels.EMPTY.joinedWith(own)).isEqualTo(own);
+  }
+
+  @Test
   void labelsAreKeptAndDroppedByName() {
     assertThat(UP.keeping(List.of("job", "team"))).isEqualTo(Labels.of("job", "etcd"));
     assertThat(UP.withoutName()).isEqualTo(Labels.of("job", "etcd", "instance", "etcd-0"));

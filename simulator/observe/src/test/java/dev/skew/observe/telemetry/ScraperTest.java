@@ -193,6 +193,37 @@ class ScraperTest {
         .withMessageContaining("already exists");
   }
 
+  @Test
+  void ofAnUnreadMetricOneSeriesShowsTheName() {
+    scraper.restrictTo("has_leader"::equals);
+    scraper.keepOnlyNamesOfUnread();
+    add(ETCD_0, this::export);
+
+    scrape(2);
+
+    assertThat(samples("has_leader" + of(ETCD_0))).containsExactly(1.0, 1.0);
+    assertThat(
+            store.select(List.of(LabelMatcher.equal(Labels.NAME, "sent_total")), 0, Long.MAX_VALUE))
+        .hasSize(1);
+  }
+
+  @Test
+  void afterItsFirstPageATargetNeedsOnlyMetricsWithASeriesThatIsRead() {
+    List<List<Metric>> needed = new ArrayList<>();
+    scraper.restrictTo("fsync_seconds_count"::equals);
+    add(
+        ETCD_0,
+        sink -> {
+          needed.add(
+              List.of(SENT, FSYNC).stream().filter(each -> sink.needsAny(List.of(each))).toList());
+          export(sink);
+        });
+
+    scrape(2);
+
+    assertThat(needed).containsExactly(List.of(SENT, FSYNC), List.of(FSYNC));
+  }
+
   private void scrape(int times) {
     for (int i = 0; i < times; i++) {
       scraper.scrape(scraper.nextScrapeNanos());

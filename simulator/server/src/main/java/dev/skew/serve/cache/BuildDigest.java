@@ -9,9 +9,11 @@ import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Enumeration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
@@ -80,7 +82,7 @@ public final class BuildDigest {
   /** A jar lists the checksums of its files, and its manifest can name further jars. */
   private void addJar(Path path) throws IOException {
     try (JarFile jar = new JarFile(path.toFile(), false)) {
-      jar.stream().forEach(each -> add(each.getName(), each.getSize(), each.getCrc()));
+      add("jar", jar.size(), checksumOf(jar));
       Manifest manifest = jar.getManifest();
       String more = manifest == null ? null : manifest.getMainAttributes().getValue("Class-Path");
       if (more != null && !more.isBlank()) {
@@ -89,6 +91,23 @@ public final class BuildDigest {
         }
       }
     }
+  }
+
+  /** A listing of the files of all libraries would take several times as long to digest. */
+  private static long checksumOf(JarFile jar) {
+    long sum = 0;
+    for (Enumeration<JarEntry> entries = jar.entries(); entries.hasMoreElements(); ) {
+      JarEntry each = entries.nextElement();
+      sum =
+          mix(mix(sum, each.getName().hashCode()), each.getSize() << Integer.SIZE | each.getCrc());
+    }
+    return sum;
+  }
+
+  /** Any change of one value changes the result. */
+  private static long mix(long sum, long value) {
+    long product = (sum ^ value) * 0x9E3779B97F4A7C15L;
+    return product ^ (product >>> Integer.SIZE);
   }
 
   private void add(String name, long bytes, long checksum) {

@@ -14,11 +14,20 @@ public final class Plugins {
 
   private static final List<Plugin> ALL = load();
 
+  private static final ClassValue<List<Plugin>> BY_FACET =
+      new ClassValue<>() {
+        @Override
+        protected List<Plugin> computeValue(Class<?> facet) {
+          return ALL.stream().filter(facet::isInstance).toList();
+        }
+      };
+
   private Plugins() {}
 
   /** The plugins that implement an interface. */
+  @SuppressWarnings("unchecked") // the list holds only instances of the facet
   public static <T extends Plugin> List<T> of(Class<T> facet) {
-    return ALL.stream().filter(facet::isInstance).map(facet::cast).toList();
+    return (List<T>) BY_FACET.get(facet);
   }
 
   /** The plugin of this name, if it implements the interface. */

@@ -7,9 +7,7 @@ import dev.skew.observe.alert.MetricDemand;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.RuleCoverage;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.rehearse.adopt.RuleView;
-import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
@@ -17,11 +15,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -40,7 +36,7 @@ public final class RuleEvaluator {
   private final List<Optional<String>> untested;
   private final List<Candidates> candidates;
   private final MetricDemand demand;
-  private final Map<String, Boolean> isRead = new ConcurrentHashMap<>(); // never iterated
+  private final List<ViewCoverage> coverages;
   private final IdentityHashMap<Rule, Candidates> candidatesByAlert = new IdentityHashMap<>();
 
   /** An alert that interacts with other alerts has no key, and never shares its behavior. */
@@ -76,15 +72,15 @@ public final class RuleEvaluator {
       List<RuleView> views) {
     this.ruleSet = ruleSet;
     this.views = List.copyOf(views);
+    this.coverages = views.stream().map(ViewCoverage::new).toList();
     this.untested = ruleSet.alerts().stream().map(untested).toList();
     this.demand = new MetricDemand(ruleSet.groups(), List.of());
 
     IdentityHashMap<Rule, Long> windows = new IdentityHashMap<>();
     IdentityHashMap<Rule, AlertDefinition> definitions = new IdentityHashMap<>();
-    for (RuleView view : views) {
-      SelectorCoverage selectors = new SelectorCoverage(view.groups(), List.of());
-      view.alerts().forEach(alert -> windows.put(alert, windowMillis(alert, selectors)));
-      definitions.putAll(AlertDefinition.allIn(view, selectors));
+    for (ViewCoverage each : coverages) {
+      each.view().alerts().forEach(alert -> windows.put(alert, windowMillis(alert, each)));
+      definitions.putAll(AlertDefinition.allIn(each.view(), each.graph()));
     }
     this.candidates = candidatesOf(ruleSet, windows, variesThresholds);
     for (Candidates each : candidates) {
@@ -110,19 +106,13 @@ public final class RuleEvaluator {
   }
 
   /** How far an alert looks back: its own range, plus the longest of its recording rules. */
-  private static long windowMillis(Rule.Alerting alert, SelectorCoverage selectors) {
+  private static long windowMillis(Rule.Alerting alert, ViewCoverage rules) {
     long recordedMillis =
-        recordingsReadBy(alert, selectors).stream()
+        rules.recordingsReadBy(alert).stream()
             .mapToLong(each -> ExpressionTraits.windowMillis(each.expression()))
             .max()
             .orElse(0);
     return ExpressionTraits.windowMillis(alert.expression()) + recordedMillis;
-  }
-
-  private static List<Rule> recordingsReadBy(Rule alert, SelectorCoverage selectors) {
-    return selectors.dependencies(alert.expression()).stream()
-        .filter(Rule.Recording.class::isInstance)
-        .toList();
   }
 
   public RuleSet ruleSet() {
@@ -145,7 +135,7 @@ public final class RuleEvaluator {
 
   /** Whether a run must keep a metric for these rules. */
   boolean reads(String metric) {
-    return isRead.computeIfAbsent(metric, demand::test);
+    return demand.test(metric);
   }
 
   /**
@@ -161,8 +151,9 @@ public final class RuleEvaluator {
       KnownBehaviors known) {
     Set<Rule> excluded = excludedAlerts(isLeftOut);
     IdentityHashMap<Rule, AlertResult> results = new IdentityHashMap<>();
-    for (RuleView view : views) {
-      results.putAll(new ViewEvaluation(view, seriesOf.apply(view), known).evaluate(excluded));
+    for (ViewCoverage each : coverages) {
+      results.putAll(
+          new ViewEvaluation(each, seriesOf.apply(each.view()), known).evaluate(excluded));
     }
     return route(
         ruleSet.alerts().stream().map(each -> Objects.requireNonNull(results.get(each))).toList());
@@ -226,13 +217,15 @@ public final class RuleEvaluator {
     private final RuleView view;
     private final RunSeries run;
     private final KnownBehaviors known;
-    private final SelectorCoverage selectors;
+    private final ViewCoverage rules;
+    private final Function<Rule, RuleCoverage> coverage;
 
-    ViewEvaluation(RuleView view, RunSeries run, KnownBehaviors known) {
-      this.view = view;
+    ViewEvaluation(ViewCoverage rules, RunSeries run, KnownBehaviors known) {
+      this.view = rules.view();
+      this.rules = rules;
       this.run = run;
       this.known = known;
-      this.selectors = new SelectorCoverage(view.groups(), run.series(), run.scrapeMillisByJob());
+      this.coverage = rules.in(run.series(), run.scrapeMillisByJob());
     }
 
     IdentityHashMap<Rule, AlertResult> evaluate(Set<Rule> excluded) {
@@ -250,7 +243,7 @@ public final class RuleEvaluator {
             unknown.contains(alert)
                 ? Optional.of(measureAndShare(alert, replayed))
                 : Optional.ofNullable(reused.get(alert));
-        results.put(alert, new AlertResult(run, selectors.of(alert), behavior));
+        results.put(alert, new AlertResult(run, coverage.apply(alert), behavior));
       }
       return results;
     }
@@ -260,10 +253,8 @@ public final class RuleEvaluator {
      */
     private List<Rule.Alerting> testedAlerts(Set<Rule> excluded) {
       Predicate<Rule.Alerting> isExercised =
-          alert -> !excluded.contains(alert) && selectors.of(alert).isTestable();
-      return AlertingConfig.of(view.groups()).alerts().stream()
-          .filter(isExercised.or(ExpressionTraits::isHeartbeat))
-          .toList();
+          alert -> !excluded.contains(alert) && coverage.apply(alert).isTestable();
+      return rules.alerts().stream().filter(isExercised.or(ExpressionTraits::isHeartbeat)).toList();
     }
 
     private Optional<AlertBehavior> knownBehaviorOf(Rule.Alerting alert) {
@@ -275,7 +266,7 @@ public final class RuleEvaluator {
       Set<Rule> needed = Collections.newSetFromMap(new IdentityHashMap<>());
       for (Rule alert : alerts) {
         needed.add(alert);
-        needed.addAll(recordingsReadBy(alert, selectors));
+        needed.addAll(rules.recordingsReadBy(alert));
       }
       return view.groups().stream()
           .map(group -> group.only(needed::contains))
@@ -288,7 +279,7 @@ public final class RuleEvaluator {
           AlertBehavior.measure(
               Objects.requireNonNull(candidatesByAlert.get(alert)),
               replayed.transitionsOf(alert),
-              replayed.failureOf(alert, recordingsReadBy(alert, selectors)),
+              replayed.failureOf(alert, rules.recordingsReadBy(alert)),
               run);
       Optional.ofNullable(keys.get(alert)).ifPresent(key -> known.add(key, behavior));
       return behavior;

@@ -159,7 +159,10 @@ public record RuleRuns(
    */
   private boolean isStartup(TrialOutcome outcome, long activeMillis, long untilMillis) {
     TuningTrial trial = outcome.trial().orElse(null);
-    if (trial == null || untilMillis > outcome.durationMillis()) {
+    if (trial == null
+        || untilMillis > outcome.durationMillis()
+        || trial.scenario().timeline().stream()
+            .anyMatch(each -> activeMillis >= each.window().from().toMillis())) {
       return false;
     }
     long started =
@@ -169,9 +172,7 @@ public record RuleRuns(
         && untilMillis
             <= started
                 + Math.max(STARTUP_MILLIS, candidates.windowMillis())
-                + rule().keepFiringForMillis()
-        && trial.scenario().timeline().stream()
-            .allMatch(each -> activeMillis < each.window().from().toMillis());
+                + rule().keepFiringForMillis();
   }
 
   /** The alarms of the rule as written, without those of the cluster's start. */

@@ -1,6 +1,9 @@
 package dev.skew.map.trial;
 
 import dev.skew.kernel.text.Sha256;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Topology;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -10,6 +13,7 @@ import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +23,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -47,19 +52,53 @@ final class RunKey {
           TemporalAccessor.class,
           TemporalAmount.class);
 
+  private static final ClassValue<Boolean> IS_VALUE =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return type.getModule().isNamed()
+              && VALUES.stream().anyMatch(each -> each.isAssignableFrom(type));
+        }
+      };
+
   private final StringBuilder text = new StringBuilder();
   private final Map<Class<?>, List<Field>> fields = new HashMap<>(); // never iterated
 
   /** Whether some part could not be spelled out, so that the text does not identify the run. */
   private boolean isOpaque;
 
-  private RunKey() {}
+  private final Function<Object, Optional<String>> digests;
+
+  private RunKey(Function<Object, Optional<String>> digests) {
+    this.digests = digests;
+  }
 
   /** Empty if a part, such as a function, cannot be spelled out. */
   static Optional<String> of(Object... inputs) {
-    RunKey key = new RunKey();
+    return withDigests(RunKey::digestOf, inputs);
+  }
+
+  /**
+   * The same, for a caller that keeps the digests of the large parts, which many runs share.
+   *
+   * @param digests gives the result of {@link #digestOf}
+   */
+  static Optional<String> withDigests(
+      Function<Object, Optional<String>> digests, Object... inputs) {
+    RunKey key = new RunKey(digests);
     key.add(inputs, 0);
-    return key.isOpaque ? Optional.empty() : Optional.of(key.text.toString());
+    return key.result();
+  }
+
+  /** What stands for a large part of a scenario in a key. */
+  static Optional<String> digestOf(Object part) {
+    RunKey key = new RunKey(RunKey::digestOf);
+    key.addAll(key.partsOf(part), false, 0);
+    return key.result().map(RunKey::digest);
+  }
+
+  private Optional<String> result() {
+    return isOpaque ? Optional.empty() : Optional.of(text.toString());
   }
 
   /** A short text that stands for a key. */
@@ -77,7 +116,11 @@ final class RunKey {
       addText(Pattern.class, pattern.flags() + " " + pattern.pattern());
     } else if (value instanceof com.google.re2j.Pattern pattern) {
       addText(pattern.getClass(), pattern.flags() + " " + pattern.pattern());
-    } else if (isValue(value)) {
+    } else if (isLarge(value)) {
+      digests
+          .apply(value)
+          .ifPresentOrElse(each -> addText(value.getClass(), each), () -> isOpaque = true);
+    } else if (IS_VALUE.get(value.getClass())) {
       addText(value.getClass(), value.toString());
     } else if (value instanceof Optional<?> optional) {
       addAll(optional.stream().toList(), false, depth);
@@ -94,9 +137,10 @@ final class RunKey {
     }
   }
 
-  private static boolean isValue(Object value) {
-    return value.getClass().getModule().isNamed()
-        && VALUES.stream().anyMatch(each -> each.isInstance(value));
+  private static boolean isLarge(Object value) {
+    return value instanceof MonitoringProfile
+        || value instanceof Topology
+        || value instanceof Scenario.Machinery;
   }
 
   /**
@@ -123,7 +167,8 @@ final class RunKey {
         text.setLength(start);
       }
     }
-    sorted.stream().sorted().forEach(text::append);
+    Collections.sort(sorted);
+    sorted.forEach(text::append);
     text.append(')');
   }
 

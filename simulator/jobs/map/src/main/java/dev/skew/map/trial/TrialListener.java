@@ -63,6 +63,11 @@ final class TrialListener implements RunListener {
   }
 
   @Override
+  public boolean discardsMeasures() {
+    return true;
+  }
+
+  @Override
   public Optional<TraceListener> traceListener() {
     if (trial.isIdle()) {
       return Optional.empty();

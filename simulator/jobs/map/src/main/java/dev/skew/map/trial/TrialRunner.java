@@ -8,7 +8,6 @@ import dev.skew.observe.time.TimeRange;
 import dev.skew.rehearse.adopt.RuleView;
 import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.monitor.Packed;
-import dev.skew.rehearse.monitor.RunCoverage;
 import dev.skew.rehearse.monitor.RunTelemetry;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.job.RunCache;
@@ -18,19 +17,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Simulates a trial, unless it is in the cache, and evaluates rule sets on its telemetry.
- * Thread-safe.
- *
- * @param isLeftOut whether an alert is not evaluated in a trial
+ * Simulates a trial, unless it is in the cache, and evaluates rule sets on its telemetry. An
+ * instance serves one tuning. Thread-safe.
  */
-public record TrialRunner(
-    RunSources sources,
-    List<RuleEvaluator> evaluators,
-    BiPredicate<Rule.Alerting, TuningTrial> isLeftOut) {
+public final class TrialRunner {
 
   /** The most by which a routine run is extended for an alert that is still pending. */
   private static final long MAX_EXTENSION_MILLIS = 65 * 60_000;
@@ -38,8 +33,30 @@ public record TrialRunner(
   /** An evaluated run, with its entry of the cache unless it is too large for one. */
   private record Result(TrialOutcome outcome, Optional<byte[]> entry) {}
 
+  private final RunSources sources;
+  private final List<RuleEvaluator> evaluators;
+  private final BiPredicate<Rule.Alerting, TuningTrial> isLeftOut;
+  private final SharedInputs shared = new SharedInputs();
+  private final Map<String, Boolean> demand = new ConcurrentHashMap<>(); // never iterated
+
+  /**
+   * @param isLeftOut whether an alert is not evaluated in a trial
+   */
+  public TrialRunner(
+      RunSources sources,
+      List<RuleEvaluator> evaluators,
+      BiPredicate<Rule.Alerting, TuningTrial> isLeftOut) {
+    this.sources = sources;
+    this.evaluators = evaluators;
+    this.isLeftOut = isLeftOut;
+  }
+
   public TrialRunner(SimulationRunner runner, List<RuleEvaluator> evaluators) {
     this(RunSources.of(runner, RunCache.NONE), evaluators, (rule, trial) -> false);
+  }
+
+  public List<RuleEvaluator> evaluators() {
+    return evaluators;
   }
 
   /** A routine run that ends with a pending alert is repeated until that alert could have fired. */
@@ -102,15 +119,14 @@ public record TrialRunner(
   }
 
   /** Everything that determines a run, except the metrics in demand. */
-  private static Optional<String> keyOf(String kind, TuningTrial trial) {
-    return RunKey.of(
-            kind,
-            trial.request(),
-            trial.fault().map(NamedFault::kind),
-            trial.event().map(each -> List.of(each.fromMillis(), each.missedScrapes())),
-            trial.shortcut(),
-            trial.variant())
-        .map(RunKey::digest);
+  private Optional<String> keyOf(String kind, TuningTrial trial) {
+    return shared.keyOf(
+        kind,
+        trial.request(),
+        trial.fault().map(NamedFault::kind),
+        trial.event().map(each -> List.of(each.fromMillis(), each.missedScrapes())),
+        trial.shortcut(),
+        trial.variant());
   }
 
   /** Does a run for another process, and returns its entry. Empty if the run would differ here. */
@@ -194,14 +210,16 @@ public record TrialRunner(
         return steady.get().apply(trial.scenario().duration());
       }
       TrialSimulation.Finished finished =
-          TrialSimulation.run(trial, TrialRunner.this::isInDemand, sources.stoppableRunner());
+          TrialSimulation.run(
+              trial, TrialRunner.this::isInDemand, shared, sources.stoppableRunner());
       steady = finished.continuedFor();
       return finished.run();
     }
   }
 
   private boolean isInDemand(String metric) {
-    return evaluators.stream().anyMatch(each -> each.reads(metric));
+    return demand.computeIfAbsent(
+        metric, name -> evaluators.stream().anyMatch(each -> each.reads(name)));
   }
 
   private TrialOutcome evaluate(TuningTrial trial, SimulatedRun run, KnownBehaviors known) {
@@ -209,7 +227,7 @@ public record TrialRunner(
     long start = telemetry.startMillis();
     long end = start + run.millis();
     boolean isContinued = run.simulatedUntilMillis() < run.millis();
-    Map<String, Long> scrapes = RunCoverage.scrapeMillisByJob(trial.scenario());
+    Map<String, Long> scrapes = shared.scrapeMillisByJob(trial.scenario());
     TimeRange range = new TimeRange(start, end - (isContinued ? trial.recoveryMillis() : 0));
     Episodes episodes = TrialOutcome.episodesOf(run.faultWindows(), trial.event(), start);
     Function<RuleView, RunSeries> inputs =

@@ -13,6 +13,7 @@ import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.world.sampling.UnresolvedLimit;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -53,7 +54,8 @@ final class TrialSimulation {
    *
    * @param demand selects the metrics to keep
    */
-  static Finished run(TuningTrial trial, Predicate<String> demand, SimulationRunner runner) {
+  static Finished run(
+      TuningTrial trial, Predicate<String> demand, SharedInputs shared, SimulationRunner runner) {
     if (trial.shortcut().isPresent()) {
       Shortcut shortcut = trial.shortcut().get();
       TuningTrial part = shortcut.applyTo(trial);
@@ -64,7 +66,8 @@ final class TrialSimulation {
                 part, shortcut.skippedMillis(), calibration.requestsBySlot(), demand);
         simulation.recorder.restrictHistory();
         return shortcut.end().isPresent()
-            ? simulation.untilSteady(shortcut, calibration, runner)
+            ? simulation.untilSteady(
+                shortcut, calibration, shared.scrapeMillisByJob(trial.scenario()), runner)
             : simulation.toEnd(runner);
       }
     }
@@ -81,7 +84,10 @@ final class TrialSimulation {
   }
 
   private Finished untilSteady(
-      Shortcut shortcut, Calibration calibration, SimulationRunner runner) {
+      Shortcut shortcut,
+      Calibration calibration,
+      Map<String, Long> scrapeMillisByJob,
+      SimulationRunner runner) {
     long jobCycleMillis = shortcut.end().orElseThrow().jobCycleMillis();
     SteadyEnd end =
         new SteadyEnd(
@@ -89,7 +95,9 @@ final class TrialSimulation {
             shortcut,
             new SteadyRequests(
                 listener.requests(), healthy.stream().reduce(new Count(0, 0, 0), Count::plus)),
-            () -> new SteadyTelemetry(monitoring, calibration, recorder.isRead(), jobCycleMillis));
+            () ->
+                new SteadyTelemetry(
+                    monitoring, calibration, recorder.isRead(), scrapeMillisByJob, jobCycleMillis));
     listener.expectFaultUntil(end.latestMillis());
 
     long nanos =

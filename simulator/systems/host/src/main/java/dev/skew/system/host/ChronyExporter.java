@@ -104,6 +104,38 @@ final class ChronyExporter implements Exporter {
   static final Metric STATS_OFFSET =
       Metric.gauge("chrony_sourcestats_offset", "Estimated offset of the source in seconds.");
 
+  /** The metrics that a scrape skips together if nothing reads them. */
+  private static final List<Metric> STATE =
+      List.of(
+          TRACKING_INFO,
+          LAST_OFFSET,
+          REFERENCE_TIME,
+          SYSTEM_TIME,
+          REMOTE_REFERENCE,
+          RMS_OFFSET,
+          ROOT_DELAY,
+          ROOT_DISPERSION,
+          FREQUENCY,
+          RESIDUAL_FREQUENCY,
+          SKEW,
+          UPDATE_INTERVAL,
+          STRATUM,
+          SAMPLE_AGE,
+          REACH_RATIO,
+          REACH_SUCCESS,
+          SAMPLE_OFFSET,
+          SAMPLE_ERROR,
+          POLL_INTERVAL,
+          SOURCE_STATE,
+          SOURCE_STRATUM,
+          STATS_SAMPLES,
+          STATS_RUNS,
+          STATS_SPAN,
+          STATS_DEVIATION,
+          STATS_FREQUENCY,
+          STATS_SKEW,
+          STATS_OFFSET);
+
   private static final long NO_SAMPLE_AGE = 0xFFFFFFFFL;
   private static final Labels NO_REFERENCE = Labels.of("tracking_refid", "00000000");
 
@@ -141,7 +173,7 @@ final class ChronyExporter implements Exporter {
   public void collect(MetricSink sink) {
     MetricWriter page = new MetricWriter(sink);
     page.flag(UP, daemon.isRunning());
-    if (daemon.isRunning()) {
+    if (daemon.isRunning() && sink.needsAny(STATE)) {
       collectTracking(page, daemon.tracking());
       daemon.sourceStatus().forEach(source -> collectSource(page, source));
     }

@@ -133,6 +133,39 @@ final class ClockCollectors implements Exporter {
           PPS_ERRORS,
           PPS_STABILITY_EVENTS);
 
+  /** The metrics that a scrape skips together if nothing reads them. */
+  private static final List<Metric> STATE =
+      List.of(
+          TIMEX_OFFSET,
+          TIMEX_MAXERROR,
+          TIMEX_ESTERROR,
+          TIMEX_FREQUENCY,
+          TIMEX_STATUS,
+          TIMEX_SYNC,
+          TIMEX_TICK,
+          TIMEX_TAI,
+          NTP_OFFSET,
+          NTP_RTT,
+          NTP_STRATUM,
+          NTP_SANITY,
+          NTP_LEAP,
+          NTP_REFERENCE_TIME,
+          NTP_ROOT_DELAY,
+          NTP_ROOT_DISPERSION,
+          TIME_ZONE,
+          CLOCKSOURCE_AVAILABLE,
+          CLOCKSOURCE_CURRENT,
+          TIMEX_CONSTANT,
+          PPS_FREQUENCY,
+          PPS_JITTER,
+          PPS_SHIFT,
+          PPS_STABILITY,
+          PPS_JITTER_EVENTS,
+          PPS_CALIBRATIONS,
+          PPS_ERRORS,
+          PPS_STABILITY_EVENTS,
+          COLLECTOR_SUCCESS);
+
   private static final Timex NO_DAEMON = Timex.unsynchronized(0, Timex.Loop.off(0));
 
   /** The default of {@code --collector.ntp.local-offset-tolerance}. */
@@ -162,6 +195,15 @@ final class ClockCollectors implements Exporter {
     MetricWriter page = new MetricWriter(sink);
     page.value(TIME, clock.wallSeconds());
     page.count(BOOT_TIME, clock.dateOfSeconds(handle.poweredNanos()));
+    if (sink.needsAny(STATE)) {
+      collectState(page);
+    }
+    if (chrony != null) {
+      chrony.collect(sink);
+    }
+  }
+
+  private void collectState(MetricWriter page) {
     page.count(TIME_ZONE, UTC, 0);
     page.count(CLOCKSOURCE_AVAILABLE, TSC, 1);
     page.count(CLOCKSOURCE_CURRENT, TSC, 1);
@@ -174,9 +216,6 @@ final class ClockCollectors implements Exporter {
     page.flag(COLLECTOR_SUCCESS, NTP_COLLECTOR, response != null);
     page.flag(COLLECTOR_SUCCESS, TIME_COLLECTOR, true);
     page.flag(COLLECTOR_SUCCESS, TIMEX_COLLECTOR, true);
-    if (chrony != null) {
-      chrony.collect(sink);
-    }
   }
 
   private static void collectTimex(MetricWriter page, Timex timex) {

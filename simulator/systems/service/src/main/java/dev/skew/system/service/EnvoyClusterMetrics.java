@@ -139,6 +139,44 @@ final class EnvoyClusterMetrics {
           "envoy_cluster_outlier_detection_ejections_overflow",
           "Total number of ejections that the maximum share prevented.");
 
+  /** A scrape skips them together if nothing reads them. */
+  static final List<Metric> ALL =
+      List.of(
+          ATTEMPTS,
+          RETRIES,
+          RETRY_SUCCESS,
+          RETRY_OVERFLOW,
+          RETRY_LIMIT,
+          TRY_TIMEOUT,
+          PENDING_OVERFLOW,
+          ACTIVE,
+          TIMEOUT,
+          CONNECTION_LOST,
+          COMPLETED,
+          BY_CODE,
+          BY_CLASS,
+          RETRIED_BY_CODE,
+          RETRIED_BY_CLASS,
+          TIME,
+          CONNECTIONS,
+          CONNECTIONS_ACTIVE,
+          CONNECT_FAIL,
+          CONNECT_TIMEOUT,
+          DESTROYED,
+          DESTROYED_IN_USE,
+          RECEIVED,
+          SENT,
+          MEMBERS,
+          HEALTHY,
+          WARMING,
+          LIMIT_REACHED,
+          LIMIT_REMAINING,
+          EJECTED,
+          EJECTIONS,
+          EJECTIONS_DETECTED,
+          EJECTIONS_ENFORCED,
+          EJECTIONS_OVERFLOW);
+
   private static final double[] BOUNDS_MILLIS = ProxyCounters.boundsMillis();
 
   private final String service;

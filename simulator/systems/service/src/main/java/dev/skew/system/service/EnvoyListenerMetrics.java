@@ -59,6 +59,25 @@ final class EnvoyListenerMetrics {
           "envoy_http_downstream_rq_time",
           "Time from request to response or cancellation in milliseconds.");
 
+  /** The metrics that a scrape skips together if nothing reads them. */
+  private static final List<Metric> TRAFFIC =
+      List.of(
+          SERVER_CONNECTIONS,
+          LISTENER_CONNECTIONS,
+          LISTENER_ACTIVE,
+          LISTENER_DESTROYED,
+          CONNECTIONS,
+          CONNECTIONS_ACTIVE,
+          DESTROYED,
+          RECEIVED,
+          SENT,
+          REQUESTS,
+          ACTIVE,
+          COMPLETED,
+          BY_CLASS,
+          RESETS,
+          TIME);
+
   private static final double[] BOUNDS_MILLIS = ProxyCounters.boundsMillis();
   private static final Labels LISTENER = Labels.of("envoy_listener_address", "0.0.0.0_8080");
   private static final Labels HTTP = Labels.of("envoy_http_conn_manager_prefix", "ingress_http");
@@ -70,9 +89,15 @@ final class EnvoyListenerMetrics {
   private EnvoyListenerMetrics() {}
 
   static void collect(MetricWriter page, ServiceServer server) {
-    Connections.Pool pool = server.connections().downstream();
     page.flag(LIVE, true);
     page.count(UPTIME, server.uptimeNanos() / SimTime.SECOND);
+    if (page.sink().needsAny(TRAFFIC)) {
+      collectConnections(page, server.connections().downstream());
+      collectRequests(page, server.node());
+    }
+  }
+
+  private static void collectConnections(MetricWriter page, Connections.Pool pool) {
     page.count(SERVER_CONNECTIONS, pool.active());
     page.count(LISTENER_CONNECTIONS, LISTENER, pool.opened);
     page.count(LISTENER_ACTIVE, LISTENER, pool.active());
@@ -82,7 +107,6 @@ final class EnvoyListenerMetrics {
     page.count(DESTROYED, HTTP, pool.closed());
     page.count(RECEIVED, HTTP, pool.receivedBytes);
     page.count(SENT, HTTP, pool.sentBytes);
-    collectRequests(page, server.node());
   }
 
   private static void collectRequests(MetricWriter page, ServiceNode node) {

@@ -15,6 +15,7 @@ import dev.skew.world.service.CircuitBreaker;
 import dev.skew.world.service.Dependency;
 import dev.skew.world.service.ServiceGraph;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -43,6 +44,10 @@ final class ServiceExporter implements Exporter {
       Metric.counter(
           "resilience4j_circuitbreaker_not_permitted_calls_total",
           "Total number of calls rejected by the circuit breaker.");
+
+  /** A scrape skips them together if nothing reads them. */
+  private static final List<Metric> BREAKER =
+      List.of(BREAKER_STATE, BREAKER_RATE, BREAKER_BUFFERED, BREAKER_CALLS, BREAKER_NOT_PERMITTED);
 
   private static final String[] STATES = {
     "closed", "open", "half_open", "disabled", "forced_open", "metrics_only"
@@ -96,14 +101,21 @@ final class ServiceExporter implements Exporter {
 
   private void collectTraffic(MetricWriter page, ServiceServer server) {
     EnvoyListenerMetrics.collect(page, server);
+    if (server.node().dependencies().isEmpty()) {
+      return;
+    }
+    boolean needsProxy = page.sink().needsAny(EnvoyClusterMetrics.ALL);
+    boolean needsBreaker = page.sink().needsAny(BREAKER);
     for (Dependency dependency : server.node().dependencies()) {
       String name = dependency.settings().name().to();
       Callee callee = callees.computeIfAbsent(name, Callee::new);
       // A data store has no instances in the graph, and its driver bypasses the proxy.
-      if (!graph.instancesOf(name).isEmpty()) {
+      if (needsProxy && !graph.instancesOf(name).isEmpty()) {
         callee.envoy.collect(page, dependency, server.connections(), clock.virtualNanos());
       }
-      collectBreaker(page, callee, dependency);
+      if (needsBreaker) {
+        collectBreaker(page, callee, dependency);
+      }
     }
   }
 

@@ -8,6 +8,7 @@ import static dev.skew.observe.exporter.InHouseExporter.TIMEOUT;
 import static dev.skew.observe.exporter.InHouseExporter.TIMEOUTS;
 import static dev.skew.observe.exporter.InHouseExporter.USER_REQUESTS;
 
+import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.exporter.InHouseExporter.Outcomes;
 import dev.skew.observe.exporter.LabelsCache;
 import dev.skew.observe.exporter.MetricWriter;
@@ -41,6 +42,9 @@ final class ServiceInHouseMetrics {
   void collect(MetricWriter page, ServiceNode node) {
     if (isEntry) {
       page.count(USER_REQUESTS, node.counters().firstUserAttempts());
+    }
+    if (!page.sink().needsAny(InHouseExporter.METRICS)) {
+      return;
     }
     page.count(REQUESTS, firstAttemptLabels.of(node.service()), node.counters().firstAttempts());
     page.count(REQUESTS, retryLabels.of(node.service()), node.counters().retries());

@@ -7,6 +7,7 @@ import dev.skew.world.fault.FaultSyntaxException.Mistake;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.grammar.FaultGrammar.LineContext;
 import dev.skew.world.fault.spi.Arguments;
+import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.Verb;
@@ -60,22 +61,24 @@ final class ChaosParser {
   }
 
   private @Nullable Verb<?> verb(Word chaos) {
-    List<String> groups =
-        FaultTypes.verbs().stream().map(ChaosParser::firstWord).distinct().toList();
     if (!words.hasNext()) {
-      addError(chaos, "chaos requires a command; expected one of " + String.join(", ", groups));
+      addError(chaos, "chaos requires a command; expected one of " + String.join(", ", groups()));
       return null;
     }
     Word first = words.next();
-    List<Verb<?>> candidates = new ArrayList<>(FaultTypes.verbs());
-    candidates.removeIf(verb -> !firstWord(verb).equals(first.text()));
+    List<Verb<?>> candidates = new ArrayList<>();
+    for (FaultType<?> type : FaultTypes.all()) {
+      if (firstWord(type.verb()).equals(first.text())) {
+        candidates.add(type.verb());
+      }
+    }
     if (candidates.isEmpty()) {
       addError(
           first,
           "unknown command \"chaos "
               + first.text()
               + "\""
-              + Suggestions.hint(first.text(), groups));
+              + Suggestions.hint(first.text(), groups()));
       return null;
     }
     return candidates.get(0).group().isEmpty() ? candidates.get(0) : verb(first, candidates);
@@ -101,6 +104,10 @@ final class ChaosParser {
     String call = group.text() + " " + name.text();
     addError(name, "unknown command \"chaos " + call + "\"" + Suggestions.hint(name.text(), names));
     return null;
+  }
+
+  private static List<String> groups() {
+    return FaultTypes.verbs().stream().map(ChaosParser::firstWord).distinct().toList();
   }
 
   private static String firstWord(Verb<?> verb) {
