@@ -18,7 +18,7 @@ public record Decision(Kind kind, String subject, String prompt, List<Choice> ch
     CALL,
     /** A number of the whole system, such as that of its zones. */
     SYSTEM,
-    /** A correction that the user has given. */
+    /** A correction that the user has given, and that has no effect. */
     CORRECTION
   }
 

@@ -22,6 +22,7 @@ import dev.skew.setup.source.SourceReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Drafts a scenario and a profile, for {@code skew init --from} and {@code POST /api/drafts}. */
 public final class DraftJob {
@@ -55,30 +56,52 @@ public final class DraftJob {
    */
   public static DraftReport run(DraftRequest request, SimulationRunner runner)
       throws BadFileException {
+    return run(request, runner, report -> {});
+  }
+
+  /**
+   * The same, except that a correction of the request must take effect. One that the project has
+   * stored earlier only raises a question.
+   *
+   * @throws BadInputException also if one has no effect, in which case nothing has been written
+   */
+  public static DraftReport runStrictly(DraftRequest request, SimulationRunner runner)
+      throws BadFileException {
+    return run(request, runner, report -> report.requireApplied(request.corrections()));
+  }
+
+  private static DraftReport run(
+      DraftRequest request, SimulationRunner runner, Consumer<DraftReport> check)
+      throws BadFileException {
     try {
       if (request.project().isEmpty()) {
-        return new DraftJob(request, Corrections.parse(request.corrections()), runner).draftOnly();
+        return new DraftJob(request, Corrections.parse(request.corrections()), runner)
+            .draftOnly(check);
       }
       Path directory = request.project().get();
       ProjectWriter project = new ProjectWriter(directory);
       project.requireAbsentOrDrafted(List.of(Starter.SCENARIO_FILE, Starter.PROFILE_FILE));
       Corrections corrections = StoredCorrections.update(project, request.corrections());
-      return new DraftJob(request, corrections, runner).draftInto(directory, project);
+      return new DraftJob(request, corrections, runner).draftInto(directory, project, check);
     } catch (InitException e) {
       throw new BadInputException(e.problems());
     }
   }
 
-  private DraftReport draftOnly() throws BadFileException {
+  private DraftReport draftOnly(Consumer<DraftReport> check) throws BadFileException {
     readSources(List.of());
     Optional<SourceFile> routing = chooseRouting(inputs.alerting().routingFiles());
-    return draft(routing);
+    DraftReport report = draft(routing);
+    check.accept(report);
+    return report;
   }
 
-  private DraftReport draftInto(Path directory, ProjectWriter project) throws BadFileException {
+  private DraftReport draftInto(Path directory, ProjectWriter project, Consumer<DraftReport> check)
+      throws BadFileException {
     readSources(project.generatedFiles());
     Optional<SourceFile> routing = chooseRouting(inputs.alerting().routingFiles());
     DraftReport report = draft(routing);
+    check.accept(report);
     AlertingFiles alerting = AlertingFiles.of(inputs, routing, report.routing(), request.sources());
     project.putDraft(report.draft(), alerting.texts(directory));
     Workflow.addTo(project, !report.rules().isEmpty());

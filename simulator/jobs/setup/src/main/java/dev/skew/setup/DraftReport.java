@@ -4,16 +4,19 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.observe.alert.RuleSource;
+import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.init.Decision;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.document.Block;
 import dev.skew.runs.document.Items;
 import dev.skew.runs.document.Paragraph;
 import dev.skew.runs.document.Section;
 import dev.skew.runs.document.Text;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.setup.draft.Corrections;
 import dev.skew.setup.draft.DraftGraph;
 import dev.skew.setup.draft.Starter;
@@ -61,6 +64,26 @@ public record DraftReport(
   /** The most important questions, which are the ones that every interface asks. */
   public List<Notes.Question> firstQuestions() {
     return notes.questions().stream().limit(FIRST_QUESTIONS).toList();
+  }
+
+  /** Refuses those of some corrections that the draft could not apply. */
+  void requireApplied(List<String> lines) {
+    List<Decision> unapplied = decisions(Decision.Kind.CORRECTION).toList();
+    if (unapplied.isEmpty()) {
+      return;
+    }
+    Scenario scenario =
+        Starter.requireValid(draft.scenario(), draft.profile(), "the draft is invalid:");
+    Corrections given = Corrections.parse(lines, ComponentNames.of(scenario));
+    List<String> subjects = given.lines().stream().map(given::keyOf).toList();
+    List<String> problems =
+        unapplied.stream()
+            .filter(each -> subjects.contains(given.keyOf(each.subject())))
+            .map(Decision::prompt)
+            .toList();
+    if (!problems.isEmpty()) {
+      throw new BadInputException(problems);
+    }
   }
 
   public void writeJson(JsonObject json) {
@@ -164,7 +187,8 @@ public record DraftReport(
         new Items(Items.Style.NUMBERED, items));
   }
 
-  private String conclusion() {
+  /** Whether the draft works, in one sentence. */
+  public String conclusion() {
     if (!wasRun()) {
       return "The draft is a built-in system, and was not run.";
     }

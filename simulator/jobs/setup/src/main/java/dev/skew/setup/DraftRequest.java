@@ -49,4 +49,9 @@ public record DraftRequest(
       throw new BadInputException("uploads can be neither rendered nor written to a project");
     }
   }
+
+  /** The same request with other corrections. */
+  public DraftRequest with(List<String> others) {
+    return new DraftRequest(sources, environment, matchers, others, rendering, project);
+  }
 }

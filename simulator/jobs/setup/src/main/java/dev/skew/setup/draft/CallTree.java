@@ -148,8 +148,7 @@ final class CallTree {
             Weights.UNUSED_CORRECTION,
             "Stated calls that are left out, because they would close a cycle",
             "--set CALLER:CALLEE=none for another call of the cycle",
-            Decisions.withdrawal(
-                caller.pair(call.to), "The call %s would close a cycle. Withdraw it?"),
+            Decisions.withdrawal(caller.pair(call.to), "The call %s would close a cycle."),
             caller.arrow(call.to));
       }
       notes.omit("Calls that would close a cycle", caller.arrow(call.to));

@@ -159,6 +159,14 @@ final class Decisions {
         Stream.of("1", "2", "3").map(each -> Choice.of(each, "zones=" + each)).toList());
   }
 
+  static Decision addedName(String name) {
+    return new Decision(
+        Kind.COMPONENT,
+        name,
+        "Your files have no %s. Is the name a mistake?".formatted(name),
+        List.of(Choice.of("Withdraw the correction", name + "=")));
+  }
+
   /** The prompt has a {@code %s} for the subject. */
   static Decision withdrawal(String subject, String prompt) {
     return new Decision(
@@ -175,7 +183,7 @@ final class Decisions {
         Weights.UNUSED_CORRECTION,
         "Corrections that fit nothing in the draft",
         "--set %s= withdraws one%s".formatted(subject, known),
-        withdrawal(subject, "The correction of %s fits nothing" + known + ". Withdraw it?"),
+        withdrawal(subject, "The correction of %s fits nothing" + known + "."),
         subject);
   }
 }

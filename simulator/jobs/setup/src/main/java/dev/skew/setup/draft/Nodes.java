@@ -171,7 +171,7 @@ final class Nodes {
               Weights.NAME_ADDED_BY_CORRECTION,
               "Added by a correction, although the inputs have no such name",
               "--set %s= withdraws it".formatted(name),
-              Decisions.withdrawal(name, "Your files have no %s. Is the name a mistake?"),
+              Decisions.addedName(name),
               name);
         }
       }

@@ -1,5 +1,6 @@
 package dev.skew.setup.source;
 
+import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.runs.input.BadInputException;
@@ -9,6 +10,7 @@ import dev.skew.setup.read.Renderer;
 import dev.skew.setup.read.SourceFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +57,24 @@ public record RenderedChart(String directory, SourceFile manifests) {
     } catch (InitException e) {
       throw new BadInputException(e.problems());
     }
+  }
+
+  /** The same for the files of a repository, without its tests and examples. */
+  public static List<RenderedChart> in(List<RepositoryFile> files, Rendering rendering) {
+    return among(
+        files.stream().filter(each -> !each.isAuxiliary()).map(RepositoryFile::name).toList(),
+        rendering);
+  }
+
+  /** The files with the manifests of each chart in place of its templates and values. */
+  public static List<RepositoryFile> substitute(
+      List<RenderedChart> charts, List<RepositoryFile> files) {
+    List<RepositoryFile> result = new ArrayList<>(files);
+    for (RenderedChart chart : charts) {
+      result.removeIf(each -> chart.replaces(each.name()));
+      result.add(new RepositoryFile(chart.manifests.name(), "", chart.manifests::text));
+    }
+    return result;
   }
 
   /** Whether the manifests take the place of a file. */

@@ -29,7 +29,6 @@ import dev.skew.setup.source.Rendering;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -220,15 +219,10 @@ public final class AuditCommand extends CliCommand {
     Rendering rendering =
         new Rendering(
             System.getenv().getOrDefault("PATH", ""), valueFiles, Optional.ofNullable(namespace));
-    List<String> names =
-        files.stream().filter(each -> !each.isAuxiliary()).map(RepositoryFile::name).toList();
-    List<RepositoryFile> result = new ArrayList<>(files);
-    for (RenderedChart chart : RenderedChart.among(names, rendering)) {
-      chartsByOutput.put(chart.manifests().name(), chart.directory() + "Chart.yaml");
-      result.removeIf(each -> chart.replaces(each.name()));
-      result.add(new RepositoryFile(chart.manifests().name(), "", chart.manifests()::text));
-    }
-    return result;
+    List<RenderedChart> charts = RenderedChart.in(files, rendering);
+    charts.forEach(
+        each -> chartsByOutput.put(each.manifests().name(), each.directory() + "Chart.yaml"));
+    return RenderedChart.substitute(charts, files);
   }
 
   private Optional<AuditRequest.Server> server() {
