@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.agent.ToolSet;
 import dev.skew.serve.agent.ToolText;
 import dev.skew.serve.sandbox.SandboxException;
@@ -14,10 +15,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * The tools of {@code skew mcp --author}. They open no path that a call names, and write no file.
+ * The tools of {@code skew mcp --author}. Those for scenarios open and write no file. Those for a
+ * team's system read only its repository, and write only its project and the cache of runs.
  */
 public final class AuthorTools implements ToolSet {
   private static final Duration SIMULATION_LIMIT = Duration.ofMinutes(2);
@@ -25,9 +28,26 @@ public final class AuthorTools implements ToolSet {
 
   private final List<JsonNode> definitions = new ArrayList<>();
   private final Map<String, ToolGroup> groupByTool = new HashMap<>();
+  private final Optional<TeamSystem> system;
 
-  /** Takes the clock that limits the time of a simulation. */
+  /** Offers only the tools for scenarios. */
   public AuthorTools(LongSupplier wallNanos) {
+    this(wallNanos, Optional.empty());
+  }
+
+  /**
+   * Also offers the tools for a system, if there is one.
+   *
+   * @param wallNanos the clock that limits the time of a simulation
+   */
+  public AuthorTools(LongSupplier wallNanos, Optional<TeamSystem> system) {
+    this.system = system;
+    system.ifPresent(
+        each -> {
+          add(new DraftTools(each));
+          add(new AuditTools(each));
+          add(new MapTools(each));
+        });
     LimitedRunner runner = new LimitedRunner(wallNanos, SIMULATION_LIMIT);
     Workspace workspace = new Workspace(runner);
     add(new ReferenceTools());
@@ -46,7 +66,15 @@ public final class AuthorTools implements ToolSet {
 
   @Override
   public String instructions() {
-    return BundledText.read(AuthorTools.class, "instructions.txt");
+    String map =
+        system
+            .map(
+                each ->
+                    BundledText.read(AuthorTools.class, "system-instructions.txt")
+                        .formatted(InputFiles.listing(each.paths()), each.project()))
+            .orElse(
+                "To map which failures of a system page nobody, the user must add --from REPOSITORY to this server's command.\n");
+    return BundledText.read(AuthorTools.class, "instructions.txt") + "\n" + map;
   }
 
   @Override

@@ -4,15 +4,22 @@ import dev.skew.kernel.text.ControlCharacters;
 import dev.skew.runs.file.OutputException;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
+import dev.skew.runs.job.RunCache;
 import dev.skew.serve.agent.AgentTools;
 import dev.skew.serve.agent.ToolServer;
 import dev.skew.serve.agent.ToolSet;
 import dev.skew.serve.agent.author.AuthorTools;
+import dev.skew.serve.agent.author.TeamSystem;
+import dev.skew.serve.cache.CacheSpace;
+import dev.skew.serve.cache.DiskCache;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.help.Example;
+import dev.skew.serve.cli.help.OptionGroup;
+import dev.skew.setup.DraftRequest;
 import dev.skew.training.PlaySelection;
 import dev.skew.training.exam.Exam;
 import dev.skew.training.exam.ResultsFile;
@@ -20,6 +27,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +41,10 @@ import picocli.CommandLine.Option;
       "",
       "A client of the Model Context Protocol starts this command and talks to it on standard input and output. In a drill, the agent"
           + " has the on-call role, and virtual time passes only in its tool calls. When the client"
-          + " leaves, the results are printed on standard error. See docs/agents.md."
+          + " leaves, the results are printed on standard error. See docs/agents.md.",
+      "",
+      "With --author and --from, the assistant's calls write what skew init writes, in the"
+          + " directory of --project."
     })
 @Example(
     purpose = "The command to configure in your MCP client",
@@ -41,6 +52,15 @@ import picocli.CommandLine.Option;
 @Example(
     purpose = "Let a coding assistant write an incident as a scenario",
     line = "skew mcp --author")
+@Example(
+    purpose = "Let it correct the draft of your system from the source code, and map it",
+    line = "skew mcp --author --from .")
+@OptionGroup(title = "Drills", names = "--course --drills --seeds --results")
+@OptionGroup(title = "A coding assistant", names = "--author --from --project --env --match")
+@OptionGroup(title = "Helm charts and kustomizations", names = "--render --values --namespace")
+@OptionGroup(
+    title = "Connection to Prometheus",
+    names = "--bearer-token-file --user --password-file --header --ca-file --timeout --retries")
 public final class McpCommand extends CliCommand {
   @Mixin private DrillSelection selection = new DrillSelection();
 
@@ -60,8 +80,11 @@ public final class McpCommand extends CliCommand {
 
   @Option(
       names = "--author",
-      description = "Serve the tools for writing, running and checking scenarios, and no drills.")
+      description =
+          "Serve no drills, but the tools for writing scenarios and, with --from, those for mapping your system.")
   private boolean isAuthoring;
+
+  @Mixin private AuthorOptions author = new AuthorOptions();
 
   @Override
   public Integer call() throws InterruptedException {
@@ -70,7 +93,10 @@ public final class McpCommand extends CliCommand {
         throw new BadInputException(
             "--author serves no drills, so it cannot be combined with --course, --drills, --seeds or --results");
       }
-      return serve(new AuthorTools(services.wallNanos()));
+      return author.areGiven() ? serveSystem() : serve(new AuthorTools(services.wallNanos()));
+    }
+    if (author.areGiven()) {
+      throw new BadInputException("--from requires --author");
     }
     PlaySelection plays = selection.read(seeds, List.of(), console);
     if (file == null) {
@@ -89,6 +115,19 @@ public final class McpCommand extends CliCommand {
       throw new BadInputException(e.getMessage() + remedy);
     } catch (IOException e) {
       throw new BadInputException(file + ": " + InputFiles.reason(file, e) + remedy);
+    }
+  }
+
+  private int serveSystem() throws InterruptedException {
+    DraftRequest inputs = author.request(console);
+    Optional<CacheSpace> space =
+        services.cacheDirectory().map(each -> new CacheSpace(each, DiskCache.DEFAULT_MAX_BYTES));
+    try (LocalJob local = new LocalJob(services, console, Threads.count(null))) {
+      RunCache cache = space.map(each -> DiskCache.in(each).get()).orElse(RunCache.NONE);
+      TeamSystem system = new TeamSystem(inputs, local.context(), cache);
+      return serve(new AuthorTools(services.wallNanos(), Optional.of(system)));
+    } finally {
+      space.ifPresent(CacheSpace::close);
     }
   }
 

@@ -7,6 +7,7 @@ import dev.skew.serve.cli.input.HistoryConnection;
 import dev.skew.setup.DraftRequest;
 import dev.skew.setup.source.Rendering;
 import dev.skew.setup.source.Source;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,8 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of {@code skew init} that say what to read. */
-final class InitInputs {
+/** The options of {@code skew init} and {@code skew mcp} that say what to draft from. */
+public final class InitInputs {
 
   private static final Pattern URL = Pattern.compile("(?is)[a-z][a-z0-9+.-]+://.*");
 
@@ -67,7 +68,7 @@ final class InitInputs {
   @Mixin private HistoryConnection connection = new HistoryConnection();
 
   /** Whether there is anything to read. Refuses options that need {@code --from} without it. */
-  boolean areGiven() {
+  public boolean areGiven() {
     if (connection.isGiven() && sources.stream().noneMatch(URL.asMatchPredicate())) {
       throw new BadInputException("the options for a connection require --from with a URL");
     }
@@ -83,7 +84,7 @@ final class InitInputs {
     return !sources.isEmpty();
   }
 
-  DraftRequest request(Path project, List<String> corrections, Console console) {
+  public DraftRequest request(Path project, List<String> corrections, Console console) {
     return new DraftRequest(
         sources.stream().map(each -> source(each, console)).toList(),
         Optional.of(environment),
@@ -91,6 +92,15 @@ final class InitInputs {
         corrections,
         renders ? Optional.of(rendering()) : Optional.empty(),
         Optional.of(project));
+  }
+
+  /** The first directory among the inputs. */
+  public Optional<Path> firstDirectory() {
+    return sources.stream()
+        .filter(URL.asMatchPredicate().negate())
+        .map(Path::of)
+        .filter(Files::isDirectory)
+        .findFirst();
   }
 
   private Source source(String argument, Console console) {

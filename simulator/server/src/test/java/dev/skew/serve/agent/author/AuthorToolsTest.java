@@ -3,6 +3,8 @@ package dev.skew.serve.agent.author;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.runs.input.BuiltIns;
 import dev.skew.serve.agent.AgentTools;
@@ -31,6 +33,13 @@ class AuthorToolsTest {
     assertThat(author.call("example", "containing", "lock-queue"))
         .contains("postgres/lock-queue: ");
     assertThat(author.call("example", "name", "gitlab-2017")).contains("timeline:");
+  }
+
+  @Test
+  void theGuideForASystemHasEverySetting() {
+    String guide = BundledText.read(AuthorTools.class, "system-guide.txt");
+
+    assertThat(Aspect.values()).allMatch(each -> guide.contains("." + each.label() + "="));
   }
 
   @Test

@@ -1,0 +1,111 @@
+package dev.skew.serve.agent.author;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.alerts.TuneJob;
+import dev.skew.alerts.TuneListener;
+import dev.skew.alerts.TuneRequest;
+import dev.skew.alerts.TuneTarget;
+import dev.skew.alerts.report.TuneReport;
+import dev.skew.alerts.report.WiringReport;
+import dev.skew.history.threshold.SearchPolicy;
+import dev.skew.judge.gate.Gate;
+import dev.skew.map.coverage.MapStage;
+import dev.skew.map.trial.Seeds;
+import dev.skew.monitoring.input.RuleFiles;
+import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.runs.document.TerminalWriter;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
+import dev.skew.runs.input.ScenarioFile;
+import dev.skew.runs.job.OptionStyle;
+import dev.skew.setup.project.Project;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The tool {@code map}, which asks what {@code skew tune} asks in the project's directory. */
+record MapTools(TeamSystem system) implements ToolGroup {
+
+  @Override
+  public String call(String tool, JsonNode arguments) {
+    Project project = project();
+    List<String> faults = arguments.path("faults").valueStream().map(JsonNode::asText).toList();
+    MapStage until = MapStage.valueOf(constant(arguments.get("until")));
+    Duration limit = Duration.ofSeconds(arguments.get("seconds").asLong());
+    var target = new TuneTarget.OwnSystem(read(project), faults, true, Optional.empty());
+    RuleFiles rules = RuleFiles.onSystem(project.rules(), target.system().scenario());
+    TuneRequest request =
+        request(project, target, rules, new TuneRequest.Effort(false, Optional.of(limit), until));
+
+    TuneReport report =
+        new TuneJob(request, system.cache())
+            .run(system.jobs(), system.cache(), TuneListener.NONE)
+            .withTemplates(rules.templates());
+
+    MapReply.View view =
+        arguments.path("show").isTextual()
+            ? MapReply.View.valueOf(constant(arguments.get("show")))
+            : MapReply.View.usual(until, faults);
+    return TerminalWriter.text(new MapReply(report, until).document(view))
+        + Workspace.warnings(warnings(request));
+  }
+
+  private static String constant(JsonNode label) {
+    return label.asText().toUpperCase(Locale.ROOT);
+  }
+
+  private Project project() {
+    Project project =
+        Project.find(system.project())
+            .orElseThrow(() -> new BadInputException("there is no draft yet; call draft first"));
+    if (project.rules().isEmpty()) {
+      throw new BadInputException(
+          "the draft has no alert rules, so no failure pages; ask the user for them, and save them as "
+              + system.project().resolve("rules.yml"));
+    }
+    return project;
+  }
+
+  private static ScenarioFile read(Project project) {
+    ScenarioFile file = ScenarioFile.read(project.system(), null);
+    Scenario scenario = file.asSystem();
+    return new ScenarioFile(
+        file.file(),
+        file.text(),
+        project.profile().map(InputFiles::profile).map(scenario::withMonitoring).orElse(scenario));
+  }
+
+  private static TuneRequest request(
+      Project project, TuneTarget target, RuleFiles rules, TuneRequest.Effort effort) {
+    Optional<SourceText> routing =
+        project
+            .routing()
+            .map(file -> new SourceText(file.toString(), InputFiles.routingText(file)));
+    List<RepositoryFile> audited = project.monitoringFiles();
+    return new TuneRequest(
+        rules.merged(),
+        Optional.empty(),
+        routing.map(RuleFiles::routing),
+        audited.isEmpty()
+            ? routing.map(text -> WiringReport.filesOf(rules.sources(), text)).orElse(List.of())
+            : audited,
+        target,
+        Seeds.of(1, target.defaultSeedCount()),
+        effort,
+        new TuneRequest.NoiseSources(
+            Map.of(), Optional.empty(), Optional.empty(), SearchPolicy.DEFAULT),
+        new Gate(List.of(), routing.isPresent(), false, false, false),
+        OptionStyle.FIELDS);
+  }
+
+  private static List<String> warnings(TuneRequest request) {
+    return Stream.concat(request.notes().stream(), request.rules().skipped().stream())
+        .map(String::valueOf)
+        .toList();
+  }
+}
