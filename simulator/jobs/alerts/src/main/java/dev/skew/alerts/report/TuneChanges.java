@@ -84,8 +84,8 @@ public record TuneChanges(TuneReport before, TuneReport after) {
             .filter(each -> now.result(each.name()).isEmpty())
             .map(
                 each ->
-                    "%s: no longer planned; it was a gap (%s)"
-                        .formatted(subject(each), each.name()));
+                    "%s: no longer planned; it was a gap [%s]"
+                        .formatted(each.fault().headline(), each.name()));
 
     List<String> all = Stream.concat(changed, dropped).toList();
     return all.size() <= MAX_FAULTS
@@ -101,16 +101,12 @@ public record TuneChanges(TuneReport before, TuneReport after) {
   }
 
   private static String describe(FaultResult now, Optional<FaultResult> old) {
-    return "%s: %s. Before: %s (%s)"
+    return "%s: %s. Before: %s [%s]"
         .formatted(
-            subject(now),
+            now.fault().headline(),
             PreviewText.effect(now),
             old.map(PreviewText::effect).orElse("not planned"),
             now.name());
-  }
-
-  private static String subject(FaultResult result) {
-    return result.fault().component() + ", " + result.fault().fault().description();
   }
 
   private Stream<String> verdicts() {

@@ -67,7 +67,7 @@ class TuneWatchIT {
       write("rules.yml", RULES.formatted("500"));
       awaitRound(terminal, 2);
       assertThat(WrappedText.joined(terminal.outputSoFar()))
-          .containsPattern("web, a release fails all .*: 100 % fail; .* Before: .*Errors pages");
+          .containsPattern("web.*: 100 % fail; .* Before: .*Errors pages.*app-outage-web");
       assertThat(Files.readString(page)).isNotEqualTo(firstPage);
 
       write("rules.yml", RULES.formatted("(500"));
