@@ -43,7 +43,7 @@ public record Component(
         settings,
         dependsOn,
         container,
-        new Declaration(name, Map.of()));
+        new Declaration(name, Map.of(), List.of()));
   }
 
   /**
@@ -51,8 +51,10 @@ public record Component(
    *
    * @param spelling its name with any capitals
    * @param startOrders where each of {@code dependsOn} is stated; for lookups only
+   * @param image the configuration that a stated build puts into its image
    */
-  public record Declaration(String spelling, Map<String, SourceLine> startOrders) {}
+  public record Declaration(
+      String spelling, Map<String, SourceLine> startOrders, List<Setting> image) {}
 
   /**
    * How it is reached.
@@ -104,7 +106,8 @@ public record Component(
         both(settings, other.settings),
         both(dependsOn, other.dependsOn),
         container,
-        new Declaration(declaration.spelling, other.declaration.startOrders));
+        new Declaration(
+            declaration.spelling, other.declaration.startOrders, other.declaration.image));
   }
 
   public Component withReplicas(int count) {

@@ -36,4 +36,17 @@ class AnswersTest {
         .isInstanceOf(BadInputException.class)
         .hasMessageContaining("mail");
   }
+
+  @Test
+  void anAnswerTakesTheNamesOfTheDraftedFilesAndASource() {
+    String text = SYSTEM + "draft: { names: { shop-backend: api } }\n";
+    ScenarioFile system =
+        new ScenarioFile(
+            Path.of("site.yaml"), text, ScenarioFile.parse("site.yaml", text, Model.DEFAULT));
+
+    Answers answers =
+        Answers.parse(List.of("Web:shop_backend.timeout=7s # a.js:3"), OptionStyle.FLAGS);
+
+    assertThat(answers.applyTo(system).text()).contains("from: web, to: api, timeout: 7s");
+  }
 }

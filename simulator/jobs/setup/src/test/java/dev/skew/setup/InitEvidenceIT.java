@@ -85,14 +85,14 @@ class InitEvidenceIT {
           DB_HOST=shop.example.net DB_CONNECTION=mariadb                | mysql         | false
           DB_HOST=shop.example.net MYSQL_USER=shop                      | mysql         | false
           DB_HOST=shop.example.net                                      | postgres      | true
-          DATABASE_URL<web-postgres                                     | postgres      | false
-          DATABASE_URL<web-mysql                                        | mysql         | false
+          DATABASE_URL<web-postgres                                     | web-postgres  | false
+          DATABASE_URL<web-mysql                                        | web-mysql     | false
           DATABASE_ENDPOINT<settings DATABASE_PASSWORD<settings         | postgres      | true
           MONGODB_URI<settings                                          | mongodb       | false
           DB_HOST=shop.example.net DB_REPLICA_HOST=shop-ro.example.net  | postgres      | true
           SMTP_SERVER=smtp.example.net SMTP_PORT=587                    | mail?         | false
-          OIDC_TOKEN_URL=https://id.example.net PAY_URL=https://a.example | a-example   | false
-          OAUTH_URL=https://id.example.net                              | id-example-net? | false
+          OIDC_TOKEN_URL=https://id.example.net PAY_URL=https://a.example | a.example   | false
+          OAUTH_URL=https://id.example.net                              | id.example.net? | false
           """)
   void variablesShowADependency(String variables, String callee, boolean isGuessed)
       throws IOException {
@@ -130,7 +130,8 @@ class InitEvidenceIT {
             deployment("records", 1, "image: team/records"),
             deployment("locks", 1, "image: team/locks"));
 
-    assertThat(out).contains("web -> postgres, locks?\n");
+    assertThat(out).contains("web -> records, locks?\n");
+    assertThat(project.scenario()).contains("from: web, to: postgres");
   }
 
   @Test
@@ -163,7 +164,7 @@ class InitEvidenceIT {
             grafana-server: { build: ./grafana, ports: ["3000:3000"] }
             """);
 
-    assertThat(out).contains("ingress -> web\n", "web -> postgres, mail?, config-server?\n");
+    assertThat(out).contains("ingress -> web\n", "web -> db, mail?, config-server?\n");
     assertThat(project.scenario()).contains("--nodes postgres-0").doesNotContain("name: grafana");
     project.assertPasses();
   }
@@ -198,7 +199,7 @@ class InitEvidenceIT {
             c: { image: grafana/loki, restart: always }
             """);
 
-    assertThat(out).contains("web -> tax, cart, postgres\n", "only they do not restart: keys\n");
+    assertThat(out).contains("web -> tax, cart, db\n", "only they do not restart: keys\n");
   }
 
   @Test
@@ -245,7 +246,7 @@ class InitEvidenceIT {
 
     assertThat(project.init(file)).contains("--set db=postgres --set web:db=required");
     assertThat(project.corrected("db=postgres", "web:db=required").init(file))
-        .contains("web -> postgres\n");
+        .contains("web -> db\n");
   }
 
   @ParameterizedTest
@@ -401,7 +402,7 @@ class InitEvidenceIT {
 
     assertThat(
             project.init(project.write("web.prom", page), project.write("compose.yaml", compose)))
-        .contains("web -> cart, pay-example-net\n", "no such call: web -> old");
+        .contains("web -> cart, pay.example.net\n", "no such call: web -> old");
     assertThat(project.scenario())
         .contains(
             "to: cart, share: 25%",

@@ -248,7 +248,7 @@ class InitManifestsIT {
             web("env: [{ name: PAY_URL, value: 'http://pay' }]")
                 + object("Service", "pay", "type: ExternalName, externalName: api.pay.example"));
 
-    assertThat(out).contains("web -> api-pay-example\n");
+    assertThat(out).contains("web -> api.pay.example\n");
   }
 
   @ParameterizedTest

@@ -29,7 +29,7 @@ class PostgresInitIT {
             db: { image: "postgres:16" }
             """);
 
-    assertThat(out).contains("web -> postgres\n");
+    assertThat(out).contains("web -> db\n");
     assertThat(project.scenario())
         .contains("{ role: postgres }", "postgres: { patroni: { enabled: false } }")
         .doesNotContain("etcd");

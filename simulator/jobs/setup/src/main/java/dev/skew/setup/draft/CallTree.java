@@ -95,7 +95,10 @@ final class CallTree {
             .filter(each -> applications.size() <= MAX_GUESSED_CALLERS)
             .toList();
     for (Node data : nodes.all()) {
-      if (!data.holdsData() || data.isUsedBySystem || !nodes.callersOf(data).isEmpty()) {
+      if (!data.holdsData()
+          || data.isUsedBySystem
+          || data.hasLostCaller
+          || !nodes.callersOf(data).isEmpty()) {
         continue;
       }
       String name = ComponentNames.plain(data.component.name());

@@ -75,6 +75,7 @@ final class CorrectedCalls {
         return false;
       }
       if (use == Use.NONE) {
+        to.hasLostCaller |= from.calls(to);
         from.exclude(to);
       } else {
         replaceCall();

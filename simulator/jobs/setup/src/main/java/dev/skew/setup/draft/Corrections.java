@@ -262,7 +262,7 @@ public final class Corrections {
           };
       throw new InitException("expected " + number + "one of " + String.join(", ", kinds()));
     }
-    return new Name(ComponentNames.plain(name), kind, product, citation);
+    return new Name(name, kind, product, citation);
   }
 
   /** The values of {@code NAME=KIND}. */

@@ -9,6 +9,7 @@ import dev.skew.rehearse.init.Setting;
 import dev.skew.setup.draft.References.Reference;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ final class Dependencies {
   private final OutsideHosts outside;
   private final IdentityHashMap<Component, Node> nodeOf = new IdentityHashMap<>(); // never iterated
   private final List<Component> generators = new ArrayList<>();
+  private final List<Component> removed = new ArrayList<>();
 
   Dependencies(Inventory inventory, Nodes nodes, Notes notes) {
     this.inventory = inventory;
@@ -44,6 +46,11 @@ final class Dependencies {
     for (Component component : simulatedFirst()) {
       addNode(component, hasOnlySupport ? Optional.empty() : references.productOf(component));
     }
+    nodes
+        .all()
+        .forEach(
+            node ->
+                node.hasLostCaller = removed.stream().anyMatch(each -> uses(each, node.component)));
   }
 
   private boolean isSupport(Component component) {
@@ -136,7 +143,9 @@ final class Dependencies {
           .ifPresent(each -> generators.add(component));
     } else {
       Node node = nodes.add(component, product, Nodes.roleOf(product));
-      if (!node.isRemoved()) {
+      if (node.isRemoved()) {
+        removed.add(component);
+      } else {
         nodeOf.put(component, node);
       }
       if (node.role() == Node.Role.SYSTEM && !node.name.equals(component.name())) {
@@ -158,6 +167,7 @@ final class Dependencies {
 
   private void addCalls(Node caller) {
     Set<String> directories = directoriesOf(caller);
+    Set<Node> upstreams = new HashSet<>(); // never iterated
     for (Reference reference : references.from(caller.component)) {
       Setting setting = reference.setting();
       if (isForTelemetry(setting)) {
@@ -169,9 +179,18 @@ final class Dependencies {
           notes.assume("Links for browsers, and no calls", setting.key());
         } else {
           addCall(caller, callee, reference, basisOf(setting, callee, directories), callees.size());
+          if (setting.origin() == Setting.Origin.UPSTREAM) {
+            upstreams.add(callee);
+          }
         }
       }
     }
+    // A proxy passes each request to only one of its upstreams.
+    List<Call> passed =
+        caller.calls().stream()
+            .filter(each -> upstreams.contains(each.to) && !each.isOptional)
+            .toList();
+    passed.forEach(each -> each.share = 1.0 / passed.size());
   }
 
   /** The shared sets of variables that have the caller's own address, and so list all services. */

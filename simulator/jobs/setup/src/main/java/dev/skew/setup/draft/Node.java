@@ -76,6 +76,9 @@ final class Node {
   /** Whether a request or a job is known to reach it. */
   boolean isReached = true;
 
+  /** Whether a correction has removed a caller that the inputs state, so that none is guessed. */
+  boolean hasLostCaller;
+
   /** Whether users are known to call this node. */
   boolean isEntry;
 
@@ -123,10 +126,7 @@ final class Node {
     this.role = role;
     this.program = ProgramKind.of(name, component);
     String spelling = component.declaration().spelling();
-    boolean isTitle =
-        product.filter(each -> each.title().equals(spelling)).isPresent()
-            && component.image().isEmpty();
-    this.ownName = Corrections.isName(spelling) && !isTitle ? spelling : name;
+    this.ownName = Corrections.isName(spelling) ? spelling : name;
   }
 
   /** A placeholder for a component that the user has left out. Calls to it are ignored. */

@@ -59,7 +59,7 @@ final class Nodes {
     this.unused = new LinkedHashSet<>(corrections.names());
     this.notes = notes;
     for (Corrections.Name each : corrections.names()) {
-      corrected.put(each.name(), each);
+      corrected.put(ComponentNames.plain(each.name()), each);
       if (each.product().isPresent() && Products.bySystem(each.name()).isEmpty()) {
         simulated.put(each.product().get().title(), Words.stem(each.name()));
       }

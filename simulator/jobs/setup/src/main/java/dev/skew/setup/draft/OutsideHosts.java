@@ -171,6 +171,9 @@ final class OutsideHosts {
         added.computeIfAbsent(
             chosen.map(Product::title).orElse("") + " " + identity,
             absent -> nodes.add(Component.named(name, 1), chosen, role, identity));
+    if (stated.filter(each -> each.title().equals(name)).isPresent()) {
+      node.ownName = node.name; // the inputs have no name for it
+    }
     if (isAssumed
         && node.product.equals(chosen)
         && !nodes.isCorrected(node.name)

@@ -17,6 +17,7 @@ public final class Weights {
   public static final int MISSING_VARIABLES = 82;
   public static final int ASSUMED_CALL = 80;
   public static final int LIMIT_RAISED_FOR_STATED_POOLS = 80;
+  public static final int UNKNOWN_UPSTREAM = 78;
   public static final int ASSUMED_ENTRY = 75;
   public static final int REQUIRED_OUTSIDE_SERVICE = 70;
   public static final int ASSUMED_JOB = 70;

@@ -1,6 +1,7 @@
 package dev.skew.setup.read;
 
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.monitoring.repository.FileNames;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
@@ -16,6 +17,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -40,13 +43,18 @@ final class ComposeService {
   private final String spelling;
   private final Notes notes;
 
-  // Where each variable, each start order and the command is stated. No map is iterated.
+  // The mounted files by their paths, and where variables and start orders are stated. No map is
+  // iterated.
+  private final Map<String, Setting> mounted = new HashMap<>();
   private final Map<String, SourceLine> fileLines = new HashMap<>();
   private final Map<String, SourceLine> settingLines = new HashMap<>();
   private final Map<String, SourceLine> startOrders = new HashMap<>();
 
   /** The merged entries of each attribute, whether it is a map, a list or a single value. */
   private final Map<String, Map<String, String>> attributes = new HashMap<>(); // never iterated
+
+  /** The file to which the context of its build is relative. */
+  private Optional<SourceFile> buildBase = Optional.empty();
 
   ComposeService(String name, Notes notes) {
     this.name = name.toLowerCase(Locale.ROOT);
@@ -94,6 +102,8 @@ final class ComposeService {
               .flatMap(each -> each.itemsAt("aliases").stream())
               .forEach(each -> entries.put(variables.expand(each.text()), ""));
       case "volumes" -> value.items().forEach(each -> mount(each, definition));
+      case "configs" -> value.itemsAt().forEach(each -> mountConfig(each, definition));
+      case "build" -> setBuild(value, definition);
       case "scale" -> setReplicas(value, variables);
       case "deploy" -> {
         Optional.ofNullable(value.at("replicas")).ifPresent(each -> setReplicas(each, variables));
@@ -170,19 +180,79 @@ final class ComposeService {
             () -> notes.omit("Missing files, whose addresses are unknown", path));
   }
 
-  /** Keeps a mounted configuration file that is inside the project. */
   private void mount(YamlValue volume, Definition definition) {
-    String source =
-        definition
-            .variables()
-            .expand(volume.isMap() ? volume.textAt("source") : volume.textAt())
-            .split(":", 2)[0];
-    if (CONFIGURATION.matcher(source).matches() && !source.contains("..")) {
-      definition
-          .base()
-          .sibling(source)
-          .ifPresent(file -> attribute("volumes").put(source, file.text()));
+    String text =
+        volume.isMap() ? volume.textAt("source") + ":" + volume.textAt("target") : volume.textAt();
+    String[] paths =
+        definition.variables().expand(text.replaceFirst("^\\$\\{?PWD}?/", "./")).split(":", 3);
+    mount(paths[0], paths.length > 1 ? paths[1] : paths[0], definition.base());
+  }
+
+  /** Keeps the mounted configuration files that are inside the project. */
+  private void mount(String source, String target, SourceFile base) {
+    Map<String, SourceFile> files = Map.of();
+    if (source.startsWith(".") && NginxConfiguration.canBe(source, target)) {
+      files = new TreeMap<>(base.filesAt(source));
+      files.values().removeIf(each -> !NginxConfiguration.isIn(each.text()));
     }
+    if (files.isEmpty() && CONFIGURATION.matcher(source).matches() && !source.contains("..")) {
+      files = base.sibling(source).map(each -> Map.of("", each)).orElse(Map.of());
+    }
+    files.forEach(
+        (below, file) -> keep(file.asSetting(source, FileNames.resolve(target + "/", below))));
+  }
+
+  private void keep(Setting file) {
+    attribute("volumes").put(file.path(), file.value());
+    mounted.put(file.path(), file);
+  }
+
+  /** An entry of {@code configs} names a file or a text in the top-level section of that name. */
+  private void mountConfig(YamlValue entry, Definition definition) {
+    String config = entry.isMap() ? entry.textAt("source") : entry.textAt();
+    String target = entry.textAt("target").isEmpty() ? "/" + config : entry.textAt("target");
+    YamlValue section = definition.value().parent();
+    YamlValue root = section.path().isEmpty() ? section : section.parent();
+    YamlValue content = root.at("configs", config, "content");
+    String file = root.textAt("configs", config, "file");
+    if (content != null) {
+      String text = definition.variables().expand(content.textAt());
+      keep(
+          new Setting(config, text, Setting.Origin.FILE)
+              .statedAt(SourceLine.ofText(content))
+              .placedAt(target));
+    } else if (!file.isEmpty() && !file.startsWith("/")) {
+      mount(file.startsWith(".") ? file : "./" + file, target, definition.base());
+    }
+  }
+
+  private void setBuild(YamlValue build, Definition definition) {
+    buildBase = Optional.of(definition.base());
+    Map<String, YamlValue> keys = build.isMap() ? build.peekEntries() : Map.of("context", build);
+    keys.forEach(
+        (key, value) -> {
+          if (key.equals("args") && (value.isMap() || value.isList())) {
+            pairs(value, definition.variables(), attribute("build.args"));
+          } else if (key.matches("context|dockerfile|target")) {
+            attribute("build").put(key, definition.variables().expand(value.textAt()));
+          }
+        });
+  }
+
+  /** The configuration that its Dockerfile copies. */
+  private List<Setting> image() {
+    if (buildBase.isEmpty() || attribute("build").isEmpty()) {
+      return List.of();
+    }
+    String context = attribute("build").getOrDefault("context", ".") + "/";
+    Function<String, Map<String, SourceFile>> files =
+        path -> buildBase.orElseThrow().filesAt(context + path);
+    SourceFile dockerfile =
+        files.apply(attribute("build").getOrDefault("dockerfile", "Dockerfile")).get("");
+    return dockerfile == null
+        ? List.of()
+        : new Dockerfile(dockerfile, files, attribute("build.args"))
+            .settings(attribute("build").getOrDefault("target", ""));
   }
 
   /** In the short syntax, which has a colon if the port is published under a fixed number. */
@@ -279,8 +349,7 @@ final class ComposeService {
             "",
             Optional.ofNullable(settingLines.get("command")),
             ""));
-    attribute("volumes")
-        .forEach((path, text) -> settings.add(new Setting(path, text, Setting.Origin.FILE)));
+    keys("volumes").flatMap(path -> Stream.ofNullable(mounted.get(path))).forEach(settings::add);
     List<String> dependsOn =
         keys("depends_on", "links")
             .map(each -> each.split(":", -1)[0].toLowerCase(Locale.ROOT))
@@ -295,7 +364,7 @@ final class ComposeService {
         settings,
         dependsOn,
         Optional.empty(),
-        new Component.Declaration(spelling, Map.copyOf(startOrders)));
+        new Component.Declaration(spelling, Map.copyOf(startOrders), image()));
   }
 
   private Component.Listener listener() {

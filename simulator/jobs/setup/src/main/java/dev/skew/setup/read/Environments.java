@@ -1,19 +1,25 @@
 package dev.skew.setup.read;
 
 import dev.skew.kernel.text.Listing;
+import dev.skew.monitoring.repository.FileNames;
+import dev.skew.rehearse.init.Decision;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.setup.question.Weights;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the names of environments in paths and namespaces, and ranks them. */
@@ -56,14 +62,90 @@ final class Environments {
           "(?<![a-z0-9])(?<word>%s)(?<suffix>[-_]?\\d+|-(?:eu|us|uk|ap|east|west)\\b[a-z0-9-]*)?(?![a-z])"
               .formatted(WORDS));
 
-  private final Optional<String> wanted;
+  /** As the user wrote it. */
+  private final Optional<String> given;
+
+  private Optional<String> wanted;
+
+  /** The environments that only the layout shows, by the paths of their directories. */
+  private final Map<String, String> ofDirectories = new TreeMap<>();
+
   private final Set<String> seen = new TreeSet<>();
 
   Environments(Optional<String> wanted) {
-    this.wanted =
-        wanted
-            .map(name -> name.toLowerCase(Locale.ROOT))
-            .map(name -> NAME.matcher(name).matches() ? lastNameIn(name) : name);
+    this.given = wanted.map(name -> name.toLowerCase(Locale.ROOT));
+    this.wanted = given.map(name -> NAME.matcher(name).matches() ? lastNameIn(name) : name);
+  }
+
+  /**
+   * Takes directories for separate environments if they lie side by side and deploy the same
+   * applications, and one of them is named after an environment. So {@code dev-blue} beside {@code
+   * production} is one, whatever its suffix and the names above it are, but {@code dev-portal} with
+   * its own application is not.
+   */
+  void learn(List<Part> parts) {
+    Map<String, Set<String>> applications = new TreeMap<>();
+    for (Part part : parts) {
+      String path = part.file().path().toLowerCase(Locale.ROOT);
+      for (int end = path.indexOf('/');
+          end > 0 && !part.applications().isEmpty();
+          end = path.indexOf('/', end + 1)) {
+        applications
+            .computeIfAbsent(path.substring(0, end), any -> new HashSet<>())
+            .addAll(part.applications());
+      }
+    }
+    applications.forEach(
+        (directory, own) ->
+            applications.forEach(
+                (other, theirs) -> {
+                  if (areRivals(directory, other) && mostlyShare(own, theirs)) {
+                    separate(directory, other);
+                  }
+                }));
+    if (given.filter(ofDirectories::containsValue).isPresent()) {
+      wanted = given;
+    } else if (parts.stream().noneMatch(each -> rank(of(each.file().path())) == WANTED_RANK)) {
+      // A request for staging still means staging-a and staging-b, if there is no other.
+      ofDirectories.keySet().removeIf(each -> wanted.equals(Optional.of(lastNameIn(each + "/"))));
+    }
+  }
+
+  private static boolean areRivals(String directory, String other) {
+    return !directory.equals(other)
+        && FileNames.directory(directory).equals(FileNames.directory(other))
+        && Stream.of(directory, other).anyMatch(each -> wordIn(FileNames.last(each)).isPresent());
+  }
+
+  private static boolean mostlyShare(Set<String> first, Set<String> second) {
+    return 2 * first.stream().filter(second::contains).count()
+        > Math.min(first.size(), second.size());
+  }
+
+  /** Names the environment of a directory, unless its name already tells it from its rival. */
+  private void separate(String directory, String rival) {
+    String name = FileNames.last(directory);
+    String seenAs = lastNameIn(directory + "/");
+    boolean isConfused = seenAs.equals(lastNameIn(rival + "/"));
+    if (wordIn(name).isPresent()) {
+      if (isConfused || lastNameIn(name).equals(DEFAULT)) {
+        ofDirectories.put(directory, name);
+      }
+    } else if (isConfused && !seenAs.equals(DEFAULT)) {
+      ofDirectories.put(directory, seenAs + "-" + name);
+    }
+  }
+
+  /** The first word of a name that is an environment, in its usual spelling. */
+  private static Optional<String> wordIn(String name) {
+    return Stream.of(name.replaceAll("(pre|non)-(?=prod)", "$1").split("[^a-z]+"))
+        .map(Environments::usualSpelling)
+        .filter(word -> !word.equals(DEFAULT) && rankOfWord(word) < SPELLINGS.size())
+        .findFirst();
+  }
+
+  private static int rankOfWord(String word) {
+    return (int) SPELLINGS.stream().takeWhile(each -> !each.contains(word)).count();
   }
 
   /**
@@ -74,7 +156,18 @@ final class Environments {
     String text = path.toLowerCase(Locale.ROOT);
     return wanted
         .filter(name -> !NAME.matcher(name).matches() && hasWord(text, name))
+        .or(() -> ofDirectory(text))
         .orElseGet(() -> lastNameIn(text));
+  }
+
+  /** That of the innermost directory that has one, unless a name below it says otherwise. */
+  private Optional<String> ofDirectory(String path) {
+    return ofDirectories.entrySet().stream()
+        .filter(each -> path.startsWith(each.getKey() + "/"))
+        .reduce((outer, inner) -> inner)
+        .filter(
+            each -> applies(lastNameIn(path.substring(each.getKey().length())), each.getValue()))
+        .map(Map.Entry::getValue);
   }
 
   private static boolean hasWord(String text, String word) {
@@ -108,25 +201,30 @@ final class Environments {
 
   /** The lower, the more preferred. An unknown name comes last. */
   int rank(String environment) {
-    String word = environment.replaceFirst("[-_\\d].*", "");
     return wanted.equals(Optional.of(environment))
         ? WANTED_RANK
-        : (int) SPELLINGS.stream().takeWhile(each -> !each.contains(word)).count();
+        : rankOfWord(wordIn(environment).orElse(environment));
   }
 
   boolean isWanted(String name) {
     return rank(of(name)) == WANTED_RANK && !of(name).equals(DEFAULT);
   }
 
+  /** Of the same rank, an exact name comes before one with further words. */
   Comparator<String> order() {
-    return Comparator.comparing(this::rank).thenComparing(Comparator.naturalOrder());
+    return Comparator.comparing(this::rank)
+        .thenComparing(each -> !wordIn(each).equals(Optional.of(each)))
+        .thenComparing(each -> rankOfWord(each) == SPELLINGS.size())
+        .thenComparing(Comparator.naturalOrder());
   }
 
   /**
    * Whether the files of an environment apply to the chosen one, as production to production-eu.
    */
   static boolean applies(String environment, String chosen) {
-    return environment.equals(DEFAULT) || (chosen + "-").startsWith(environment + "-");
+    return environment.equals(DEFAULT)
+        || (chosen + "-").startsWith(environment + "-")
+        || wordIn(chosen).equals(Optional.of(environment));
   }
 
   /**
@@ -149,11 +247,27 @@ final class Environments {
             .sorted(order())
             .toList();
     List<String> skipped = Stream.concat(others.stream(), alternatives.stream()).toList();
-    if (!skipped.isEmpty()) {
+    List<String> productions =
+        Stream.concat(Stream.of(chosen), others.stream())
+            .filter(each -> rank(each) == PRODUCTION_RANK)
+            .toList();
+    String topic =
+        "Read the %s deployment (%s), and not %s"
+            .formatted(chosen, listing(read), listing(skipped));
+    if (wanted.isEmpty() && productions.size() > 1) {
+      notes.ask(
+          Weights.SEVERAL_PRODUCTIONS,
+          topic,
+          productions.stream().map(each -> "--env " + each).collect(Collectors.joining(", or ")),
+          new Decision(
+              Decision.Kind.ENVIRONMENT,
+              "env",
+              "Which environment is production?",
+              productions.stream().map(each -> Decision.Choice.of(each, "env=" + each)).toList()));
+    } else if (!skipped.isEmpty()) {
       notes.ask(
           Weights.CHOSEN_DEPLOYMENT,
-          "Read the %s deployment (%s), and not %s"
-              .formatted(chosen, listing(read), listing(skipped)),
+          topic,
           (others.isEmpty() ? "" : "--env " + others.get(0) + ", or ")
               + "name the files of another after --from");
     }

@@ -64,6 +64,7 @@ public final class Inputs {
   private final MonitoringSources monitoring;
   private final NamespaceVariables variables;
   private final AlertingChoice alerting;
+  private final Upstreams upstreams;
   private String environment = Environments.DEFAULT;
 
   /** Whether the user has named a file with workloads, which then stands for what is unread. */
@@ -86,6 +87,7 @@ public final class Inputs {
     this.notes = notes;
     this.environments = new Environments(environment);
     this.renderer = renderer;
+    this.upstreams = new Upstreams(environments, documents, notes);
     this.variables = new NamespaceVariables(notes);
     this.monitoring = new MonitoringSources(environments);
     this.alerting = new AlertingChoice(monitoring, variables, notes);
@@ -95,6 +97,11 @@ public final class Inputs {
   public static boolean mayBeKnown(SourceFile file) {
     return file.path().matches(KNOWN_NAME)
         || (!file.name().endsWith(".txt") && KNOWN_KEY.matcher(file.text()).find());
+  }
+
+  /** Keeps a found file if it is a Dockerfile, and returns whether it is. */
+  public boolean addDockerfile(SourceFile file) {
+    return upstreams.addDockerfile(file);
   }
 
   /** Adds a file that the user has named, which must be valid and of a known kind. */
@@ -284,6 +291,7 @@ public final class Inputs {
       ComposeProject.describe(composeFiles, documents, onlyCompletes, inventory, notes);
     }
     throwIfInvalid();
+    inventory.replaceSettings(upstreams::settingsOf);
     if (inventory.components().isEmpty()
         && objects.keySet().stream().anyMatch(Manifests::hasImages)) {
       throw new InitException(

@@ -104,6 +104,8 @@ record Repository(
       parts.addAll(takeKustomizations());
       List<SourceFile> composeFiles = take(documents::isCompose);
       parts.addAll(plainParts());
+      environments.learn(parts);
+      parts.replaceAll(each -> part(each.kind(), each.file(), each.files(), each.deploys()));
       return new Repository(
           parts, composeFiles, charts, values.stream().filter(charts::lacksChartFor).toList());
     }

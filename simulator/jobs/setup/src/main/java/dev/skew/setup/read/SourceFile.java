@@ -1,5 +1,8 @@
 package dev.skew.setup.read;
 
+import dev.skew.rehearse.init.Setting;
+import dev.skew.rehearse.init.SourceLine;
+import java.util.Map;
 import java.util.Optional;
 
 /** An input file, through which a reader reaches the files that it refers to. */
@@ -29,6 +32,27 @@ public interface SourceFile {
 
   /** The regular file at a path that is relative to this file's directory, if there is one. */
   Optional<SourceFile> sibling(String path);
+
+  /**
+   * The file at a relative path under the empty key, or else the files below that directory that
+   * can be configuration, by their paths in it. What cannot be read is left out.
+   */
+  default Map<String, SourceFile> filesAt(String path) {
+    return Map.of();
+  }
+
+  /** Whether {@link #filesAt} lists a file of a directory. Keys and pages are not listed. */
+  static boolean canBeConfiguration(String pathInDirectory) {
+    return pathInDirectory.matches(
+        "(?i)([^/]+/){0,2}([^/.]+|[^/]*[.-](conf|template|tmpl|tpl|inc))|(.*/)?sites-\\w+/[^/]+");
+  }
+
+  /** This file as the setting of a container that has it at a path. */
+  default Setting asSetting(String key, String pathInContainer) {
+    return new Setting(key, text(), Setting.Origin.FILE)
+        .statedAt(new SourceLine(path(), 1))
+        .placedAt(pathInContainer);
+  }
 
   /** The output of a {@link Renderer}. */
   record Rendered(String source, String text) implements SourceFile {

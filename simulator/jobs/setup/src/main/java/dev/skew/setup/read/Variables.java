@@ -69,6 +69,10 @@ final class Variables {
     return inner;
   }
 
+  void put(String name, String value) {
+    values.put(name, value);
+  }
+
   Optional<String> get(String name) {
     return Optional.ofNullable(values.get(name));
   }

@@ -1,6 +1,8 @@
 package dev.skew.setup.source;
 
 import dev.skew.kernel.text.YamlTree;
+import dev.skew.monitoring.files.LeftOut;
+import dev.skew.monitoring.repository.FileNames;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.setup.read.SourceFile;
@@ -8,6 +10,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -16,9 +19,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Opens the local input files of one draft, and limits the size of those that stay in memory. */
 final class LocalFiles {
+
+  private static final int MAX_CONFIGURATION_DEPTH = 3;
+  private static final int MAX_CONFIGURATION_FILES = 200;
+  private static final long MAX_CONFIGURATION_BYTES = 1 << 20;
 
   private final MetricsFiles metrics;
   private final List<Path> directories = new ArrayList<>();
@@ -96,6 +106,62 @@ final class LocalFiles {
     return text;
   }
 
+  /** Reads nothing outside the searched directories and that of the file which names the path. */
+  private Map<String, SourceFile> configurationAt(Path start, Path referrer) throws IOException {
+    List<Path> roots = new ArrayList<>(List.of(key(referrer).resolveSibling("").toRealPath()));
+    for (Path directory : directories) {
+      roots.add(directory.toRealPath());
+    }
+    Predicate<Path> isInside = real -> roots.stream().anyMatch(real::startsWith);
+    Map<String, SourceFile> found = new TreeMap<>();
+    if (isInside.test(start.toRealPath())) {
+      for (Path file :
+          candidatesAt(start, MAX_CONFIGURATION_DEPTH).limit(MAX_CONFIGURATION_FILES).toList()) {
+        String below = start.relativize(file).toString().replace('\\', '/');
+        if (isInside.test(file.toRealPath()) && Files.size(file) <= MAX_CONFIGURATION_BYTES) {
+          readLeniently(file.normalize()).ifPresent(each -> found.put(below, each));
+        }
+      }
+    }
+    return found;
+  }
+
+  private static Stream<Path> candidatesAt(Path path, int depth) {
+    if (Files.isRegularFile(path)) {
+      return Stream.of(path);
+    }
+    String[] names = depth == 0 ? null : path.toFile().list();
+    return Stream.ofNullable(names)
+        .flatMap(Stream::of)
+        .sorted()
+        .filter(name -> !LeftOut.belongsToTool(name))
+        .flatMap(name -> candidatesAt(path.resolve(name), depth - 1))
+        .filter(
+            file ->
+                SourceFile.canBeConfiguration(
+                    FileNames.lastTwo(file.toString().replace('\\', '/')).replaceFirst("^/", "")));
+  }
+
+  /** nginx accepts any bytes, such as a comment in Latin-1. */
+  private Optional<SourceFile> readLeniently(Path file) {
+    try (InputStream bytes = Files.newInputStream(file);
+        BufferedReader reader = Decoding.reader(bytes)) {
+      return Optional.of(new LocalFile(file, textOf(reader)));
+    } catch (CharacterCodingException e) {
+      return readLatin1(file);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<SourceFile> readLatin1(Path file) {
+    try {
+      return Optional.of(new LocalFile(file, Files.readString(file, StandardCharsets.ISO_8859_1)));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
   private static String textOf(BufferedReader reader) throws IOException {
     String text = Decoding.read(reader, YamlTree.MAX_STREAM_CHARACTERS + 1);
     if (text.length() > YamlTree.MAX_STREAM_CHARACTERS) {
@@ -150,6 +216,15 @@ final class LocalFiles {
         return Files.isRegularFile(file) ? Optional.of(readReferenced(file)) : Optional.empty();
       } catch (InvalidPathException e) {
         return Optional.empty();
+      }
+    }
+
+    @Override
+    public Map<String, SourceFile> filesAt(String other) {
+      try {
+        return configurationAt(path.resolveSibling(other), path);
+      } catch (IOException | InvalidPathException e) {
+        return Map.of();
       }
     }
   }

@@ -37,7 +37,7 @@ public final class SourceReader {
 
   private static final Pattern CANDIDATE =
       Pattern.compile(
-          "(?i)(\\.(ya?ml|json|rules?|alerts?|prom|om|txt|gotmpl)|metrics|Kustomization)(\\.gz)?$");
+          "(?i)(\\.(ya?ml|json|rules?|alerts?|prom|om|txt|gotmpl)|metrics|Kustomization|(Docker|Container)file[\\w.-]*)(\\.gz)?$");
 
   private final Inputs inputs;
   private final Measurements measurements;
@@ -180,7 +180,7 @@ public final class SourceReader {
     if (file.text().isBlank() && file.name().matches(".*(\\.prom|metrics)")) {
       notes.ask(Weights.SKIPPED_FILE, "Empty files were skipped", "save them again", file.name());
     }
-    return Inputs.mayBeKnown(file) && found.add(file);
+    return inputs.addDockerfile(file) || (Inputs.mayBeKnown(file) && found.add(file));
   }
 
   private void noteUnreadable(String problem) {

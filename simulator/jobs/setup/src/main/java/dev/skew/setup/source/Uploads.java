@@ -34,6 +34,23 @@ public final class Uploads implements Source {
     public Optional<SourceFile> sibling(String path) {
       return resolve(name.substring(0, name.lastIndexOf('/') + 1), path).map(all.files::get);
     }
+
+    @Override
+    public Map<String, SourceFile> filesAt(String path) {
+      String start = FileNames.resolve(name, path);
+      Map<String, SourceFile> found = new TreeMap<>();
+      String directory = start.isEmpty() ? "" : start + "/";
+      all.files.forEach(
+          (each, file) -> {
+            if (each.equals(start)) {
+              found.put("", file);
+            } else if (each.startsWith(directory)
+                && SourceFile.canBeConfiguration(each.substring(directory.length()))) {
+              found.put(each.substring(directory.length()), file);
+            }
+          });
+      return found;
+    }
   }
 
   /**

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Writes scenario.yaml, rules.yml and .github/workflows/skew.yml. With --from, drafts"
           + " scenario.yaml and profile.yml from your files, runs the draft briefly, and lists"
-          + " the assumptions to confirm. It copies no secret. The paths of your rules and routing"
+          + " the assumptions to confirm, or asks in a terminal. It copies no secret. The paths of your rules and routing"
           + " go to skew-project.yaml. A new draft keeps the corrections and edits of the last;"
           + " no other file is overwritten. Exits with 1 if the draft is not healthy.",
       "",
@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
     purpose = "Draft your system from the repository in the working directory",
     line = "skew init --from .")
 @Example(purpose = "Create a starter project in a new directory", line = "skew init starter")
-@OptionGroup(title = "Everyday options", names = "--from --set --env --match --format")
+@OptionGroup(title = "Everyday options", names = "--from --set --env --match --no-input --format")
 @OptionGroup(title = "Helm charts and kustomizations", names = "--render --values --namespace")
 @OptionGroup(
     title = "Connection to Prometheus",
@@ -66,11 +66,15 @@ public final class InitCommand extends CliCommand {
       names = "--set",
       paramLabel = "CORRECTION",
       description =
-          "Correct the draft, now and in later runs: NAME=KIND (application, entry, external, none"
+          "Correct the draft, now and in later runs: NAME=KIND (application, entry, job, external, none"
               + " or a product), CALLER:CALLEE=USE (required, optional, none or a percentage),"
-              + " users=RATE, zones=COUNT, or an answer that skew tune asks for, such as"
-              + " api:db.timeout=none. Answers need no --from. Repeatable.")
+              + " NAME.replicas=COUNT, users=RATE, zones=COUNT, env=NAME, or an answer that skew tune asks for, such as"
+              + " api:db.timeout=none. Answers need no --from. A source can follow, as in"
+              + " '# src/db.js:12 sets no timeout'. Repeatable.")
   private List<String> corrections = new ArrayList<>();
+
+  @Option(names = "--no-input", description = "Never ask the questions of a draft in a terminal.")
+  private boolean isSilent;
 
   @Mixin private TextOrJson format = new TextOrJson();
 
@@ -82,7 +86,11 @@ public final class InitCommand extends CliCommand {
       }
       return corrections.isEmpty() ? writeExample() : writeAnswers();
     }
-    DraftReport report = draft();
+    DraftReport report = draft(corrections);
+    if (!isSilent && !format.isJson() && from.canBeReadAgain()) {
+      // The project has stored the earlier corrections.
+      report = new InitTerminal(console).confirm(report, this::draft);
+    }
     if (format.isJson()) {
       console.printJson(report::writeJson);
     } else {
@@ -93,9 +101,9 @@ public final class InitCommand extends CliCommand {
     return report.draft().isHealthy() ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private DraftReport draft() throws BadFileException {
+  private DraftReport draft(List<String> added) throws BadFileException {
     try {
-      return DraftJob.run(from.request(directory, corrections, console), new Simulation());
+      return DraftJob.run(from.request(directory, added, console), new Simulation());
     } catch (HistoryException e) {
       // The other commands take the URL in --prometheus.
       throw new BadInputException(String.valueOf(e.getMessage()).replace("--prometheus", "--from"));

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -82,6 +83,13 @@ public final class InitInputs {
       throw new BadInputException("--values and --namespace require --render");
     }
     return !sources.isEmpty();
+  }
+
+  /** A pipe gives its text only once. */
+  boolean canBeReadAgain() {
+    return Stream.concat(
+            sources.stream().filter(URL.asMatchPredicate().negate()).map(Path::of), values.stream())
+        .allMatch(each -> Files.isRegularFile(each) || Files.isDirectory(each));
   }
 
   public DraftRequest request(Path project, List<String> corrections, Console console) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** The options and exit codes of {@code skew init --from}. The setup job tests the drafts. */
@@ -59,6 +60,45 @@ class InitCommandIT {
     assertThat(answer.exitCode()).as(answer.out() + answer.err()).isOne();
     assertThat(answer.out())
         .contains("created ", "not healthy", "What to do", "put your alerts in rules.yml");
+  }
+
+  @Test
+  void aTerminalAsksTheFirstQuestionsAndKeepsTheAnswers() throws IOException {
+    Terminal.Answer answer = initInTerminal("9\n1\n\n");
+
+    assertThat(answer.out())
+        .contains(
+            "No request or job reaches desk. What uses it?",
+            "1. web calls it",
+            "expected a number from 1 to 5",
+            "web -> stock, desk");
+    assertThat(project.directory().resolve("out/corrections.txt")).hasContent("web:desk=required");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--no-input", "--format=json"})
+  void anOptionTurnsTheQuestionsOff(String option) throws IOException {
+    assertThat(initInTerminal("1\n", option).out()).doesNotContain("Type a number");
+    assertThat(project.directory().resolve("out/corrections.txt")).doesNotExist();
+  }
+
+  private Terminal.Answer initInTerminal(String typed, String... options) throws IOException {
+    String compose =
+        """
+        services:
+          web: { build: ., ports: ["80:80"], environment: { STOCK_URL: "http://stock" } }
+          stock: { build: . }
+          desk: { build: . }
+        """;
+    Stream<String> command =
+        Stream.of(
+            "init",
+            project.directory().resolve("out").toString(),
+            "--from=" + project.write("compose.yaml", compose));
+    return Terminal.real()
+        .interactive()
+        .piped(typed)
+        .type(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
   }
 
   @Test
