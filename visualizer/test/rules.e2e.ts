@@ -63,6 +63,7 @@ test("a system's gaps are drawn on its graph, and open in a sandbox", async ({ o
   });
   const page = await open(`/rules?tuning=${id}`);
 
+  await page.getByRole("heading", { name: /^Add the alert \w+, to close 1 gap/ }).waitFor();
   await page.getByRole("button", { name: "orders (service): 1 gap" }).click();
   await page.getByRole("heading", { name: "Failures of orders" }).waitFor();
   await page.getByText("The outcome of each fault (1)").click();

@@ -5,7 +5,7 @@ import { Panel } from "../../widgets/panel";
 import styles from "./coverage-map.module.css";
 import { Failures } from "./map-failures";
 import { FindingMark, MapGraph } from "./map-graph";
-import { failuresOf, findingsOf, plannedFaults } from "./map-findings";
+import { changesOf, failuresOf, findingsOf, plannedFaults } from "./map-findings";
 import { Questions } from "./map-questions";
 
 /** The service graph with its findings, then those findings or the failures of one component. */
@@ -20,7 +20,13 @@ export function CoverageMap(props: {
   const component = map.components.find(({ name }) => name === selected);
   return (
     <>
-      <Panel title="Coverage map" flush>
+      <Panel title={map.provisional ? "Provisional coverage map" : "Coverage map"} flush>
+        {map.provisional && (
+          <p className={styles.note}>
+            Results marked provisional have run only with the settings that Skew assumes. They can
+            still become conditional, and pass no requirement.
+          </p>
+        )}
         <MapGraph
           map={map}
           selected={selected}
@@ -73,6 +79,7 @@ export function CoverageMap(props: {
       ) : (
         <>
           {map.changes && <Changes changes={map.changes} />}
+          <Actions map={map} job={job} />
           <Questions
             questions={map.questions ?? []}
             answers={props.answers}
@@ -90,16 +97,41 @@ export function CoverageMap(props: {
   );
 }
 
+/** The gaps, grouped by the change that closes them. */
+function Actions(props: { map: Schema<"CoverageMap">; job: ApiResponse<"/api/tunings/{tuning}"> }) {
+  const changes = changesOf(props.map);
+  return changes.length === 0 ? null : (
+    <Panel title="Changes that close the gaps" flush>
+      {changes.map(({ action: { kind, text, how }, failures }) => (
+        <div key={text} className={styles.action}>
+          <h3>{text}</h3>
+          {how.map((line, i) =>
+            kind === "add-rule" && i === 0 ? (
+              <code key={line}>{line}</code>
+            ) : (
+              <p key={line}>{line}</p>
+            ),
+          )}
+          {failures.length > 0 && (
+            <Failures failures={failures} job={props.job} limit={3} hidesRemedy />
+          )}
+        </div>
+      ))}
+    </Panel>
+  );
+}
+
 function PlannedFaults({ faults }: { faults: readonly Schema<"MapFault">[] }) {
   return faults.length === 0 ? null : (
     <Panel title="Planned faults" flush>
       <details open={faults.some(({ outcome }) => outcome === "not-tested")}>
         <summary className={styles.note}>The outcome of each fault ({faults.length})</summary>
         <ul className={styles.failures}>
-          {faults.map(({ name, outcome, reasonText }) => (
+          {faults.map(({ name, outcome, reasonText, provisional }) => (
             <li key={name}>
               <p>
-                <b>{name}</b> {outcome.replace("-", " ")} <span className="dim">{reasonText}</span>
+                <b>{name}</b> {outcome.replace("-", " ")}
+                {provisional && " (provisional)"} <span className="dim">{reasonText}</span>
               </p>
             </li>
           ))}
@@ -124,6 +156,15 @@ function Changes({ changes }: { changes: NonNullable<Schema<"CoverageMap">["chan
           </li>
         ))}
       </ul>
+    </Panel>
+  );
+}
+
+/** What the finished stages of a running map have shown. */
+export function Preview({ lines = [] }: { lines: readonly string[] | undefined }) {
+  return lines.length === 0 ? null : (
+    <Panel title="Provisional results" flush>
+      <p className={styles.preview}>{lines.join("\n")}</p>
     </Panel>
   );
 }

@@ -18,8 +18,10 @@ export function Failures(props: {
   failures: readonly Schema<"MapFailure">[];
   job: Job;
   limit?: number;
+  /** For failures below the change that closes them. */
+  hidesRemedy?: boolean;
 }) {
-  const { failures, job } = props;
+  const { failures, job, hidesRemedy = false } = props;
   const [isExpanded, setExpanded] = useState(false);
   const shown = isExpanded ? failures : failures.slice(0, props.limit);
   return failures.length === 0 ? (
@@ -27,7 +29,7 @@ export function Failures(props: {
   ) : (
     <ul className={styles.failures}>
       {shown.map((failure) => (
-        <Failure key={failure.name} failure={failure} job={job} />
+        <Failure key={failure.name} failure={failure} job={job} hidesRemedy={hidesRemedy} />
       ))}
       {shown.length < failures.length && (
         <li>
@@ -46,42 +48,48 @@ export function Failures(props: {
   );
 }
 
-function Failure({ failure, job }: { failure: Schema<"MapFailure">; job: Job }) {
-  const { name, description, risk, harm, alike, alerts, findings } = failure;
-  const { seconds, simulatedSeconds = seconds } = failure;
+function Failure(props: { failure: Schema<"MapFailure">; job: Job; hidesRemedy: boolean }) {
+  const { failure, job } = props;
+  const { name } = failure;
   const finding = findingOf(failure);
+  const map = job.result?.map;
   return (
     <li>
       <div className={styles.head}>
         <p>
-          <FindingMark finding={finding} /> <b>{name}</b>{" "}
-          <span className="dim">
-            {description}
-            {risk && `, so ${risk}`}
-            {alike.length > 0 && ` (and ${alike.length} alike)`}
-            {simulatedSeconds < seconds &&
-              ` · ${duration(simulatedSeconds)} of ${duration(seconds)} simulated, the rest computed`}
-          </span>
+          <FindingMark finding={finding} /> {sentenceOf(failure)}
         </p>
+        {finding === "gap" && <HostGap name={name} job={job} />}
         <OpenInSandbox name={name} job={job} />
       </div>
-      <p>
-        {harm.level === "none" ? "No harm to requests" : `Requests: ${harm.text}`} ·{" "}
-        {failure.responseText}
-        {failure.pagedRuns > 0 &&
-          ` · ${failure.namesComponent ? "a" : "no"} page names ${failure.component}`}
-        {findings.includes("many-pages") && ` · ${failure.pagesAtOnce} pages in 5m`}
-        {alerts.map(
-          ({ rule, quietAfterSeconds }) =>
-            findings.includes("goes-quiet") &&
-            quietAfterSeconds !== undefined &&
-            ` · ${rule} resolves after ${duration(quietAfterSeconds)}`,
-        )}
-      </p>
-      <Remedy failure={failure} isMapPartial={job.result?.map?.partial === true} />
-      {finding === "gap" && <HostGap name={name} job={job} />}
+      <p className="dim">{[name, ...remarksOn(failure)].join(" · ")}</p>
+      {!props.hidesRemedy && <Remedy failure={failure} isMapPartial={map?.partial === true} />}
     </li>
   );
+}
+
+/** Maps that earlier versions stored have no sentences. */
+function sentenceOf({ sentence, description, risk, harm, responseText }: Schema<"MapFailure">) {
+  const requests = harm.level === "none" ? "no harm to requests" : `requests: ${harm.text}`;
+  return sentence ?? `${description}${risk ? `, so ${risk}` : ""}; ${requests}; ${responseText}`;
+}
+
+function remarksOn(failure: Schema<"MapFailure">): string[] {
+  const { alike, alerts, findings, seconds, simulatedSeconds = seconds } = failure;
+  const names = `${failure.namesComponent ? "a" : "no"} page names ${failure.component}`;
+  return [
+    alike.length > 0 && `${alike.length} alike`,
+    failure.pagedRuns > 0 && names,
+    findings.includes("many-pages") && `${failure.pagesAtOnce} pages in 5m`,
+    ...alerts.map(
+      ({ rule, quietAfterSeconds }) =>
+        findings.includes("goes-quiet") &&
+        quietAfterSeconds !== undefined &&
+        `${rule} resolves after ${duration(quietAfterSeconds)}`,
+    ),
+    simulatedSeconds < seconds &&
+      `${duration(simulatedSeconds)} of ${duration(seconds)} simulated, the rest computed`,
+  ].filter((each) => each !== false);
 }
 
 /** The run that reproduces a failure, if there is one, and its monitoring. */
@@ -119,7 +127,6 @@ function HostGap({ name, job }: { name: string; job: Job }) {
       <Button
         size="compact-xs"
         variant="default"
-        mt={4}
         aria-label={`Host a drill: ${name}`}
         loading={generate.isPending || start.isPending}
         onClick={host}

@@ -1,6 +1,13 @@
 import { expect, it } from "vitest";
 import type { Schema } from "../../api/client";
-import { failuresOf, findingOf, findingsOf, plannedFaults, ruleText } from "./map-findings";
+import {
+  changesOf,
+  failuresOf,
+  findingOf,
+  findingsOf,
+  plannedFaults,
+  ruleText,
+} from "./map-findings";
 
 type Failure = Schema<"MapFailure">;
 
@@ -28,6 +35,22 @@ it("leads with the gaps, and leaves out empty findings", () => {
     ["crash-b"],
     ["outage-a"],
   ]);
+});
+
+it("lists each gap once, below the change that closes it", () => {
+  const actions = [
+    { kind: "answer", faults: ["pause-b"] },
+    { kind: "add-rule", faults: ["slow-a", "slow-b"] },
+  ] as Schema<"MapAction">[];
+
+  const listed = [...changesOf({ ...map, actions }), ...findingsOf({ ...map, actions })];
+
+  expect(listed.map(({ failures }) => names(failures))).toEqual([
+    ["slow-a"],
+    ["crash-b"],
+    ["outage-a"],
+  ]);
+  expect(changesOf({ ...map, actions })).toHaveLength(1);
 });
 
 it("lists a component's failures with those that stand for its own, the worst first", () => {

@@ -27,12 +27,29 @@ export function findingOf({ findings, harm }: Failure): Finding {
   return own ?? (harm.level === "lasting" ? "paged" : "no-gap");
 }
 
-/** The failures of each kind of finding that has any, the most harmful first. */
-export function findingsOf(map: Pick<Schema<"CoverageMap">, "failures">) {
-  return TITLES.map(([finding, title]) => ({
-    title,
-    failures: map.failures.filter(({ findings }) => findings.includes(finding)),
-  })).filter(({ failures }) => failures.length > 0);
+type Findings = Pick<Schema<"CoverageMap">, "failures" | "actions">;
+
+/** The changes, each with the gaps that it closes. Questions have a panel of their own. */
+export function changesOf({ actions = [], failures }: Findings) {
+  return actions
+    .filter(({ kind }) => kind !== "answer")
+    .map((action) => ({
+      action,
+      failures: failures.filter(({ name }) => action.faults.includes(name)),
+    }));
+}
+
+/**
+ * The failures of each kind of finding that has any, the most harmful first. Gaps are listed here
+ * only if an earlier version stored the map, which then has no actions.
+ */
+export function findingsOf(map: Findings) {
+  return TITLES.filter(([finding]) => finding !== "gap" || map.actions === undefined)
+    .map(([finding, title]) => ({
+      title,
+      failures: map.failures.filter(({ findings }) => findings.includes(finding)),
+    }))
+    .filter(({ failures }) => failures.length > 0);
 }
 
 /** Those that ran on a component or stand for its faults, the worst findings first. */

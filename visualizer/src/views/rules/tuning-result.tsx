@@ -7,7 +7,7 @@ import { MonitoringNotes } from "../../widgets/monitoring-notes";
 import { Panel } from "../../widgets/panel";
 import { JobProgress } from "../../widgets/job-progress";
 import { Recommendations } from "./recommendations";
-import { CoverageMap, GapsSoFar } from "./coverage-map";
+import { CoverageMap, GapsSoFar, Preview } from "./coverage-map";
 import type { Draft } from "./draft";
 import { FaultMatrix } from "./fault-matrix";
 import { FaultTable } from "./fault-table";
@@ -71,6 +71,7 @@ export function TuningResult(props: {
           </p>
         </Panel>
       )}
+      <Preview lines={data.preview} />
       {data.gaps && <GapsSoFar gaps={data.gaps} />}
       {report && (
         <>
