@@ -68,7 +68,7 @@ record DraftReply(DraftReport report, Path project) {
   private static Items.Item question(Notes.Question question) {
     List<String> details =
         question.decisions().isEmpty()
-            ? List.of("For the user: " + question.remedy())
+            ? List.of(question.remedy())
             : question.decisions().stream().map(DraftReply::decision).toList();
     return new Items.Item(Text.of(question.text()), details.stream().map(Text::of).toList());
   }
