@@ -34,19 +34,30 @@ test("a dropped folder is drafted, corrected, downloaded and mapped", async ({ o
   const sent = page.waitForRequest("**/api/drafts");
   await drop(page, folder(SHOP));
   expect((await sent).postData()).not.toContain("package main");
-  expect(await page.getByLabel("Call from web to stock").inputValue()).toBe("required");
+  const call = page.getByRole("row", { name: "web → stock" });
+  expect(await call.getByRole("combobox").inputValue()).toBe("required");
+  expect(await call.innerText()).toContain("compose.yaml:6 STOCK_URL");
   await screenshot(page, "system-drafted");
 
   await page.getByLabel("Correction", { exact: true }).fill("users=2/s");
   await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: "Set web:mail=required" }).click();
-  await page.getByLabel("Call from web to search").selectOption("none");
-  await page.getByLabel("Call from web to search").waitFor({ state: "detached" });
+  await page
+    .getByRole("group", { name: "Does web need mail?" })
+    .getByRole("button", { name: "Yes, it fails without it" })
+    .click();
+  await page.getByRole("button", { name: "Remove the call from web to search" }).press("Enter");
+  await page.getByRole("button", { name: "search (application): not reached" }).waitFor();
+  expect(await page.getByRole("group", { name: "?" }).first().innerText()).toMatch(
+    /^No request or job reaches search/,
+  );
   await page.getByRole("button", { name: "stock (application)" }).click();
-  await page.getByLabel("Add a call from stock").selectOption("search");
-  await page.getByLabel("Call from stock to search").waitFor();
+  await page.getByLabel("Callee").selectOption("search");
+  await page.getByRole("button", { name: "Add the call" }).press("Enter");
+  await page.getByLabel("Call from stock to search", { exact: true }).selectOption("optional");
+  await page.getByRole("button", { name: "Remove stock:search=optional" }).waitFor();
   await page.getByRole("button", { name: "search (application)" }).click();
   await page.getByLabel("Kind of search").selectOption("external");
+  await page.getByRole("button", { name: "Change the kind" }).click();
   await page.getByRole("button", { name: "search (external)" }).waitFor();
   expect(await a11yViolations(page)).toEqual([]);
   await screenshot(page, "system-corrected");

@@ -9,7 +9,7 @@ interface GraphBox {
   /** For screen readers. */
   readonly label: string;
   readonly marks: ReactNode;
-  /** A finding of a coverage map, which colors the border. */
+  /** A finding of a coverage map or a draft, which colors the border. */
   readonly finding?: string | undefined;
   readonly isDashed: boolean;
 }

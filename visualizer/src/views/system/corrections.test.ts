@@ -1,17 +1,17 @@
 import { expect, it } from "vitest";
 import {
-  fieldsOf,
+  correctionsIn,
   forBrowser,
   savedIn,
-  splitRemedy,
   usageOf,
+  valueOf,
   withCorrections,
 } from "./corrections";
 
 it("replaces the correction of the same subject", () => {
   expect(withCorrections(["web:db=none", "db=mysql"], ["web:db=20%", "web=entry"])).toEqual([
-    "web:db=20%",
     "db=mysql",
+    "web:db=20%",
     "web=entry",
   ]);
 });
@@ -20,15 +20,13 @@ it("withdraws a correction for one without a value", () => {
   expect(withCorrections(["db=mysql", "web=entry"], ["db="])).toEqual(["web=entry"]);
 });
 
-it.each([
-  ["--set users=0.5/s, or add metrics", ["", ["users=0.5/s"], ", or add metrics"]],
-  ["--set a=external --set b:a=12.5%", ["", ["a=external", "b:a=12.5%"], ""]],
-  ["--set db=PRODUCT, or --set db=none", ["--set db=PRODUCT, or", ["db=none"], ""]],
-  ["--env staging, or name files", ["", ["--env=staging"], ", or name files"]],
-  ["--set db= withdraws it", ["", ["db="], " withdraws it"]],
-  ["--set CALLER:db=required", ["--set CALLER:db=required"]],
-])("finds the corrections in %s", (remedy, parts) => {
-  expect(splitRemedy(remedy)).toEqual(parts);
+it("keeps the source of a correction, and compares subjects without it", () => {
+  const cited = correctionsIn("--set Web_App:db=none # src/App.js:41 tries a=b --set c=");
+
+  expect(cited).toEqual(["web_app:db=none # src/App.js:41 tries a=b --set c="]);
+  expect(withCorrections([], cited)).toEqual(cited);
+  expect(valueOf(cited, "Web_App:db")).toBe("none");
+  expect(withCorrections(cited, ["Web_App:db=20%"])).toEqual(["Web_App:db=20%"]);
 });
 
 it.each([
@@ -41,11 +39,8 @@ it.each([
   expect(forBrowser(advice)).toBe(rest);
 });
 
-it("sends the environment apart from the corrections", () => {
-  expect(fieldsOf(["--env=qa", "db=none"])).toEqual({
-    environment: "qa",
-    corrections: ["db=none"],
-  });
+it("reads the options of the command line", () => {
+  expect(correctionsIn("--env qa --set db=none")).toEqual(["env=qa", "db=none"]);
 });
 
 it("reads the corrections of a project", () => {

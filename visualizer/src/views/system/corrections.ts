@@ -2,41 +2,42 @@ import type { Schema } from "../../api/client";
 import type { NamedFile } from "../../state/monitoring";
 
 export type Draft = Schema<"SystemDraft">;
+export type Edge = Draft["edges"][number];
+export type Part = Draft["parts"][number];
 
-/** Options in a row, without those that have a placeholder such as `NAME`. */
-const OPTIONS = /((?: ?--(?:env [a-z\d-]+|set [a-z\d:-]+=(?:[a-z\d.%/-]*[a-z\d%])?)(?=[ ,;]|$))+)/;
+/** A correction without the source that can follow its `#`. */
+const statementOf = (line: string) => line.replace(/#.*|\s/g, "").toLowerCase();
 
-/** The choice of an environment is listed and withdrawn like a correction. */
-const ENVIRONMENT = "--env";
+const subjectOf = (line: string) => statementOf(line).replace(/=.*/, "");
 
-const subjectOf = (line: string) => line.split("=")[0];
-
-/** Adds corrections, replacing those of the same subject. One without a value only withdraws. */
+/**
+ * Adds corrections at the end, where they outrank the others, and removes those of the same subject.
+ * One without a value only withdraws.
+ */
 export function withCorrections(lines: readonly string[], added: readonly string[]): string[] {
-  const all = new Map([...lines, ...added].map((line) => [subjectOf(line), line]));
-  return [...all.values()].filter((line) => !line.endsWith("="));
+  const all = [...lines, ...added];
+  return all
+    .filter((line, i) => all.findLastIndex((each) => subjectOf(each) === subjectOf(line)) === i)
+    .filter((line) => !statementOf(line).endsWith("="));
 }
 
-/** The corrections in a text, with or without `--set`. */
+/** The corrections in a text, with or without `--set`. Each keeps its source. */
 export function correctionsIn(text: string): string[] {
-  return text
-    .replace(/#.*/g, "")
-    .replace(/--env +/g, `\n${ENVIRONMENT}=`)
-    .split(/\n|--set/)
-    .map((line) => line.replace(/\s/g, "").toLowerCase())
-    .filter((line) => line !== "");
+  return text.split(/\r?\n/).flatMap((line) => {
+    const source = line.replace(/^[^#]*#?/, "").trim();
+    return line
+      .replace(/#.*/, "")
+      .replace(/--env +/g, "--set env=")
+      .split("--set")
+      .map(statementOf)
+      .filter((statement) => statement !== "")
+      .map((statement) => (source === "" ? statement : `${statement} # ${source}`));
+  });
 }
 
 export function valueOf(lines: readonly string[], subject: string): string | undefined {
-  return lines.find((line) => subjectOf(line) === subject)?.slice(subject.length + 1);
-}
-
-/** The fields of a request for a draft. */
-export function fieldsOf(lines: readonly string[]) {
-  return {
-    environment: valueOf(lines, ENVIRONMENT),
-    corrections: lines.filter((line) => subjectOf(line) !== ENVIRONMENT),
-  };
+  const line = lines.find((each) => subjectOf(each) === subject.toLowerCase());
+  return line && statementOf(line).slice(subject.length + 1);
 }
 
 /** The corrections that a downloaded project has kept. */
@@ -54,13 +55,8 @@ export function forBrowser(advice: string): string {
   );
 }
 
-/** The words of a remedy, and between them the corrections that belong together. */
-export function splitRemedy(remedy: string): (string | string[])[] {
-  return remedy.split(OPTIONS).map((part, i) => (i % 2 === 0 ? part : correctionsIn(part)));
-}
-
 /** A call as the value of a correction. */
-export function usageOf({ optional, share }: Draft["edges"][number]): string {
+export function usageOf({ optional, share }: Pick<Edge, "optional" | "share">): string {
   const percent = `${Number((share * 100).toFixed(3))}%`;
   return optional ? "optional" : share < 1 ? percent : "required";
 }

@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { useAudit } from "./audit";
-import { type Draft, fieldsOf, savedIn, withCorrections } from "./corrections";
+import { type Draft, savedIn, withCorrections } from "./corrections";
 import { type Picked, readPicked, type Upload, withUpload } from "./uploads";
 
 interface Work extends Upload {
@@ -25,7 +25,8 @@ export function useDraft() {
   const audit = useAudit(files, revision);
   const query = useQuery<Draft, Problem>({
     queryKey: ["system draft", revision, corrections],
-    queryFn: () => callApi("/api/drafts", { body: { files, ...fieldsOf(corrections) } }, "post"),
+    queryFn: () =>
+      callApi("/api/drafts", { body: { files, corrections: [...corrections] } }, "post"),
     enabled: files.length > 0,
     staleTime: Infinity,
     refetchOnWindowFocus: false,

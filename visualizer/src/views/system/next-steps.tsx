@@ -57,10 +57,17 @@ export function NextSteps(props: { draft: Draft; audited: MonitoringField; isSta
     saveFile("skew-project.zip", new Blob([bytes], { type: "application/zip" }));
   };
   const problem = map.error ?? generate.error ?? start.error;
+  const unreached = draft.parts.filter(({ reached }) => !reached).map(({ ownName }) => ownName);
   const isPreparing = generate.isPending || start.isPending;
   return (
     <Panel title="Use the draft">
       <div className={styles.stack}>
+        {unreached.length > 0 && (
+          <p>
+            <b>No request or job reaches {unreached.join(", ")},</b> so a map does not test{" "}
+            {unreached.length === 1 ? "its" : "their"} failures.
+          </p>
+        )}
         {!hasRules && <NoRules borrows={borrowsRules} onChange={setBorrowsRules} />}
         <div className={styles.row}>
           <Button size="xs" disabled={!canRun} loading={map.isPending} onClick={openMap}>

@@ -8,15 +8,14 @@ import { OpenFile } from "../../widgets/open-file";
 import { Panel } from "../../widgets/panel";
 import { monitoringField } from "./audit";
 import { AuditResult } from "./audit-result";
-import { correctionsIn, type Draft, forBrowser, splitRemedy } from "./corrections";
+import { correctionsIn, type Draft, forBrowser } from "./corrections";
 import { topOf, useDraft } from "./draft";
 import { DraftGraph } from "./draft-graph";
 import { NextSteps } from "./next-steps";
+import { Questions } from "./questions";
 import styles from "./system.module.css";
 import { LIMITS } from "./upload-limits";
 import { chosen, dropped } from "./uploads";
-
-const MAX_QUESTIONS = 5;
 
 type State = ReturnType<typeof useDraft>;
 
@@ -49,7 +48,8 @@ export default function SystemView() {
           {draft && <DraftGraph draft={draft} corrections={corrections} correct={correct} />}
         </div>
         <div className={styles.stack}>
-          {draft && <Assumptions draft={draft} correct={correct} />}
+          {draft && <Questions draft={draft} correct={correct} />}
+          {draft && <Findings findings={draft.findings} />}
           {(draft !== undefined || corrections.length > 0) && <Corrections state={state} />}
           {draft && (
             <NextSteps
@@ -135,68 +135,15 @@ function Refusal({ problem, retry }: { problem: Problem; retry: () => unknown })
   );
 }
 
-function Assumptions({ draft, correct }: { draft: Draft; correct: State["correct"] }) {
-  const more = draft.questions.slice(MAX_QUESTIONS);
-  const ask = ({ text, remedy }: Draft["questions"][number]) => (
-    <div key={text}>
-      <p>{text}</p>
-      <p className="dim">
-        {splitRemedy(forBrowser(remedy)).map((part, i) =>
-          typeof part === "string" ? (
-            part
-          ) : (
-            <Button
-              key={i}
-              size="compact-xs"
-              variant="default"
-              mx={2}
-              onClick={() => {
-                correct(...part);
-              }}
-            >
-              Set {part.join(", ")}
-            </Button>
-          ),
-        )}
-      </p>
-    </div>
-  );
-  return (
-    <>
-      {draft.findings.length > 0 && (
-        <Panel title="Findings" level="warn">
-          <ul className={styles.list}>
-            {draft.findings.map((finding) => (
-              <li key={finding}>{finding}</li>
-            ))}
-          </ul>
-        </Panel>
-      )}
-      <Panel title="Confirm">
-        <div className={styles.list}>
-          {draft.questions.length === 0 && <p className="dim">There is nothing to confirm.</p>}
-          {draft.questions.slice(0, MAX_QUESTIONS).map(ask)}
-          {more.length > 0 && (
-            <details>
-              <summary>Less important ({more.length})</summary>
-              {more.map(ask)}
-            </details>
-          )}
-          {Object.entries(draft.notes).map(([heading, lines]) => (
-            <details key={heading}>
-              <summary>
-                {heading} ({lines.length})
-              </summary>
-              {lines.map((line) => (
-                <p key={line} className="dim">
-                  {line}
-                </p>
-              ))}
-            </details>
-          ))}
-        </div>
-      </Panel>
-    </>
+function Findings({ findings }: Pick<Draft, "findings">) {
+  return findings.length === 0 ? null : (
+    <Panel title="Findings" level="warn">
+      <ul className={styles.list}>
+        {findings.map((finding) => (
+          <li key={finding}>{finding}</li>
+        ))}
+      </ul>
+    </Panel>
   );
 }
 
@@ -210,7 +157,7 @@ function Corrections({ state: { corrections, correct, withdraw } }: { state: Sta
             {corrections.map((line) => (
               <FileChip
                 key={line}
-                name={line}
+                name={line.replace(/ #.*/, "")}
                 onRemove={() => {
                   withdraw(line);
                 }}
