@@ -93,7 +93,8 @@ class InitQuestionsTest {
           cron: { image: example/cron, depends_on: [db] }
         """);
 
-    assertThat(repository.read().unreached()).containsExactlyInAnyOrder("desk", "postgres");
+    assertThat(repository.read().unreached()).containsExactlyInAnyOrder("desk", "postgres", "cron");
+    assertThat(repository.corrected("cron=job").read().unreached()).containsExactly("desk");
     assertThat(repository.corrected("desk=none").read().unreached()).isEmpty();
   }
 

@@ -6,6 +6,7 @@ import dev.skew.setup.question.Weights;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -19,7 +20,8 @@ final class Unreached {
 
   /**
    * Marks the nodes. A job that is only guessed does not vouch for what an unreached service also
-   * uses, since the requests of that service would be the ones to suffer.
+   * uses, since the requests of that service would be the ones to suffer. Such a job is marked too,
+   * until the user confirms it.
    *
    * @param order each node before those that it calls, starting with an ingress
    * @param origins the nodes at which requests, messages or jobs are known to start
@@ -34,8 +36,17 @@ final class Unreached {
                 .filter(each -> !certain.contains(each) && !scheduled.contains(each))
                 .toList());
     unreached.removeAll(certain);
-    unreached.forEach(each -> each.isReached = false);
     List<Node> roots = new ArrayList<>(unreached);
+    Set<Node> doubted =
+        usedBy(
+            jobs.stream()
+                .filter(
+                    each ->
+                        !certain.contains(each)
+                            && !Collections.disjoint(usedBy(List.of(each)), unreached))
+                .toList());
+    doubted.removeAll(certain);
+    Stream.concat(unreached.stream(), doubted.stream()).forEach(each -> each.isReached = false);
     roots.removeIf(
         each -> unreached.stream().anyMatch(other -> usedDirectly(other).anyMatch(each::equals)));
     roots.sort(Comparator.comparing(Node::isAuxiliary).thenComparing(each -> -each.reach().size()));
