@@ -8,8 +8,10 @@ import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.setup.project.Project;
 import dev.skew.setup.source.Rendering;
+import dev.skew.setup.source.Source;
 import dev.skew.setup.source.Uploads;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +61,33 @@ class DraftJobTest {
     assertThat(InitProject.text(uploaded))
         .contains("2 manifest files (staging)", "Empty files were skipped")
         .isEqualTo(InitProject.text(local).replace(directory + "/", ""));
+  }
+
+  @Test
+  void aStrictDraftRefusesOnlyNewCorrectionsWithoutEffect(@TempDir Path directory)
+      throws Exception {
+    Path compose = Files.writeString(directory.resolve("compose.yaml"), COMPOSE);
+    Path out = directory.resolve("out");
+    DraftRequest request =
+        new DraftRequest(
+            List.of(new Source.Local(compose)),
+            Optional.empty(),
+            List.of(),
+            List.of("web:gone=none"),
+            Optional.empty(),
+            Optional.of(out));
+    DraftJob.run(request, InitRepository.BRIEF_RUN);
+
+    DraftJob.runStrictly(request.with(List.of("mail=external")), InitRepository.BRIEF_RUN);
+    assertThatThrownBy(
+            () ->
+                DraftJob.runStrictly(
+                    request.with(List.of("zones=2", "web:Stok_API=optional")),
+                    InitRepository.BRIEF_RUN))
+        .hasMessageContainingAll("fits nothing", "stock")
+        .hasMessageNotContaining("gone");
+
+    assertThat(out.resolve("corrections.txt")).hasContent("web:gone=none\nmail=external");
   }
 
   @Test

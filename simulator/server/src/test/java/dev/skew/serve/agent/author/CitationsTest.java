@@ -19,7 +19,8 @@ class CitationsTest {
 
   @BeforeEach
   void write(@TempDir Path directory) throws IOException {
-    repository = Files.createDirectories(directory.resolve("shop/src")).getParent();
+    repository = directory.resolve("shop");
+    Files.createDirectories(repository.resolve("src"));
     outside = Files.writeString(directory.resolve("shop-secret.txt"), "a\n");
     Files.writeString(repository.resolve("src/app.js"), "one\r\ntwo\r\nthree");
     Path drafted = Files.writeString(repository.resolve("scenario.yaml"), "name: shop\n");
