@@ -2,6 +2,8 @@
 // source changed, and copies the results to web/ and manual/ in the directory given as the argument
 // (default: target/classes). The cache is in .build, which `mvn clean` keeps.
 // With --install-only, it stops after the installation, which is all that the unit tests need.
+// The launcher of a checkout does not wait for the manual: it sets SKEW_MANUAL=later, which leaves
+// the manual out, and then passes --manual-only, which replaces site/ in the given directory.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -10,6 +12,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   writeFileSync,
 } from "node:fs";
@@ -19,7 +22,7 @@ import { withLock } from "./lock.mjs";
 import { stage } from "./manual/pages.mjs";
 
 const { values: options, positionals } = parseArgs({
-  options: { "install-only": { type: "boolean" } },
+  options: { "install-only": { type: "boolean" }, "manual-only": { type: "boolean" } },
   allowPositionals: true,
 });
 const OUTPUT = positionals[0] ?? "target/classes";
@@ -77,23 +80,51 @@ function bundle() {
     npm("run", "build"),
   );
   cpSync(".build/web", join(OUTPUT, "web"), { recursive: true });
+}
 
-  // It comes last, so that its failure leaves the web UI in place.
-  part = "manual";
+function remove(path) {
+  rmSync(path, { recursive: true, force: true });
+}
+
+/** A running server may read the target, so the new site takes its place at once. */
+function bundleManual(target) {
   const pages = stage();
   runIfChanged("manual", ["package-lock.json", ...MANUAL, ...pages], ".build/manual", () =>
     npm("exec", "--", "vitepress", "build", "manual"),
   );
-  cpSync(".build/manual", join(OUTPUT, "manual"), { recursive: true });
+  const [next, old] = [`${target}.new`, `${target}.old`];
+  [next, old].forEach(remove);
+  cpSync(".build/manual", next, { recursive: true });
+  if (existsSync(target)) {
+    renameSync(target, old);
+  }
+  renameSync(next, target);
+  remove(old);
 }
 
-for (const directory of ["web", "manual"]) {
-  rmSync(join(OUTPUT, directory), { recursive: true, force: true });
+/** It has a lock of its own, so that no build of the web UI waits for it. */
+async function buildManual(target) {
+  part = "manual";
+  await withLock(".build/manual.lock", () => bundleManual(target));
 }
-try {
+
+async function build() {
   mkdirSync(".build", { recursive: true });
+  if (options["manual-only"]) {
+    await buildManual(join(OUTPUT, "site"));
+    return;
+  }
+  ["web", "manual"].forEach((directory) => remove(join(OUTPUT, directory)));
   // The visualizer and simulator modules both run this script, possibly at the same time.
   await withLock(".build/lock", options["install-only"] ? install : bundle);
+  // The manual comes last, so that its failure leaves the web UI in place.
+  if (!options["install-only"] && process.env.SKEW_MANUAL !== "later") {
+    await buildManual(join(OUTPUT, "manual"));
+  }
+}
+
+try {
+  await build();
 } catch (failure) {
   console.error(`The ${part} could not be built: ${failure.message}`);
   // With SKEW_PAGE=optional, the build continues without that part.

@@ -10,7 +10,7 @@ database=$((port + 10))
 PATH=$PATH:$(printf '%s:' /usr/lib/postgresql/*/bin)
 command -v initdb >/dev/null || { echo 'initdb not found; install PostgreSQL' >&2; exit 2; }
 skew serve --version >/dev/null # builds a checkout before the servers start
-export SKEW_CACHE=${SKEW_CACHE:-off} # otherwise each server would first create the same startup cache
+export SKEW_CACHE=${SKEW_CACHE:-off} # a demonstration leaves no startup cache behind
 
 folder=$(mktemp -d)
 servers=()

@@ -17,6 +17,16 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>src/dist/libexec/background.sh</source>
+      <outputDirectory>libexec</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>src/dist/libexec/class-archive.sh</source>
+      <outputDirectory>libexec</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.build.directory}/${project.build.finalName}.jar</source>
       <outputDirectory>libexec</outputDirectory>
       <destName>skew.jar</destName>

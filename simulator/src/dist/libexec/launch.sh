@@ -1,9 +1,11 @@
 # shellcheck shell=sh
-# Sourced by the launchers. Finds Java (setting java, jdk and feature) and defines launch.
+# Sourced by the launchers, which first set libexec to this directory. Finds Java (setting java,
+# jdk and feature) and defines launch.
 #
 #   JAVA_HOME       the Java installation, 17 or later (default: the java on PATH)
 #   SKEW_JAVA_OPTS  additional JVM options, for example -Xmx4g; they override the defaults
 #   SKEW_CACHE      directory for the class data archive and the runs of tune, or "off"
+#   SKEW_CACHE_WAIT if not empty, a missing class data archive is created before the command starts
 #   SKEW_CLASSPATH  jars or directories with additional systems, separated by colons
 
 say() { printf 'skew: %s\n' "$*" >&2; }
@@ -31,6 +33,9 @@ feature=${version%%[!0-9]*}
 [ "${feature:-0}" -ge 17 ] 2>/dev/null \
   || fail "Java 17 or later is required, found ${version:-an unknown version} in $jdk. Set JAVA_HOME to a newer one."
 
+# The directory in which a checkout builds the manual's site.
+manual=
+
 unsafe=
 [ "$feature" -lt 24 ] || unsafe=--sun-misc-unsafe-memory-access=allow
 
@@ -39,16 +44,23 @@ choose_jvm_options() {
   # With default thresholds, C2 spends more CPU time on inlining than it saves in a typical run.
   compiler='-XX:FreqInlineSize=80 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000
     -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000'
-  # A short command is over before branch and type profiles pay for their collection. Unlike
-  # -XX:TieredStopAtLevel=1, this keeps C2, which long scenarios need.
+  # Within a few minutes, branch and type profiles do not pay for their collection. Unlike
+  # -XX:TieredStopAtLevel=1, this keeps C2, which long scenarios and maps that are not cached need.
   unprofiled='-XX:+UnlockDiagnosticVMOptions -XX:-C1ProfileBranches -XX:-C1ProfileCalls
     -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0 -XX:Tier3InvokeNotifyFreqLog=13
     -XX:C1InlineStackLimit=40'
   case " $* " in
-    ' tune ' | ' tune -'* | *' --system'* | *' --scenario'* | *' --seeds'*) ;;
+    *' --scenario'* | *' --seeds'* | *' --exhaustive'*) ;;
+    ' tune ' | ' tune -'* | ' tune '*' --system'*) compiler="$compiler $unprofiled" ;; # a map
     ' tune '*) # the automatic plan, which takes about a minute
       compiler="$unprofiled -XX:FreqInlineSize=80 -XX:Tier4InvocationThreshold=15000
         -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000 -XX:Tier4BackEdgeThreshold=120000"
+      ;;
+  esac
+  # These end before C2 has finished its first methods.
+  case ${1:-help} in
+    check | audit | init | list | show | test-rules | scrape-config | people | chaos | help | --help | --version)
+      compiler=-XX:TieredStopAtLevel=1
       ;;
   esac
   runs=1
@@ -77,8 +89,8 @@ choose_jvm_options() {
 
 checksum() { cksum | cut -d ' ' -f 1; }
 
-# Whether the given Skew arguments take much less time than creating a class data archive does.
-is_quick() {
+# Whether the given Skew arguments only ask about the program, which starts no background work.
+is_inquiry() {
   subcommand=
   for word; do
     case $word in
@@ -89,45 +101,48 @@ is_quick() {
     esac
   done
   case $subcommand in
-    '' | help | generate-completion | check | audit) return 0 ;;
+    '' | help | generate-completion) return 0 ;;
     *) return 1 ;;
   esac
 }
 
+# Arguments: a lock, then a command that may outlive Skew. It inherits no pipe and no terminal.
+in_background() {
+  setsid=$(command -v setsid) || setsid=
+  : "$(
+    ${setsid:+"$setsid"} sh "${libexec:?}/background.sh" "${setsid:+session}" "$@" \
+      </dev/null 2>/dev/null 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- &
+  )"
+}
+
+absolute() {
+  case $1 in
+    /*) printf '%s' "$1" ;;
+    *) printf '%s/%s' "$PWD" "$1" ;;
+  esac
+}
+
 # Sets archive to a class data archive, which halves startup time. It is specific to one Java build
-# and one set of jars, and the server has its own. Returns 1 if there is none.
+# and one set of jars, and the server has its own. Returns 1 if there is none yet.
 find_class_archive() {
   case $cache in '' | off) return 1 ;; esac
   prefix=$cache/classes-$(printf '%s' "$jar$jdk$server" | checksum)
   archive=$prefix-$({ cat "$jdk/release"; ls -ln "$jar" "${jar%/*}/lib"; } 2>/dev/null | checksum).jsa
-  [ -f "$archive" ] || [ -n "$quick" ] || create_class_archive
+  [ -f "$archive" ] || [ -n "$inquiry" ] || create_class_archive
   [ -f "$archive" ]
 }
 
 create_class_archive() {
-  mkdir -p "$cache" 2>/dev/null || return 1
-  if [ ! -w "$cache" ] || [ -e "$archive.failed" ]; then
-    return 1
-  fi
-  say "creating a startup cache (first run only)"
-  rm -f "$prefix"-*.jsa "$prefix"-*.failed
-  trap 'remove_partial_archive; exit 130' INT
-  trap 'remove_partial_archive; exit 143' TERM HUP
-  # Unlike -XX:ArchiveClassesAtExit, a class list also covers libraries that are built for old JVMs.
-  if {
-    "$java" ${unsafe:+"$unsafe"} -XX:DumpLoadedClassList="$archive.$$.list" -XX:+UseParallelGC \
-      -XX:TieredStopAtLevel=1 -jar "$jar" warm-up ${server:+"$server"} "$scenarios/truth-crisis.yaml" \
-      && "$java" -Xshare:dump -XX:SharedClassListFile="$archive.$$.list" -XX:SharedArchiveFile="$archive.$$" -cp "$jar"
-  } >/dev/null 2>&1 </dev/null && [ -f "$archive.$$" ]; then
-    mv -f "$archive.$$" "$archive"
+  [ ! -e "$archive.failed" ] && mkdir -p "$cache" 2>/dev/null && [ -w "$cache" ] || return 0
+  set -- sh "$libexec/class-archive.sh" "$(absolute "$archive")" "$(absolute "$java")" "$jar" "$unsafe" \
+    ${server:+"$server"} "$scenarios/truth-crisis.yaml"
+  if [ -n "${SKEW_CACHE_WAIT:-}" ]; then
+    say "creating a startup cache"
+    "$@" </dev/null >/dev/null 2>&1
   else
-    : >"$archive.failed"
+    in_background "$(absolute "$prefix.lock")" "$@"
   fi
-  remove_partial_archive
-  trap - INT TERM HUP
 }
-
-remove_partial_archive() { rm -f "$archive.$$" "$archive.$$.list"; }
 
 # Arguments: jar, scenario directory, default cache directory, then the arguments of Skew.
 launch() {
@@ -136,8 +151,8 @@ launch() {
   choose_jvm_options "$@"
   server=
   [ "${1:-}" != serve ] || server=--server
-  quick=
-  if is_quick "$@"; then quick=yes; fi
+  inquiry=
+  if is_inquiry "$@"; then inquiry=yes; fi
   if [ -n "${SKEW_CLASSPATH:-}" ]; then
     rest=$SKEW_CLASSPATH:
     while [ -n "$rest" ]; do
@@ -155,6 +170,7 @@ launch() {
   program=$0
   [ "$(command -v skew || true)" != "$0" ] || program=skew
   set -- "-Dskew.program=$program" "-Dskew.scenarios=$scenarios" "$@"
+  [ -z "$manual" ] || set -- "-Dskew.manual=$manual" "$@"
   # JVM log lines must stay out of standard output.
   set -- ${unsafe:+"$unsafe"} -XX:-UsePerfData -Xlog:disable -Xlog:all=error:stderr "$@"
   [ "$(uname -s)" != Linux ] || set -- -XX:+UseTransparentHugePages "$@"

@@ -34,6 +34,7 @@ public final class ColdMain {
         new ProcessBuilder(("./skew " + command).split(" "))
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.INHERIT);
+    builder.environment().put("SKEW_CACHE_WAIT", "yes");
     long start = System.nanoTime();
     if (builder.start().waitFor() != 0) {
       throw new IOException("failed: skew " + command);

@@ -2,6 +2,7 @@ package dev.skew.serve.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.testkit.Poll;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,8 +10,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -26,6 +30,7 @@ class LauncherIT {
 
   @TempDir private Path checkout = Path.of("");
 
+  private final Map<String, String> environment = new TreeMap<>();
   private Path programs = Path.of("");
   private String systemPath = System.getenv().getOrDefault("PATH", "");
 
@@ -34,7 +39,9 @@ class LauncherIT {
     programs = Files.createDirectories(checkout.resolve("jdk/bin"));
     Files.copy(Path.of("../skew"), checkout.resolve("skew"));
     Path libexec = Files.createDirectories(checkout.resolve("simulator/src/dist/libexec"));
-    Files.copy(Path.of("src/dist/libexec/launch.sh"), libexec.resolve("launch.sh"));
+    for (String script : List.of("launch.sh", "background.sh", "class-archive.sh")) {
+      Files.copy(Path.of("src/dist/libexec", script), libexec.resolve(script));
+    }
     Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
     program("java", "echo started");
     program("javac", "exit 0");
@@ -45,11 +52,17 @@ class LauncherIT {
     program(
         "mvn",
         """
-        echo "$@" >asked
+        echo "$@" "manual=$SKEW_MANUAL" >asked
         mkdir -p simulator/target/lib && cd simulator/target
         case $* in *visualizer*) mkdir -p resources/web && : >resources/web/index.html ;; esac
         : >skew-simulator-1.jar
         """);
+  }
+
+  @AfterEach
+  void finishBackgroundWork() throws IOException {
+    write("go", "");
+    awaitBackgroundWork();
   }
 
   @Test
@@ -96,15 +109,43 @@ class LauncherIT {
   }
 
   @Test
-  void aChangeOfTheManualConcernsOnlyTheServer() throws Exception {
+  void theServerStartsWhileTheManualIsBuilt() throws Exception {
+    program("java", "echo \"$@\"");
+    program("node", "[ $1 = -e ] || { %s; mkdir \"$3/site\"; }".formatted(untilGo()));
+    Path manual = checkout.toRealPath().resolve(".skew/manual");
+
+    assertThat(start("", "serve")).contains("-Dskew.manual=" + manual);
+
+    assertThat(checkout.resolve("asked")).content().contains("manual=later");
+    assertThat(manual.resolve("site")).doesNotExist();
+    finishBackgroundWork();
+    assertThat(manual.resolve("site")).exists();
+    assertThat(manual.resolve("failed")).doesNotExist();
+  }
+
+  @Test
+  void aChangeOfTheManualDelaysNoCommand() throws Exception {
     start("", "serve");
-    Path site = Files.createDirectory(checkout.resolve("simulator/target/resources/manual"));
 
     edit("docs/install.md");
 
     assertThat(start("", "run")).doesNotContain("building");
-    assertThat(start("", "serve")).contains("building");
-    assertThat(site).exists();
+    assertThat(start("", "serve")).doesNotContain("building");
+  }
+
+  @Test
+  void aFailedManualIsMarkedUntilTheNextStart() throws Exception {
+    program("node", "[ $1 = -e ] || { echo broken; exit 1; }");
+    start("", "serve");
+    awaitBackgroundWork();
+    assertThat(checkout.resolve(".skew/manual/failed")).exists();
+    assertThat(checkout.resolve(".skew/manual/build.log")).hasContent("broken");
+
+    program("node", "exit 0");
+    start("", "serve");
+    awaitBackgroundWork();
+
+    assertThat(checkout.resolve(".skew/manual/failed")).doesNotExist();
   }
 
   @Test
@@ -217,7 +258,25 @@ class LauncherIT {
     program("java", "echo \"$@\"");
 
     assertThat(start("", "tune rules.yml")).contains("-XX:-C1ProfileCalls");
-    assertThat(start("", "tune rules.yml --system shop")).doesNotContain("-XX:-C1ProfileCalls");
+    assertThat(start("", "tune rules.yml --system shop")).contains("-XX:-C1ProfileCalls");
+    assertThat(start("", "tune --system shop --exhaustive")).doesNotContain("-XX:-C1ProfileCalls");
+    assertThat(start("", "tune rules.yml --scenario shop")).doesNotContain("-XX:-C1ProfileCalls");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "check, true",
+    "audit ., true",
+    "init, true",
+    "tune, false",
+    "run --seeds 1..9, false",
+    "serve, false"
+  })
+  void onlyShortCommandsGoWithoutTheOptimizingCompiler(String command, boolean isShort)
+      throws Exception {
+    program("java", "echo \"$@\"");
+
+    assertThat(start("", command).contains("-XX:TieredStopAtLevel=1")).isEqualTo(isShort);
   }
 
   @Test
@@ -238,34 +297,89 @@ class LauncherIT {
         "run shop -vh",
         "serve --help",
         "people add -h",
-        "generate-completion",
-        "check",
-        "--debug audit rules.yml"
+        "generate-completion"
       })
-  void aQuickCommandCreatesNoStartupCache(String command) throws Exception {
-    buildWithArchiver("true");
+  void aQuestionAboutTheProgramCreatesNoStartupCache(String command) throws Exception {
+    buildWithArchiver(untilGo());
 
-    assertThat(start("", command)).contains("-jar").doesNotContain("startup cache", ".jsa");
+    assertThat(start("", command)).contains("-jar").doesNotContain(".jsa");
     assertThat(startupCaches()).isEmpty();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"list", "run check -v", "--debug tune audit", "query -- -http_requests"})
+  @ValueSource(strings = {"check", "run check -v", "--debug tune audit", "query -- -http_requests"})
   void anotherCommandCreatesTheStartupCacheForAll(String command) throws Exception {
     buildWithArchiver("true");
 
-    assertThat(start("", command)).contains("creating a startup cache", ".jsa");
+    start("", command);
+    awaitBackgroundWork();
 
     assertThat(startupCaches()).singleElement().asString().endsWith(".jsa");
-    assertThat(start("", "check")).contains(startupCaches()).doesNotContain("startup cache");
+    assertThat(start("", "list")).contains(startupCaches());
+  }
+
+  /** A start returns only when the launcher's output is closed, here also as descriptor 3. */
+  @Test
+  void commandsShareOneStartupCacheWithoutWaitingForIt() throws Exception {
+    buildWithArchiver(untilGo());
+
+    for (int i = 0; i < 3; i++) {
+      assertThat(start("", "run 3>&1")).hasLineCount(1).contains("-jar").doesNotContain(".jsa");
+    }
+
+    finishBackgroundWork();
+    assertThat(checkout.resolve("warm-ups")).hasContent("19");
+    assertThat(startupCaches()).singleElement().asString().endsWith(".jsa");
+  }
+
+  @Test
+  void aCommandCanBeAskedToWaitForTheStartupCache() throws Exception {
+    buildWithArchiver("true");
+    environment.put("SKEW_CACHE_WAIT", "yes");
+
+    assertThat(start("", "list")).contains("creating a startup cache", ".jsa");
+  }
+
+  @Test
+  void aFailedStartupCacheIsNotTriedAgain() throws Exception {
+    buildWithArchiver("false");
+
+    for (int i = 0; i < 2; i++) {
+      start("", "run");
+      awaitBackgroundWork();
+    }
+
+    assertThat(checkout.resolve("warm-ups")).content().hasLineCount(1);
+    assertThat(startupCaches()).singleElement().asString().endsWith(".failed");
   }
 
   @Test
   void anInterruptedStartupCacheLeavesNoFile() throws Exception {
     buildWithArchiver("kill $PPID");
 
-    assertThat(start("", "run")).contains("creating a startup cache").doesNotContain("-jar");
+    start("", "run");
+    awaitBackgroundWork();
+
+    assertThat(checkout.resolve("warm-ups")).exists();
     assertThat(startupCaches()).isEmpty();
+  }
+
+  @Test
+  void whatAKilledProcessLeftIsReplaced() throws Exception {
+    buildWithArchiver("true");
+    start("", "run");
+    awaitBackgroundWork();
+    Path archive = checkout.resolve(".skew").resolve(startupCaches().get(0));
+    String prefix = archive.toString().replaceFirst("-\\d+\\.jsa$", "");
+    Process ended = new ProcessBuilder("true").start();
+    assertThat(ended.waitFor()).isZero();
+    Files.move(archive, Files.createDirectory(Path.of(prefix + "-1.tmp")).resolve("archive"));
+    Files.createSymbolicLink(Path.of(prefix + ".lock"), Path.of(Long.toString(ended.pid())));
+
+    start("", "run");
+    awaitBackgroundWork();
+
+    assertThat(startupCaches()).containsExactly(archive.toFile().getName());
   }
 
   /** Builds with a JVM that writes the files of a startup cache, and then runs a command. */
@@ -274,22 +388,35 @@ class LauncherIT {
         "java",
         """
         case $1 in
-          -XX:DumpLoadedClassList=*) : >"${1#*=}" ;;
+          -XX:DumpLoadedClassList=*) : >"${1#*=}" && nice >>'%s' ;;
           -Xshare:dump) : >"${3#*=}" && %s ;;
           *) echo "$@" ;;
         esac
         """
-            .formatted(afterDump));
+            .formatted(checkout.resolve("warm-ups"), afterDump));
     start("", "serve");
+    awaitBackgroundWork();
   }
 
-  private List<String> startupCaches() throws IOException {
-    try (Stream<Path> files = Files.list(checkout.resolve(".skew"))) {
-      return files
-          .map(each -> each.toFile().getName())
-          .filter(name -> name.startsWith("classes-"))
-          .toList();
-    }
+  /** A command that lasts until the test lets it end. */
+  private String untilGo() {
+    return "until [ -e '%s' ] || [ ! -d '%s' ]; do sleep 0.1; done"
+        .formatted(checkout.resolve("go"), checkout);
+  }
+
+  private void awaitBackgroundWork() {
+    Poll.until(
+        () ->
+            Stream.concat(namesIn(".skew"), namesIn(".skew/manual"))
+                .noneMatch(name -> name.endsWith(".lock")));
+  }
+
+  private List<String> startupCaches() {
+    return namesIn(".skew").filter(name -> name.startsWith("classes-")).toList();
+  }
+
+  private Stream<String> namesIn(String directory) {
+    return Stream.ofNullable(checkout.resolve(directory).toFile().list()).flatMap(Stream::of);
   }
 
   /** Writes a file that is newer than any build, however coarse the file system's clock is. */
@@ -322,6 +449,8 @@ class LauncherIT {
             .directory(checkout.toFile())
             .redirectErrorStream(true);
     builder.environment().remove("SKEW_CACHE");
+    builder.environment().remove("SKEW_CACHE_WAIT");
+    builder.environment().putAll(environment);
     builder.environment().put("SKEW_CLASSPATH", classPath);
     builder.environment().put("JAVA_HOME", checkout.resolve("jdk").toString());
     builder.environment().put("PATH", programs + ":" + systemPath);

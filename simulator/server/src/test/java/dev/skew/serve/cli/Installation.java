@@ -42,6 +42,7 @@ record Installation(Path home, Path bin) {
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     if (Soak.ENABLED) {
       builder.environment().put("SKEW_CACHE", bin.resolveSibling("cache").toString());
+      builder.environment().put("SKEW_CACHE_WAIT", "yes"); // nothing may outlive the test
     } else {
       // These runs are too short to repay a startup cache or the optimizing compiler.
       builder.environment().put("SKEW_CACHE", "off");

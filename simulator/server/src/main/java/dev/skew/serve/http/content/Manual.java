@@ -9,7 +9,6 @@ import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -37,16 +36,33 @@ final class Manual {
           "svg", "image/svg+xml",
           "png", "image/png");
 
-  private Manual() {}
+  private static final String RETRY_SECONDS = "5";
 
-  static List<Endpoint> endpoints() {
+  private static final String BUILDING =
+      """
+      <!doctype html><html lang="en"><meta charset="utf-8"><title>Skew</title>
+      <meta http-equiv="refresh" content="%s">
+      <h1>The manual is being built</h1>
+      <p>This page opens it when it is ready, in a minute or two. The same text is in
+      <code>docs/index.md</code>.
+      </html>
+      """
+          .formatted(RETRY_SECONDS);
+
+  private final ManualSite site;
+
+  Manual(ManualSite site) {
+    this.site = site;
+  }
+
+  List<Endpoint> endpoints() {
     return List.of(
-        Access.PUBLIC.get("/manual", Manual::home),
+        Access.PUBLIC.get("/manual", this::home),
         Access.PUBLIC.get("/manual/{file...}", call -> send(call, call.variable("file"))));
   }
 
   /** Routes ignore a trailing slash, but the site's scripts need it. */
-  private static CompletionStage<HttpResponse> home(Call call) {
+  private CompletionStage<HttpResponse> home(Call call) {
     return call.request().getUri().path().endsWith("/")
         ? send(call, "index.html")
         : Responses.completed(
@@ -55,12 +71,15 @@ final class Manual {
                 .addHeader(RawHeader.create("Location", "/manual/")));
   }
 
-  private static CompletionStage<HttpResponse> send(Call call, String file) {
+  private CompletionStage<HttpResponse> send(Call call, String file) {
     String type = TYPES.get(file.substring(file.lastIndexOf('.') + 1));
     if (type == null || !file.matches("[\\w@./-]+") || file.contains("..")) {
-      throw notFound();
+      return missing();
     }
-    byte[] content = read(file).orElseThrow(Manual::notFound);
+    byte[] content = site.read(file).orElse(null);
+    if (content == null) {
+      return missing();
+    }
     if (type.startsWith("text/")) {
       content =
           new String(content, UTF_8).replace(BASE, call.basePath() + "/manual/").getBytes(UTF_8);
@@ -75,14 +94,23 @@ final class Manual {
             .withEntity(ContentTypes.parse(type), content));
   }
 
-  private static HttpProblem notFound() {
-    return HttpProblem.notFound(
-        read("index.html").isPresent()
-            ? "unknown page; see /manual/"
-            : "this build does not include the manual's site; read docs/index.md instead");
-  }
-
-  private static Optional<byte[]> read(String file) {
-    return WebUi.resource("manual/" + file);
+  private CompletionStage<HttpResponse> missing() {
+    return switch (site.state()) {
+      case BUILDING ->
+          Responses.completed(
+              HttpResponse.create()
+                  .withStatus(StatusCodes.SERVICE_UNAVAILABLE)
+                  .addHeader(RawHeader.create("Retry-After", RETRY_SECONDS))
+                  .addHeader(RawHeader.create("Cache-Control", "no-store"))
+                  .addHeader(RawHeader.create("Content-Security-Policy", POLICY))
+                  .withEntity(ContentTypes.TEXT_HTML_UTF8, BUILDING));
+      case PRESENT -> throw HttpProblem.notFound("unknown page; see /manual/");
+      case FAILED ->
+          throw HttpProblem.notFound(
+              "the manual's site could not be built; see .skew/manual/build.log, or read docs/index.md instead");
+      case ABSENT ->
+          throw HttpProblem.notFound(
+              "this build does not include the manual's site; read docs/index.md instead");
+    };
   }
 }

@@ -82,7 +82,7 @@ public final class WebUi {
     return Stream.of(
             ROUTES.stream().map(route -> Access.PUBLIC.get(route, this::document)),
             Stream.of(Access.PUBLIC.get("/assets/{file}", this::asset)),
-            Manual.endpoints().stream())
+            new Manual(ManualSite.ofThisProgram()).endpoints().stream())
         .flatMap(endpoints -> endpoints)
         .toList();
   }
