@@ -169,7 +169,6 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     return scraper.storedAs(target.target(), target.failureSeries(isWanted));
   }
 
-  /** The current targets. */
   List<Candidate> listed() {
     return manager.listed();
   }
@@ -256,7 +255,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     restrictTo(others, metrics::contains);
   }
 
-  void restrictTo(List<RuleGroup> others, Predicate<String> metrics) {
+  private void restrictTo(List<RuleGroup> others, Predicate<String> metrics) {
     List<Expr> queries = new ArrayList<>();
     for (Expectation each : scenario.allExpectations()) {
       if (each.probe() instanceof Expectation.Probe.OfMetric metric) {
@@ -268,8 +267,9 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
             .or(metrics));
   }
 
-  /** Keeps one series of each metric that nothing reads. Call it after {@link #restrictTo}. */
-  void keepOnlyNamesOfUnread() {
+  /** Also keeps only one series of each other metric, which shows its name. */
+  void keepOnly(Predicate<String> metrics) {
+    restrictTo(List.of(), metrics);
     scraper.keepOnlyNamesOfUnread();
   }
 
@@ -456,7 +456,6 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     return AlertEpisode.of(transitions);
   }
 
-  /** Converts between virtual time and timestamps. */
   RunDates dates() {
     return dates;
   }

@@ -77,8 +77,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
       this.request = request;
       this.monitoring = monitoring;
       this.isRead = name -> answers.computeIfAbsent(name, demand::test);
-      monitoring.restrictTo(List.of(), isRead);
-      monitoring.keepOnlyNamesOfUnread();
+      monitoring.keepOnly(isRead);
     }
 
     /** Also computes a past only for the metrics in demand. */
