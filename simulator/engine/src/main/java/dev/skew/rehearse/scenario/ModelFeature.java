@@ -185,7 +185,10 @@ public enum ModelFeature {
   /** The ambiguous claim of a script or a program is refused, like that of a person. */
   UNIFORM_CLAIMS(Model.V6),
   /** Erasing the data of a server is damage, unless a fault can have spoiled that data. */
-  NEEDLESS_ERASURE(Model.V6);
+  NEEDLESS_ERASURE(Model.V6),
+
+  /** With {@code idleTimeout: 0s}, each call to a database needs a new connection. */
+  CONNECTION_PER_CALL(Model.V6);
 
   private final Model first;
 

@@ -5,11 +5,14 @@ import static dev.skew.alerts.MapReports.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.map.coverage.MapStage;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Coverage maps of systems with one server. */
 class SingleServerMapIT {
@@ -42,6 +45,35 @@ class SingleServerMapIT {
     files.rules(
         "rules.yml",
         "alert: Down, labels: { severity: page }, expr: '%s', for: %s".formatted(expression, hold));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"postgres", "mysql"})
+  void refusedConnectionsHurtOnlyACallerThatKeepsNoneOpen(String store) throws IOException {
+    assertThat(outcomeOfLeak(store, "none")).isEqualTo("harmless");
+    assertThat(outcomeOfLeak(store, "0s")).isEqualTo("gap");
+  }
+
+  private String outcomeOfLeak(String store, String idleTimeout) throws IOException {
+    files.write(
+        "system.yaml",
+        """
+        name: site
+        duration: 5m
+        topology: { nodes: [{ role: service, service: web }, { role: %1$s }] }
+        services:
+          graph: [{ name: web, runtime: gunicorn }]
+          edges: [{ from: web, to: %1$s, idleTimeout: %2$s }]
+        workloads: [{ name: users, target: services, open: { rate: 1/s } }]
+        """
+                .formatted(store, idleTimeout)
+            + (store.equals("postgres")
+                ? "postgres: { patroni: { enabled: false } }\n"
+                : "replication: { server: { connectionLifetime: 2h } }\n"));
+    page("vector(0) > 1", "1m");
+    TuneCase request =
+        files.tune("rules.yml").onSystem("system.yaml").faults(store + "-connection-leak");
+    return request.until(MapStage.PROVISIONAL).json().at("/map/faults/0/outcome").asText();
   }
 
   @Test

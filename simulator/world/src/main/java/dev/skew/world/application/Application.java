@@ -104,7 +104,9 @@ public record Application(
   /** A copy in which every call resolves the name of its callee. */
   public Application withoutOpenConnections() {
     Map<String, Client> changed = new LinkedHashMap<>(clients);
-    changed.replaceAll((edge, client) -> new Client(Duration.ZERO, client.hasOfflineQueue()));
+    changed.replaceAll(
+        (edge, client) ->
+            new Client(Duration.ZERO, client.hasOfflineQueue(), client.closesAfterCall()));
     return new Application(components, pools, changed, names, conditions);
   }
 

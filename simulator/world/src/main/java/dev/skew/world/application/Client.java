@@ -7,8 +7,10 @@ import java.time.Duration;
  *
  * @param idleTimeout how long a connection stays open without a call; zero if each call opens one
  * @param hasOfflineQueue whether calls wait while it reconnects
+ * @param closesAfterCall whether the scenario states an idle timeout of zero. Only then does a data
+ *     store see the connections close, because most of its drivers pool them by default.
  */
-public record Client(Duration idleTimeout, boolean hasOfflineQueue) {
+public record Client(Duration idleTimeout, boolean hasOfflineQueue, boolean closesAfterCall) {
 
-  public static final Client DEFAULT = new Client(Duration.ZERO, false);
+  public static final Client DEFAULT = new Client(Duration.ZERO, false, false);
 }

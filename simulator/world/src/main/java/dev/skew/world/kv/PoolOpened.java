@@ -9,8 +9,15 @@ import dev.skew.world.network.WireMessage;
  * @param size the connections that its pool keeps open; 0 if it opens them on demand
  * @param limit the most connections that it opens; 0 for no limit
  * @param application the name that its sessions report; empty for the server's default
+ * @param reuses false if it closes each connection after one request
  */
-public record PoolOpened(int size, int limit, String application) implements WireMessage {
+public record PoolOpened(int size, int limit, String application, boolean reuses)
+    implements WireMessage {
+
+  /** A client that reuses its connections. */
+  public PoolOpened(int size, int limit, String application) {
+    this(size, limit, application, true);
+  }
 
   @Override
   public String kind() {

@@ -46,7 +46,7 @@ final class Connections {
    * @param size 0 if it connects on demand
    * @param limit the most connections that it holds; 0 for no limit
    */
-  private record SizedPool(int size, int limit, long nextFillNanos) {}
+  private record SizedPool(int size, int limit, boolean reuses, long nextFillNanos) {}
 
   private final ServerContext context;
   private final ServerState state;
@@ -233,8 +233,8 @@ final class Connections {
   }
 
   /** Takes effect with the client's next statement. */
-  void sizePool(NodeId client, int size, int limit) {
-    sized.put(client.name(), new SizedPool(size, limit, Long.MIN_VALUE));
+  void sizePool(NodeId client, int size, int limit, boolean reuses) {
+    sized.put(client.name(), new SizedPool(size, limit, reuses, Long.MIN_VALUE));
   }
 
   /** Opens or closes connections until a pool has its size, at most once a second. */
@@ -243,7 +243,7 @@ final class Connections {
     if (pool == null || pool.size == 0 || nowNanos < pool.nextFillNanos) {
       return;
     }
-    sized.put(host, new SizedPool(pool.size, pool.limit, nowNanos + SWEEP_NANOS));
+    sized.put(host, new SizedPool(pool.size, pool.limit, pool.reuses, nowNanos + SWEEP_NANOS));
     long count = ofHost(host).filter(each -> !each.isAbandoned).count();
     for (; count > pool.size && !pool(host).isEmpty(); count--) {
       close(pool(host).getFirst(), false);
@@ -278,6 +278,9 @@ final class Connections {
 
   private int idleLimit(String host) {
     SizedPool pool = sized.get(host);
+    if (pool != null && !pool.reuses) {
+      return 0;
+    }
     return pool == null || pool.size == 0 ? POOL_SIZE : pool.size;
   }
 

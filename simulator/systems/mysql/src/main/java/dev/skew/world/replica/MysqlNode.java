@@ -146,7 +146,7 @@ public final class MysqlNode {
     } else if (input instanceof ReplicaInput.Cancelled cancelled) {
       statements.onCancelled(cancelled.client(), cancelled.request());
     } else if (input instanceof ReplicaInput.PoolSized pool) {
-      context.connections.sizePool(pool.client(), pool.size(), pool.limit());
+      context.connections.sizePool(pool.client(), pool.size(), pool.limit(), pool.reuses());
     } else if (input instanceof ReplicaInput.Ordered ordered) {
       onOrder(ordered.order());
     } else if (input instanceof ReplicaInput.Administered administered) {

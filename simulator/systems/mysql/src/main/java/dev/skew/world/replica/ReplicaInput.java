@@ -22,8 +22,13 @@ public sealed interface ReplicaInput {
    * A client process has opened or resized its pool; at size 0 it connects on demand.
    *
    * @param limit the most connections that it opens; 0 for no limit
+   * @param reuses false if it closes each connection after one statement
    */
-  record PoolSized(NodeId client, int size, int limit) implements ReplicaInput {
+  record PoolSized(NodeId client, int size, int limit, boolean reuses) implements ReplicaInput {
+
+    public PoolSized(NodeId client, int size, int limit) {
+      this(client, size, limit, true);
+    }
 
     public PoolSized(NodeId client, int size) {
       this(client, size, 0);

@@ -246,7 +246,8 @@ record Blueprint(
         edge.client().or(standardEdge.client()).or(runtimeDefaults(edge.call()).client());
     return new Client(
         parts.idleTimeout().orElse(hasPool ? TimeLimit.NONE : Duration.ZERO),
-        parts.offlineQueue().orElse(false));
+        parts.offlineQueue().orElse(false),
+        parts.idleTimeout().filter(Duration::isZero).isPresent());
   }
 
   /** Key-value stores have client libraries that a runtime does not imply. */

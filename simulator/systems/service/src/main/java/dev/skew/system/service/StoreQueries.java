@@ -10,6 +10,7 @@ import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.StorePort;
 import dev.skew.rehearse.simulation.StorePorts;
+import dev.skew.world.application.Application;
 import dev.skew.world.application.Pool;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.kv.Operation;
@@ -40,9 +41,11 @@ final class StoreQueries {
   private final Supplier<ServiceGraph> graph;
   private final ServiceNode node;
   private final int keys;
+  private final boolean mayCloseAfterCall;
 
   StoreQueries(ServiceNode node, StorePorts ports, Supplier<ServiceGraph> graph) {
     this.keys = keysIn(ports.scenario());
+    this.mayCloseAfterCall = ModelFeature.CONNECTION_PER_CALL.isIn(ports.scenario().model());
     this.ports = ports;
     this.graph = graph;
     this.node = node;
@@ -86,6 +89,18 @@ final class StoreQueries {
         .toList();
   }
 
+  private PoolOpened connectionsTo(String store) {
+    Application application = graph.get().application();
+    String edge = node.service() + ":" + store;
+    Pool pool = application.pools().get(edge);
+    boolean reuses = !(mayCloseAfterCall && application.clientOf(edge).closesAfterCall());
+    return new PoolOpened(
+        reuses ? node.keptConnections(store) : 0,
+        pool == null ? 0 : pool.size(),
+        node.service(),
+        reuses);
+  }
+
   /** Reports the result unless the attempt times out, for which the instance has its own timer. */
   void send(ServiceEffect.Query query, Consumer<ServiceInput> results) {
     StorePort port = ports.to(query.store());
@@ -96,10 +111,7 @@ final class StoreQueries {
           new ServiceInput.Queried(query.id(), query.store() + " does not support reads", false));
       return;
     }
-    Pool pool = graph.get().application().pools().get(node.service() + ":" + query.store());
-    port.setPool(
-        new PoolOpened(
-            node.keptConnections(query.store()), pool == null ? 0 : pool.size(), node.service()));
+    port.setPool(connectionsTo(query.store()));
     String key = keyOf(request.key(), keys);
     Operation operation =
         request.write()

@@ -130,7 +130,7 @@ public final class MysqlServer implements NodeProcess {
     } else if (message instanceof CancelRequest cancel) {
       step(new ReplicaInput.Cancelled(from, cancel.id()));
     } else if (message instanceof PoolOpened pool) {
-      step(new ReplicaInput.PoolSized(from, pool.size(), pool.limit()));
+      step(new ReplicaInput.PoolSized(from, pool.size(), pool.limit(), pool.reuses()));
     } else if (message instanceof ReplicaOrder command) {
       step(new ReplicaInput.Ordered(command));
     } else if (message instanceof ServerOrder command) {

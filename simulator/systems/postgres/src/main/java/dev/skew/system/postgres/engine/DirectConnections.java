@@ -45,6 +45,9 @@ public final class DirectConnections implements Frontend {
     }
 
     int maxIdle() {
+      if (!settings.reuses()) {
+        return 0;
+      }
       return settings.size() > 0 ? settings.size() : DEFAULT_IDLE_CONNECTIONS;
     }
 
