@@ -113,7 +113,7 @@ class TelemetryMetersIT {
         .isEqualTo(
             ExpectationResult.notTested(
                 "upp not-equal 0",
-                "upp matches no series (no target exports this metric; did you mean up?)",
+                "upp matches no series (no simulated target exports this metric; did you mean up?)",
                 Report.Scope.EVERY_SEED));
     assertThat(resultOf("{ metric: up / on (job) up, comparator: at-least, value: 0 }").detail())
         .startsWith("not tested: the query failed to evaluate: found duplicate series");

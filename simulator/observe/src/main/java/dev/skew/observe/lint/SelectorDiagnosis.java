@@ -33,7 +33,9 @@ final class SelectorDiagnosis {
     Optional<String> typo =
         Suggestions.closest(name, known.stream().filter(other -> isTypo(name, other)).toList());
     String absent =
-        name.contains(":") ? "no rule records this metric" : "no target exports this metric";
+        name.contains(":")
+            ? "no rule records this metric"
+            : "no simulated target exports this metric";
     String detail =
         hint(Labels.of(Labels.NAME, name))
             .map(hint -> absent + hint)

@@ -126,7 +126,8 @@ final class TuneOpening {
             .toList();
     List<String> effects = new ArrayList<>();
     if (!added.isEmpty()) {
-      effects.add("adds " + Sentences.count(added.size(), "rule") + " on metrics that you have");
+      effects.add(
+          "adds " + Sentences.count(added.size(), "rule") + " on metrics that your files name");
     }
     if (!changed.isEmpty()) {
       effects.add("changes " + MapText.listing(changed));

@@ -31,12 +31,12 @@ public final class TuneSummary {
     List<String> lines = new ArrayList<>(tuning.map().map(MapText::summary).orElse(List.of()));
     if (tuning.isPartial()) {
       if (!lacksOnlyReruns(tuning.map().orElseThrow())) {
-        lines.add(0, "This map is partial: the tuning stopped before its last run.");
+        lines.add(0, "This map is partial: %s.".formatted(extent(tuning.map().orElseThrow())));
       }
       lines.add(
           "Repeat the tuning for the rest of the map and the verdicts; it reuses the runs in its cache.");
     } else {
-      lines.add(alerts(tuning));
+      lines.add(alerts(tuning, report.wiring().filter(WiringReport::hasErrors).isPresent()));
       tuning.history().map(HistorySections::summary).ifPresent(lines::addAll);
     }
     report.wiring().flatMap(WiringReport::headline).ifPresent(line -> lines.add(0, line));
@@ -79,12 +79,24 @@ public final class TuneSummary {
     return lines;
   }
 
+  private static String extent(CoverageMap map) {
+    boolean hasAllLosses =
+        map.totalLosses().stream().noneMatch(each -> each.reason() == FaultResult.Reason.NOT_RUN);
+    boolean hasOnlyLosses =
+        !map.failures().isEmpty()
+            && map.failures().stream().allMatch(each -> map.components().isTotalLoss(each.fault()));
+    return hasAllLosses && hasOnlyLosses
+        ? "it has only the total loss of each component"
+        : "the tuning stopped before its last run";
+  }
+
   private static boolean lacksOnlyReruns(CoverageMap map) {
     return map.isProvisional()
         && map.results().stream().noneMatch(each -> each.reason() == FaultResult.Reason.NOT_RUN);
   }
 
-  private static String alerts(Tuning tuning) {
+  /** A verdict judges only an expression, which the text says if the audit has found errors. */
+  private static String alerts(Tuning tuning, boolean hasWiringErrors) {
     List<Kind> kinds = tuning.rules().stream().map(each -> each.verdict().kind()).toList();
     long problems =
         tuning.rules().stream()
@@ -100,7 +112,7 @@ public final class TuneSummary {
         problems > 0
             ? "%,d of %s %s a change".formatted(problems, all, problems == 1 ? "needs" : "need")
             : (kinds.contains(Kind.DETECTS) && !kinds.contains(Kind.UNDECIDED)
-                    ? "No defect found in "
+                    ? "No defect found in " + (hasWiringErrors ? "the expressions of " : "")
                     : "Inconclusive for ")
                 + all;
     long twins =

@@ -139,6 +139,13 @@ public record Failure(
     return remedy.ownAlert;
   }
 
+  /** Whether a rule fires for it only by what Skew assumes a metric to mean. */
+  public boolean restsOnAssumedBinding(String rule) {
+    return cases()
+        .flatMap(each -> each.alerts().stream())
+        .anyMatch(alert -> alert.rule.equals(rule) && alert.isAssumed);
+  }
+
   public String name() {
     return fault.name();
   }

@@ -45,7 +45,7 @@ public sealed interface MapFix {
     }
     return failure
         .ownAlert()
-        .<MapFix>map(RouteAlert::new)
+        .<MapFix>map(name -> new RouteAlert(name, failure.restsOnAssumedBinding(name)))
         .or(() -> failure.catcher().map(AddRule::new))
         .orElseGet(
             () -> map.isPartial() ? new Finish() : new WriteRule(failure.fault().component()));
@@ -124,8 +124,12 @@ public sealed interface MapFix {
     }
   }
 
-  /** Routes an alert of the team, or raises its severity. */
-  record RouteAlert(String subject) implements MapFix {
+  /**
+   * Routes an alert of the team, or raises its severity.
+   *
+   * @param isAssumed whether it fires only by what Skew assumes its metrics to mean
+   */
+  record RouteAlert(String subject, boolean isAssumed) implements MapFix {
     @Override
     public MapAction.Kind kind() {
       return MapAction.Kind.ROUTE_ALERT;
@@ -138,10 +142,7 @@ public sealed interface MapFix {
 
     @Override
     public List<Text> how() {
-      return List.of(
-          Text.of(
-              subject
-                  + " already fires. Add no rule, but repair its route or raise its severity."));
+      return List.of(Text.of(MapText.routingAdvice(subject, isAssumed, "a pager")));
     }
 
     @Override

@@ -257,14 +257,18 @@ public final class MapText {
       case WARNS -> alert(first.orElseThrow(), "only warns");
       case SILENT ->
           first
-              .map(each -> each.rule() + " fires, but notifies nobody")
+              .map(each -> each.rule() + " fires" + assumedMark(each) + ", but notifies nobody")
               .orElse("nothing in " + time(failure.millis()));
     };
   }
 
   private static String alert(Failure.Alert alert, String verb) {
     return "%s %s after %s%s"
-        .formatted(alert.rule(), verb, time(alert.millis()), alert.isAssumed() ? " (assumed)" : "");
+        .formatted(alert.rule(), verb, time(alert.millis()), assumedMark(alert));
+  }
+
+  private static String assumedMark(Failure.Alert alert) {
+    return alert.isAssumed() ? " (assumed)" : "";
   }
 
   static String burst(Failure failure) {
@@ -321,9 +325,17 @@ public final class MapText {
         .findFirst()
         .map(
             name ->
-                name
-                    + " already fires. Add no rule, but make it reach "
-                    + (failure.mayBeGap() ? "a pager." : "someone."));
+                routingAdvice(
+                    name,
+                    failure.restsOnAssumedBinding(name),
+                    failure.mayBeGap() ? "a pager" : "someone"));
+  }
+
+  static String routingAdvice(String alert, boolean isAssumed, String recipient) {
+    return isAssumed
+        ? "%s fires only if you export its metric, and it means what Skew assumes. Confirm that, and then make it reach %s."
+            .formatted(alert, recipient)
+        : "%s already fires. Add no rule, but make it reach %s.".formatted(alert, recipient);
   }
 
   /** A suggested rule: its name, and then what to copy. */

@@ -67,6 +67,14 @@ class MapActionTest {
   }
 
   @Test
+  void anAlertOnAnAssumedMetricIsNotSaidToFireAlready() {
+    assertThat(new MapFix.RouteAlert("Errors", false).how().get(0).plain())
+        .startsWith("Errors already fires");
+    assertThat(new MapFix.RouteAlert("Errors", true).how().get(0).plain())
+        .startsWith("Errors fires only if you export its metric");
+  }
+
+  @Test
   void aSentenceSaysWhatBreaksBeforeItNamesTheFault() {
     CoverageMap map =
         map(gap("app-backends-down-web", 1, null), gap("host-oom-loop-web", 0.25, null));

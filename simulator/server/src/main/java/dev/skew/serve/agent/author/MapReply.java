@@ -126,15 +126,21 @@ record MapReply(TuneReport report, MapStage until) {
     List<FaultResult> results =
         wanted().stream().sorted(Comparator.comparing(FaultResult::outcome)).toList();
     return Section.of(
-        "Faults", Items.of(Items.Style.LINES, results.stream().map(MapReply::line).toList()));
+        "Faults", Items.of(Items.Style.LINES, results.stream().map(this::line).toList()));
   }
 
-  private static String line(FaultResult result) {
+  private String line(FaultResult result) {
     String outcome =
         result.outcome() == FaultResult.Outcome.NOT_TESTED || result.failure().isEmpty()
             ? ""
             : MapText.outcome(result.outcome()) + "; ";
-    return "%s: %s%s [%s]"
-        .formatted(result.fault().headline(), outcome, PreviewText.effect(result), result.name());
+    boolean mayPage = result.outcome() == FaultResult.Outcome.GAP && !map().untested().isEmpty();
+    return "%s: %s%s%s [%s]"
+        .formatted(
+            result.fault().headline(),
+            outcome,
+            PreviewText.effect(result),
+            mayPage ? "; an untested alert may page" : "",
+            result.name());
   }
 }

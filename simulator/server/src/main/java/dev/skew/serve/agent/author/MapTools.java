@@ -20,6 +20,7 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.job.OptionStyle;
+import dev.skew.serve.agent.ToolText;
 import dev.skew.setup.project.Project;
 import java.time.Duration;
 import java.util.List;
@@ -51,8 +52,10 @@ record MapTools(TeamSystem system) implements ToolGroup {
         arguments.path("show").isTextual()
             ? MapReply.View.valueOf(constant(arguments.get("show")))
             : MapReply.View.usual(until, faults);
-    return TerminalWriter.text(new MapReply(report, until).document(view))
-        + Workspace.warnings(warnings(request));
+    String reply =
+        TerminalWriter.text(new MapReply(report, until).document(view))
+            + Workspace.warnings(warnings(request));
+    return ToolText.page(reply, arguments.get("page").asInt());
   }
 
   private static String constant(JsonNode label) {

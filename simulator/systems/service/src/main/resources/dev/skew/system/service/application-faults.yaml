@@ -91,7 +91,7 @@
   at: web
   mapped: requests
   description: a release takes ${time} for each request
-  headline: Answers from ${place} take ${time}
+  headline: Answers from ${place} take ${time}${ofCpu}
   command: chaos service release --service ${service} --version ${version} --slow ${factor}
   settles: true
   hurtsUsers: true
