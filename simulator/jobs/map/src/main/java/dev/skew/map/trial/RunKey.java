@@ -3,6 +3,7 @@ package dev.skew.map.trial;
 import dev.skew.kernel.text.Sha256;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.scenario.Topology;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -116,6 +117,9 @@ final class RunKey {
       addText(Pattern.class, pattern.flags() + " " + pattern.pattern());
     } else if (value instanceof com.google.re2j.Pattern pattern) {
       addText(pattern.getClass(), pattern.flags() + " " + pattern.pattern());
+    } else if (value instanceof SourceText file) {
+      // Commands name the same file by different paths.
+      addText(SourceText.class, file.text());
     } else if (isLarge(value)) {
       digests
           .apply(value)

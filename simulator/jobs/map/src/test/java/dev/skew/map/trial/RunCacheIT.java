@@ -57,6 +57,17 @@ class RunCacheIT {
   private int simulated;
 
   @Test
+  void thePathOfAProfileIsNoPartOfAKey() throws BadFileException {
+    String text = "scrape_interval: 20s\n";
+    Optional<String> key = RunKey.of(MonitoringProfile.read("profile.yml", text));
+
+    assertThat(key)
+        .isPresent()
+        .isEqualTo(RunKey.of(MonitoringProfile.read("/srv/shop/profile.yml", text)))
+        .isNotEqualTo(RunKey.of(MonitoringProfile.read("profile.yml", text.replace("20", "30"))));
+  }
+
+  @Test
   void aStoredRunHasTheSameOutcome() {
     TrialOutcome cold = run(trial(SCENARIO, 1), DOWN);
     TrialOutcome warm = run(trial(SCENARIO, 1), DOWN);
