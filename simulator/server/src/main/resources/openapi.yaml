@@ -5305,7 +5305,7 @@ components:
                   type: object
                   required: [kind, subject, prompt, choices]
                   properties:
-                    kind: { type: string, enum: [environment, unreached, component, call, system, correction] }
+                    kind: { type: string, enum: [environment, unreached, component, call, system, monitoring, correction] }
                     subject: { type: string, examples: [orders, "web:stock"] }
                     prompt: { type: string }
                     choices:

@@ -123,7 +123,9 @@ final class MetricChoice {
    */
   private boolean needsBinding(
       KnownSeries known, String metric, List<Selection> uses, Set<String> prefixes) {
-    if (metric.isEmpty() || declared.metrics().entryOf(metric).isPresent()) {
+    if (metric.isEmpty()
+        || declared.metrics().entryOf(metric).isPresent()
+        || declared.metrics().isLeftOut(metric)) {
       return false;
     }
     if (known.of(metric).isEmpty()) {
@@ -220,6 +222,7 @@ final class MetricChoice {
   private void assumeNamesake(String metric, Map<String, List<Selection>> byMetric) {
     if (!metric.endsWith("_bucket")
         || unknown.containsKey(metric)
+        || declared.metrics().isLeftOut(metric)
         || KnownSeries.isSkewsOwn(metric)) {
       return;
     }
@@ -297,7 +300,7 @@ final class MetricChoice {
   MonitoringProfile profile() {
     return lines.isEmpty() && mode == declared.mode()
         ? declared
-        : declared.withMetrics(new MetricSettings(entries)).withMode(mode);
+        : declared.withMetrics(declared.metrics().withEntries(entries)).withMode(mode);
   }
 
   List<AssumedBinding> assumed() {

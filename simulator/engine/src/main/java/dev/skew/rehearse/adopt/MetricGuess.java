@@ -122,18 +122,27 @@ public record MetricGuess(
   }
 
   private static MetricGuess of(String name, Row row) {
-    Signal signal = Signal.valueOf(row.signal.toUpperCase(Locale.ROOT));
-    Binding.Form form = Binding.Form.valueOf(row.kind.toUpperCase(Locale.ROOT));
+    String[] where = row.where.split("=", 2);
+    return withUnitOf(
+        name,
+        Signal.valueOf(row.signal.toUpperCase(Locale.ROOT)),
+        Binding.Form.valueOf(row.kind.toUpperCase(Locale.ROOT)),
+        where.length == 2 ? Map.of(where[0], where[1]) : Map.of(),
+        row.meaning);
+  }
+
+  /** Takes the unit from the name. */
+  static MetricGuess withUnitOf(
+      String name, Signal signal, Binding.Form form, Map<String, String> where, String meaning) {
     boolean isMillis =
         signal.isTime() && form != Binding.Form.COUNTER && MILLISECONDS.matcher(name).find();
-    String[] where = row.where.split("=", 2);
     return new MetricGuess(
         name,
         signal,
         form,
         isMillis ? Binding.Unit.MILLISECONDS : Binding.Unit.SECONDS,
-        where.length == 2 ? Map.of(where[0], where[1]) : Map.of(),
-        row.meaning);
+        where,
+        meaning);
   }
 
   /** The attribute of its signal that a label of this name stands for, if any. */

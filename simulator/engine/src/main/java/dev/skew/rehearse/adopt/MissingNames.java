@@ -5,6 +5,7 @@ import dev.skew.observe.binding.Binding;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.DraftFacts;
+import dev.skew.rehearse.scenario.MetricSettings;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +20,12 @@ record MissingNames(OwnSystem system, Refusals refusals) {
 
   /** Says what the system lacks if none of its targets exports a metric. */
   void reportMetric(String metric) {
+    MetricSettings stated = system.known().profile().metrics();
+    if (stated.isLeftOut(metric)) {
+      refusals.addStated(
+          (stated.isAbsent(metric) ? "nothing exports " : "no simulated fault moves ") + metric);
+      return;
+    }
     Optional<Binding> binding = system.known().binding(metric);
     if (binding.isPresent()) {
       boolean scrapesAll =

@@ -27,6 +27,12 @@ final class Refusals {
     lines.add("the system has no " + part);
   }
 
+  /** Adds what the profile says about a metric that has no series. */
+  void addStated(String fact) {
+    lacksPart = true;
+    lines.add("the profile says that " + fact);
+  }
+
   /** Adds matchers that select a name which the system states differently. */
   void addMissing(List<LabelMatcher> matchers, String instead) {
     for (LabelMatcher each : matchers) {

@@ -18,6 +18,8 @@ public record Decision(Kind kind, String subject, String prompt, List<Choice> ch
     CALL,
     /** A number of the whole system, such as that of its zones. */
     SYSTEM,
+    /** A target, a metric or a receiver. */
+    MONITORING,
     /** A correction that the user has given, and that has no effect. */
     CORRECTION
   }

@@ -73,6 +73,7 @@ public final class ExampleSignals {
     PossibleSignals signals = new PossibleSignals();
     signals.addRequests(List.of(""), List.of(""), FAILURES);
     signals.addCalls(peers, FAILURES);
+    signals.add(Signal.DEPENDENCY_UP, peers);
     signals.add(Signal.BUILD_INFO, List.of(VERSION));
     for (Signal signal : Signal.values()) {
       if (signal.attributes().isEmpty() && !UNPLANNED.contains(signal)) {
@@ -95,6 +96,8 @@ public final class ExampleSignals {
     if (has.test(Signal.CALL_DURATION)) {
       signals.addCalls(List.of(CALLEE), STATUSES);
       signals.addQueries(stores);
+      signals.add(Signal.DEPENDENCY_UP, List.of(CALLEE));
+      signals.add(Signal.DEPENDENCY_UP, stores);
     }
     Stack.ofBindings(bindings)
         .flatMap(match -> match.stack().healthPath())

@@ -167,7 +167,7 @@ public record DiscoveredTarget(
     Map<String, String> visible = labels.toMap();
     visible.putIfAbsent("instance", labels.get(ADDRESS));
     visible.keySet().removeIf(name -> name.startsWith("__"));
-    List<RelabelConfig> steps = settings.metricRelabeling();
+    List<RelabelConfig> steps = profile.metrics().dropLeftOutAfter(settings.metricRelabeling());
     TargetConfig config =
         new TargetConfig(
             defaultLabels(),

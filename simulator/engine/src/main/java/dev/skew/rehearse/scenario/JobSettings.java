@@ -109,6 +109,14 @@ public record JobSettings(
         scraping.over(base.scraping));
   }
 
+  JobSettings scraped() {
+    return scraping.isScraped()
+        ? this
+        : with(
+            new Scraping(
+                Optional.empty(), scraping.exporter(), scraping.viaService(), scraping.source()));
+  }
+
   JobSettings with(Scraping other) {
     return new JobSettings(
         name,

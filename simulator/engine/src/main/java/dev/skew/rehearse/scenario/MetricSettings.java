@@ -2,6 +2,9 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.observe.binding.Binding;
 import dev.skew.observe.exporter.InHouseExporter;
+import dev.skew.observe.relabel.RelabelConfig;
+import dev.skew.observe.telemetry.AnchoredRegex;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,13 +16,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The metric names of services and exporters: the defaults, and what a profile adds to them. Its
  * type is not part of the Java API.
+ *
+ * @param absent the metrics that nothing exports
+ * @param unaffected the metrics that exist, but that no simulated fault moves
  */
-public record MetricSettings(List<Entry> entries) {
+public record MetricSettings(List<Entry> entries, List<String> absent, List<String> unaffected) {
 
   public static final MetricSettings DEFAULT = new MetricSettings(List.of());
 
@@ -29,6 +36,8 @@ public record MetricSettings(List<Entry> entries) {
 
   /** The prefix of a custom metric whose name a binding has taken. */
   static final String DISPLACED = "custom_";
+
+  private static final String SUFFIX = "(_bucket|_sum|_count)?";
 
   /**
    * A preset, or one binding of the profile itself. The preset of an exporter has no bindings.
@@ -74,6 +83,55 @@ public record MetricSettings(List<Entry> entries) {
 
   public MetricSettings {
     entries = List.copyOf(entries);
+    absent = List.copyOf(absent);
+    unaffected = List.copyOf(unaffected);
+  }
+
+  public MetricSettings(List<Entry> entries) {
+    this(entries, List.of(), List.of());
+  }
+
+  /** The same settings with other presets and bindings. */
+  public MetricSettings withEntries(List<Entry> others) {
+    return new MetricSettings(others, absent, unaffected);
+  }
+
+  /** Whether a series has the name of a metric, or that name with the suffix of a histogram. */
+  public static boolean isSampleOf(String metric, String sample) {
+    return sample.startsWith(metric) && sample.substring(metric.length()).matches(SUFFIX);
+  }
+
+  public boolean isAbsent(String sample) {
+    return absent.stream().anyMatch(each -> isSampleOf(each, sample));
+  }
+
+  public boolean isUnaffected(String sample) {
+    return unaffected.stream().anyMatch(each -> isSampleOf(each, sample));
+  }
+
+  /** Whether a run has no series of this name, because it is absent or unaffected. */
+  public boolean isLeftOut(String sample) {
+    return isAbsent(sample) || isUnaffected(sample);
+  }
+
+  /** Adds the step that drops those series, if there are any, to some metric relabeling. */
+  List<RelabelConfig> dropLeftOutAfter(List<RelabelConfig> steps) {
+    if (absent.isEmpty() && unaffected.isEmpty()) {
+      return steps;
+    }
+    String names =
+        Stream.concat(absent.stream(), unaffected.stream())
+            .collect(Collectors.joining("|", "(", ")" + SUFFIX));
+    RelabelConfig drop =
+        new RelabelConfig(
+            RelabelConfig.Action.DROP,
+            List.of(Labels.NAME),
+            ";",
+            AnchoredRegex.compile(names, true),
+            0,
+            "",
+            "$1");
+    return Stream.concat(steps.stream(), Stream.of(drop)).toList();
   }
 
   /** The bindings of a service. An own binding replaces the metric of the same name in a preset. */

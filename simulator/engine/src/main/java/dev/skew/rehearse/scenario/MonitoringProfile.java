@@ -184,6 +184,24 @@ public record MonitoringProfile(
         externalLabels);
   }
 
+  /** The same profile if Prometheus scraped every target. */
+  public MonitoringProfile withAllScraped() {
+    Map<ScrapeJob, JobSettings> allJobs = new TreeMap<>(jobs);
+    Map<String, JobSettings> allServices = new TreeMap<>(services);
+    allJobs.replaceAll((job, own) -> own.scraped());
+    allServices.replaceAll((service, own) -> own.scraped());
+    return new MonitoringProfile(
+        mode,
+        evaluationInterval,
+        global,
+        allJobs,
+        source,
+        allServices,
+        metrics,
+        hasTraces,
+        externalLabels);
+  }
+
   /** The default profile with the metric names of this one, which belong to the processes. */
   public MonitoringProfile onlyMetrics() {
     return new MonitoringProfile(

@@ -126,6 +126,21 @@ final class ProfileTable {
           new MetricsShape(),
           MonitoringProfile::metrics,
           "Presets and bindings that [name the metrics of services](../docs/signals.md).");
+  private static final Shape<List<String>> METRIC_NAMES =
+      Shapes.list(
+          new ParsedShape<>("a metric name", ProfileTable::leftOutName, name -> name), 0, 1_000);
+  private static final Field<MonitoringProfile, List<String>> ABSENT =
+      Field.of(
+          "absent_metrics",
+          METRIC_NAMES,
+          profile -> profile.metrics().absent(),
+          "Metrics that [nothing exports](../docs/signals.md#metrics-without-a-signal).");
+  private static final Field<MonitoringProfile, List<String>> UNAFFECTED =
+      Field.of(
+          "unaffected_metrics",
+          METRIC_NAMES,
+          profile -> profile.metrics().unaffected(),
+          "Metrics that exist, but that no simulated fault moves.");
   private static final Field<MonitoringProfile, Map<String, String>> EXTERNAL =
       Field.of(
           "external_labels",
@@ -188,6 +203,17 @@ final class ProfileTable {
     return name;
   }
 
+  private static String leftOutName(String name) {
+    if (!Quotes.isLegacyMetricName(name) || name.length() > 200) {
+      throw new IllegalArgumentException(
+          "must be a metric name of up to 200 letters, digits and underscores");
+    }
+    if (name.equals("up")) {
+      throw new IllegalArgumentException("every target has up; set scraped: false instead");
+    }
+    return name;
+  }
+
   private static JobSettings job(Values values) {
     return settings(values.get(NAME), values)
         .with(
@@ -223,7 +249,7 @@ final class ProfileTable {
             .with(EXTENDS, MODE, EVALUATION);
     SHARED.forEach(field -> shape.with(field.in(MonitoringProfile::global)));
     return shape
-        .with(JOBS, SERVICES, METRICS, TRACES, EXTERNAL)
+        .with(JOBS, SERVICES, METRICS, ABSENT, UNAFFECTED, TRACES, EXTERNAL)
         .reserve("global", "is not supported; move its keys to the top level of the profile")
         .reserve(
             "scrape_configs",
@@ -258,7 +284,8 @@ final class ProfileTable {
         jobs,
         Optional.empty(),
         values.get(SERVICES),
-        values.get(METRICS),
+        new MetricSettings(
+            values.get(METRICS).entries(), values.get(ABSENT), values.get(UNAFFECTED)),
         values.get(TRACES),
         Labels.of(values.get(EXTERNAL)));
   }

@@ -13,7 +13,9 @@ import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
 import dev.skew.world.meter.Signals;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -142,7 +144,10 @@ class MetricBindingIT {
         assertThat(MetricsShape.conflict(all.get(i), earlier)).isEmpty();
       }
     }
-    assertThat(all.stream().map(Binding::signal)).contains(Signal.values());
+    Set<Signal> withoutPreset = EnumSet.allOf(Signal.class);
+    all.forEach(each -> withoutPreset.remove(each.signal()));
+    // Only hand-written exporters have it, each under its own name.
+    assertThat(withoutPreset).containsExactly(Signal.DEPENDENCY_UP);
   }
 
   @Test

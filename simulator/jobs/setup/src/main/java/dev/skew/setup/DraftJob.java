@@ -2,12 +2,15 @@ package dev.skew.setup;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.monitoring.input.FoundRouting;
+import dev.skew.observe.pager.PagerComments;
+import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.HistoryException;
+import dev.skew.setup.draft.CorrectedPagers;
 import dev.skew.setup.draft.Corrections;
 import dev.skew.setup.draft.Starter;
 import dev.skew.setup.metrics.Measurements;
@@ -20,6 +23,7 @@ import dev.skew.setup.read.Inputs;
 import dev.skew.setup.read.SourceFile;
 import dev.skew.setup.source.SourceReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,6 +37,9 @@ public final class DraftJob {
   private final Notes notes = new Notes();
   private final Inputs inputs;
   private final Measurements measurements;
+
+  /** The receivers that corrections call pagers. */
+  private final List<String> pagers = new ArrayList<>();
 
   private DraftJob(DraftRequest request, Corrections corrections, SimulationRunner runner) {
     this.corrections = corrections;
@@ -103,7 +110,7 @@ public final class DraftJob {
     DraftReport report = draft(routing);
     check.accept(report);
     AlertingFiles alerting = AlertingFiles.of(inputs, routing, report.routing(), request.sources());
-    project.putDraft(report.draft(), alerting.texts(directory));
+    project.putDraft(report.draft(), alerting.texts(directory, pagers));
     Workflow.addTo(project, !report.rules().isEmpty());
     return report.with(project.write());
   }
@@ -119,15 +126,24 @@ public final class DraftJob {
     return candidates.stream().findFirst();
   }
 
+  /** With the pagers that are known so far. */
+  private Optional<Routing> read(Optional<SourceFile> routing) throws BadFileException {
+    if (routing.isEmpty()) {
+      return Optional.empty();
+    }
+    SourceFile file = routing.get();
+    return Optional.of(FoundRouting.read(file.name(), PagerComments.addTo(file.text(), pagers)));
+  }
+
   private DraftReport draft(Optional<SourceFile> routing) throws BadFileException {
+    pagers.addAll(CorrectedPagers.of(corrections, read(routing), notes));
+    Optional<Routing> routes = read(routing);
     Optional<String> routingText =
-        routing.isPresent()
-            ? Optional.of(FoundRouting.read(routing.get().name(), routing.get().text()).text())
-            : AlertingFiles.assumedRouting(inputs);
+        routes.map(Routing::text).or(() -> AlertingFiles.assumedRouting(inputs));
     if (inputs.alerting().ruleFiles().isEmpty()) {
       notes.omit("Alerts, because the inputs have no rules");
     }
-    Starter draft = Starter.draft(inputs, measurements, corrections, runner, notes);
+    Starter draft = Starter.draft(inputs, measurements, corrections, routes, runner, notes);
     List<SourceText> rules =
         inputs.alerting().ruleFiles().stream()
             .map(name -> new SourceText(name, inputs.alerting().ruleText(name)))

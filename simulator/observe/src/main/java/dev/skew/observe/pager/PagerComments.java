@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The comments with which a team says that a receiver is its pager, such as {@code # skew pager:
  * chat}. Alertmanager refuses unknown keys, so this cannot be a setting.
  */
-final class PagerComments {
+public final class PagerComments {
   private static final Pattern COMMENT = Pattern.compile("(?:^|\\s|\\uFEFF)#\\s*skew pager:(.*)");
 
   private PagerComments() {}
@@ -54,9 +54,18 @@ final class PagerComments {
   }
 
   static String of(Routing routing) {
-    return routing.receivers().values().stream()
-        .filter(Receiver::isPager)
-        .map(each -> "# skew pager: \"" + each.name() + "\"\n")
-        .collect(Collectors.joining());
+    return naming(
+        routing.receivers().values().stream().filter(Receiver::isPager).map(Receiver::name));
+  }
+
+  /** The text of a routing with comments for some receivers at its end, so that no line moves. */
+  public static String addTo(String text, List<String> receivers) {
+    return receivers.isEmpty()
+        ? text
+        : text + (text.endsWith("\n") ? "" : "\n") + naming(receivers.stream());
+  }
+
+  private static String naming(Stream<String> receivers) {
+    return receivers.map(each -> "# skew pager: \"" + each + "\"\n").collect(Collectors.joining());
   }
 }

@@ -39,6 +39,10 @@ public enum Signal {
       List.of("peer", "operation", "error"),
       "Attempts to query a data store. The operation is read or write; the error is empty,"
           + " timeout, connection, dns or error."),
+  DEPENDENCY_UP(
+      Type.GAUGE,
+      List.of("peer"),
+      "0 if the last attempt to call a service or a data store got no response, or none has got one for 10 s; otherwise 1. An error counts as a response."),
   POOL_ACTIVE(
       Type.GAUGE,
       List.of("pool"),

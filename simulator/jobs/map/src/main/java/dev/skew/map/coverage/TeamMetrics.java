@@ -25,8 +25,10 @@ final class TeamMetrics {
     readByRules.add("up"); // every Prometheus has it
     adoption.alerts().forEach(alert -> readByRules.addAll(alert.metrics()));
     this.declared = adoption.profile().metrics();
+    readByRules.removeIf(declared::isLeftOut);
     this.bindings =
         declared.allBindings(model).stream()
+            .filter(binding -> !declared.isLeftOut(binding.name()))
             .sorted(Comparator.comparing(binding -> !exports(binding)))
             .toList();
   }

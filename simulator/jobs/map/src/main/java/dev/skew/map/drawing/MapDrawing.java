@@ -12,6 +12,8 @@ import dev.skew.map.plan.TuningPlan;
 import dev.skew.map.response.Judgment;
 import dev.skew.map.trial.RuleRuns;
 import dev.skew.map.trial.TrialOutcome;
+import dev.skew.rehearse.adopt.AdoptedAlert;
+import dev.skew.rehearse.adopt.RuledOutAlerts;
 import dev.skew.rehearse.scenario.DraftFacts;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
@@ -47,9 +49,10 @@ public record MapDrawing(
     List<String> names = ruleSet.names();
     List<String> untested = new ArrayList<>();
     Set<String> assumed = new TreeSet<>();
+    RuledOutAlerts ruledOut = new RuledOutAlerts(plan.adoption());
     for (int i = 0; i < names.size(); i++) {
       Judgment simulated = judgments.get(i);
-      if (isUntestedPage(runs.get(i), simulated.verdict())) {
+      if (isUntestedPage(runs.get(i), simulated.verdict(), ruledOut)) {
         untested.add(names.get(i));
       }
       if (!simulated.facts().assumed().isEmpty() || isRefuted.test(i)) {
@@ -76,16 +79,15 @@ public record MapDrawing(
   }
 
   /** Whether an alert that was not tested, or only in part, might page for an apparent gap. */
-  private boolean isUntestedPage(RuleRuns alert, Verdict verdict) {
-    boolean isPartlyTested =
-        alert.isSimulated()
-            && (!alert.gaps().isEmpty()
-                || !Collections.disjoint(
-                    plan.adoption().of(alert.rule()).metrics(),
-                    DraftFacts.of(planner.system()).incomplete()));
+  private boolean isUntestedPage(RuleRuns alert, Verdict verdict, RuledOutAlerts ruledOut) {
+    AdoptedAlert adopted = plan.adoption().of(alert.rule());
+    boolean isIncomplete =
+        !Collections.disjoint(adopted.metrics(), DraftFacts.of(planner.system()).incomplete());
+    boolean isPartlyTested = alert.isSimulated() && (!alert.gaps().isEmpty() || isIncomplete);
     return (verdict.kind() == Verdict.Kind.NOT_TESTED || isPartlyTested)
         && planner.rules().mayPage(alert.rule())
         && planner.rules().mayReachPager(alert.rule())
-        && !ExpressionTraits.isHeartbeat(alert.rule());
+        && !ExpressionTraits.isHeartbeat(alert.rule())
+        && (isIncomplete || !ruledOut.contains(adopted));
   }
 }

@@ -7,6 +7,7 @@ import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.DefaultRouting;
 import dev.skew.observe.pager.PagingPolicy;
+import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
@@ -103,6 +104,11 @@ public final class TeamRules {
    * its route, so an alert with a critical or templated severity always counts.
    */
   public boolean mayPage(Rule.Alerting rule) {
+    return mayPage(rule, current().routing());
+  }
+
+  /** The same under any routing. */
+  public static boolean mayPage(Rule.Alerting rule, Routing routing) {
     boolean hasTemplatedSeverity =
         rule.labels().entrySet().stream()
             .anyMatch(
@@ -111,7 +117,7 @@ public final class TeamRules {
     return hasTemplatedSeverity
         || Severity.of(rule) == Severity.CRITICAL
         || PagingPolicy.whyNotPaging(
-                current().routing(),
+                routing,
                 SelectorCoverage.staticLabels(rule).with(AlertTransition.ALERT_NAME, rule.name()))
             .isEmpty();
   }

@@ -79,6 +79,8 @@ public final class Corrections {
 
   private record Environment(String name) implements Correction {}
 
+  private record OfMonitoring(MonitoringCorrection value) implements Correction {}
+
   /**
    * A correction as the user has stated it.
    *
@@ -145,7 +147,7 @@ public final class Corrections {
     }
     String subject = text.substring(0, equals);
     String value = text.substring(equals + 1);
-    if (!subject.matches(SUBJECT)) {
+    if (!subject.matches(SUBJECT) && !MonitoringCorrection.hasPrefix(subject)) {
       throw new InitException(
           "expected a name as your files or the draft have it, or two of them with a colon between");
     }
@@ -154,7 +156,9 @@ public final class Corrections {
     if (!value.isEmpty()) {
       Citation citation = Citation.parse(line.replaceFirst("^[^#]*#?", ""));
       Correction correction =
-          SettingValue.isMeantBy(text) ? readAnswer(text) : read(subject, value, citation);
+          MonitoringCorrection.isSubject(subject)
+              ? new OfMonitoring(MonitoringCorrection.parse(subject, value, citation))
+              : SettingValue.isMeantBy(text) ? readAnswer(text) : read(subject, value, citation);
       bySubject.put(keyOf(line), new Line(new Stated(text, citation), correction));
     }
   }
@@ -166,6 +170,9 @@ public final class Corrections {
   /** The same text for all lines about one subject, however they spell its names. */
   public String keyOf(String line) {
     String subject = statementOf(line).replaceFirst("=.*", "");
+    if (MonitoringCorrection.hasPrefix(subject)) {
+      return subject;
+    }
     int end = isSetting(subject) ? subject.lastIndexOf('.') : subject.length();
     return Stream.of(subject.substring(0, end).split(":", -1))
         .map(names::resolve)
@@ -173,7 +180,9 @@ public final class Corrections {
   }
 
   private static boolean isSetting(String subject) {
-    return SettingValue.isMeantBy(subject) || subject.endsWith(REPLICAS);
+    return SettingValue.isMeantBy(subject)
+        || subject.endsWith(REPLICAS)
+        || MonitoringCorrection.isSubject(subject);
   }
 
   /** Whether a correction can name a component by this text. */
@@ -300,6 +309,14 @@ public final class Corrections {
   /** The environment to read. */
   public Optional<String> environment() {
     return ofType(Environment.class).map(Environment::name).findFirst();
+  }
+
+  <T extends MonitoringCorrection> List<T> ofMonitoring(Class<T> type) {
+    return ofType(OfMonitoring.class)
+        .map(OfMonitoring::value)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
   }
 
   List<Replicas> replicas() {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,7 @@ final class ProfileFile {
   private final Map<String, Map<String, Object>> services = new LinkedHashMap<>();
   private final List<Object> metrics = new ArrayList<>();
   private final Set<String> metricNames = new HashSet<>();
+  private final Map<String, List<String>> leftOut = new TreeMap<>();
 
   /** The values of the label job that the inputs give to known targets. Never iterated. */
   private final Set<String> reservedJobs = new HashSet<>();
@@ -79,6 +81,53 @@ final class ProfileFile {
       section.remove("scraped");
     }
     section.remove("scrape_interval", settings.get("scrape_interval"));
+  }
+
+  /** Says whether a service is scraped, whatever the inputs show. */
+  void correctService(String name, boolean isScraped, String source) {
+    correct(section(services, name), isScraped, source);
+  }
+
+  void correctJob(ScrapeJob job, boolean isScraped, String source) {
+    correct(section(jobs, job.label()), isScraped, source);
+  }
+
+  private static void correct(Map<String, Object> section, boolean isScraped, String source) {
+    section.remove("scraped");
+    section.putAll(Entries.of("scraped", isScraped ? null : false, "source", source));
+  }
+
+  /** A copy of the fields of a metric's own binding; empty if it has none. */
+  Map<String, Object> bindingOf(String metric) {
+    return map(metrics.stream().filter(each -> binds(each, metric)).findFirst().orElse(null));
+  }
+
+  private static boolean binds(Object entry, String metric) {
+    return metric.equals(map(entry).get("name"));
+  }
+
+  /** Replaces any binding of a metric. Returns why a profile cannot hold the new one, if so. */
+  Optional<String> rebind(String metric, Map<String, Object> fields) {
+    List<Object> before = List.copyOf(metrics);
+    metrics.removeIf(each -> binds(each, metric));
+    metrics.add(ordered(fields));
+    try {
+      readMetrics();
+      return Optional.empty();
+    } catch (BadFileException e) {
+      metrics.clear();
+      metrics.addAll(before);
+      return Optional.of(e.problems().get(0).message());
+    }
+  }
+
+  /** Removes any binding of a metric, and lists it as absent or else as unaffected. */
+  void leaveOut(String metric, boolean isAbsent) {
+    metrics.removeIf(each -> binds(each, metric));
+    leftOut
+        .computeIfAbsent(
+            isAbsent ? "absent_metrics" : "unaffected_metrics", key -> new ArrayList<>())
+        .add(metric);
   }
 
   /** Keeps rules from giving these jobs to other targets. */
@@ -272,7 +321,7 @@ final class ProfileFile {
     return ordered;
   }
 
-  private static Map<String, Object> map(@Nullable Object value) {
+  static Map<String, Object> map(@Nullable Object value) {
     Map<String, Object> copy = new LinkedHashMap<>();
     if (value instanceof Map<?, ?> map) {
       map.forEach((key, each) -> copy.put(key.toString(), each));
@@ -341,7 +390,7 @@ final class ProfileFile {
     jobs.values().removeIf(Map::isEmpty);
     services.values().removeIf(Map::isEmpty);
     YamlWriter yaml = new YamlWriter();
-    Stream.of(base, settings)
+    Stream.of(base, settings, leftOut)
         .filter(each -> !each.isEmpty())
         .forEach(each -> yaml.source(YamlText.compact(each)));
     yaml.comment(

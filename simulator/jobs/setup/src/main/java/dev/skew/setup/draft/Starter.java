@@ -4,6 +4,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.adopt.AlertGroup;
 import dev.skew.rehearse.assume.ComponentNames;
@@ -15,6 +16,7 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -26,6 +28,7 @@ import dev.skew.setup.read.Inputs;
 import dev.skew.setup.read.MonitoringSources;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,12 +56,14 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
   /**
    * Drafts the files, and adds to the notes what they assume and leave out.
    *
+   * @param routing the team's, with the pagers that the corrections name
    * @throws InitException if the inputs are invalid or describe nothing
    */
   public static Starter draft(
       Inputs inputs,
       Measurements measurements,
       Corrections corrections,
+      Optional<Routing> routing,
       SimulationRunner runner,
       Notes notes) {
     Inventory inventory = inputs.inventory();
@@ -87,10 +92,12 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
       text = AnsweredSettings.write(text, scenario, corrections, bare.graph, notes);
       scenario =
           requireValid(text, bare.profile, "your answers make the draft invalid; change them:");
+      askAboutMonitoring(bare, scenario, inputs.alerting().groups(), routing, corrections, notes);
     } else {
       corrections
           .answers()
           .forEach(each -> Decisions.askAboutUnused(each.name().text(), bare.graph, notes));
+      CorrectedMetrics.rejectAll(corrections, notes);
     }
     boolean isHealthy = planned.isPresent() || isHealthy(scenario, runner, notes);
     YamlWriter head =
@@ -106,6 +113,29 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
             + bare.profile,
         bare.graph,
         isHealthy);
+  }
+
+  private static void askAboutMonitoring(
+      Starter draft,
+      Scenario scenario,
+      List<RuleGroup> rules,
+      Optional<Routing> routing,
+      Corrections corrections,
+      Notes notes) {
+    if (AlertingConfig.of(rules).alerts().isEmpty()) {
+      return;
+    }
+    MonitoringProfile profile;
+    try {
+      profile = MonitoringProfile.read(PROFILE_FILE, draft.profile);
+    } catch (BadFileException e) {
+      throw new IllegalStateException("the profile has been read before", e);
+    }
+    Map<String, String> ownNames = new HashMap<>(); // never iterated
+    draft.graph.parts().forEach(each -> ownNames.put(each.name(), each.ownName()));
+    Adoption adoption = Adoption.onSystem(rules, List.of(), scenario.withMonitoring(profile), true);
+    new MonitoringQuestions(adoption, routing, name -> ownNames.getOrDefault(name, name), notes)
+        .ask(corrections);
   }
 
   /** Runs it until its fault. */
@@ -202,6 +232,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     }
     nodes.with(Node.Role.INGRESS).forEach(profile::nameRoutes);
     scraped.forEach((node, each) -> profile.nameQueue(node, each, nodes.with(Node.Role.QUEUE)));
+    new CorrectedMetrics(profile, nodes, adoption, notes).apply(corrections);
     Map<String, Object> places =
         new MonitoringPlaces(inventory, inputs.platform(), zones).settings(notes);
     DraftGraph graph = DraftGraph.of(order, nodes, corrections, inputs::relative);

@@ -131,7 +131,7 @@ public record AlertingFiles(
   }
 
   /** The texts of the files by their names, for a directory that need not exist. */
-  public Map<String, String> texts(Path directory) {
+  public Map<String, String> texts(Path directory, List<String> pagers) {
     Map<String, String> files = new LinkedHashMap<>();
     List<Path> paths =
         new ArrayList<>(rules.stream().map(each -> relative(directory, each)).toList());
@@ -154,7 +154,8 @@ public record AlertingFiles(
           Project.manifest(
               paths,
               routing.map(each -> relative(directory, each)),
-              monitoring.stream().map(each -> relative(directory, each)).toList()));
+              monitoring.stream().map(each -> relative(directory, each)).toList(),
+              pagers));
     }
     return files;
   }

@@ -13,11 +13,14 @@ public final class Weights {
   public static final int UNUSED_CORRECTION = 95;
   public static final int CHOSEN_DEPLOYMENT = 90;
   public static final int SKIPPED_ALERTING = 88;
+  public static final int NO_PAGER = 87;
   public static final int ASSUMED_DATABASE_PRODUCT = 85;
   public static final int MISSING_VARIABLES = 82;
   public static final int ASSUMED_CALL = 80;
   public static final int LIMIT_RAISED_FOR_STATED_POOLS = 80;
   public static final int UNKNOWN_UPSTREAM = 78;
+  public static final int ASSUMED_BINDING_OF_PAGE = 77;
+  public static final int UNKNOWN_METRIC_OF_PAGE = 76;
   public static final int ASSUMED_ENTRY = 75;
   public static final int REQUIRED_OUTSIDE_SERVICE = 70;
   public static final int ASSUMED_JOB = 70;
@@ -30,6 +33,7 @@ public final class Weights {
   public static final int OTHER_CHART_VERSION = 60;
   public static final int NAME_ADDED_BY_CORRECTION = 59;
   public static final int EXAMPLE_VARIABLES = 58;
+  public static final int ASSUMED_TARGET = 57;
   public static final int ASSUMED_ROUTES = 55;
   public static final int ASSUMED_HEALTH_CHECK = 54;
   public static final int ASSUMED_TASK = 52;
@@ -38,6 +42,7 @@ public final class Weights {
   public static final int ASSUMED_ZONES = 46;
   public static final int ASSUMED_SCHEDULE = 45;
   public static final int UNKNOWN_ADDRESS = 45;
+  public static final int ASSUMED_BINDING = 42;
   public static final int ASSUMED_CONSUMER = 40;
   public static final int UNOBSERVED_CALL = 40;
   public static final int UNUSED_SETTING = 40;

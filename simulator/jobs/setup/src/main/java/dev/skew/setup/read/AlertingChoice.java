@@ -240,7 +240,8 @@ public final class AlertingChoice {
     }
   }
 
-  List<RuleGroup> groups() {
+  /** The rules, without the queries of dashboards. */
+  public List<RuleGroup> groups() {
     return List.copyOf(groups);
   }
 

@@ -7,6 +7,7 @@ import dev.skew.audit.format.AuditDocument;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.monitoring.source.SourceCode;
 import dev.skew.runs.document.TerminalWriter;
+import dev.skew.setup.project.Project;
 import dev.skew.setup.source.RenderedChart;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +26,12 @@ record AuditTools(TeamSystem system) implements ToolGroup {
   private List<RepositoryFile> files() {
     List<RepositoryFile> files =
         system.paths().stream().flatMap(path -> RepositoryFile.at(path).stream()).toList();
-    return system
-        .inputs()
-        .rendering()
-        .map(rendering -> RenderedChart.substitute(RenderedChart.in(files, rendering), files))
-        .orElse(files);
+    List<RepositoryFile> rendered =
+        system
+            .inputs()
+            .rendering()
+            .map(rendering -> RenderedChart.substitute(RenderedChart.in(files, rendering), files))
+            .orElse(files);
+    return Project.find(system.project()).map(each -> each.withPagersIn(rendered)).orElse(rendered);
   }
 }

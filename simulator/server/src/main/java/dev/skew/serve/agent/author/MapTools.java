@@ -85,10 +85,7 @@ record MapTools(TeamSystem system) implements ToolGroup {
 
   private static TuneRequest request(
       Project project, TuneTarget target, RuleFiles rules, TuneRequest.Effort effort) {
-    Optional<SourceText> routing =
-        project
-            .routing()
-            .map(file -> new SourceText(file.toString(), InputFiles.routingText(file)));
+    Optional<SourceText> routing = project.routingText();
     List<RepositoryFile> audited = project.monitoringFiles();
     return new TuneRequest(
         rules.merged(),

@@ -21,7 +21,6 @@ import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.job.OptionStyle;
 import dev.skew.runs.job.RunCache;
 import dev.skew.runs.result.DisplayText;
@@ -364,8 +363,7 @@ public final class TuneCommand extends CliCommand {
   private TuneInputs inputs(TuneFiles paths, List<Path> earlierRules, TuneTarget target) {
     RuleFiles files = read(paths.rules(), target);
     List<RepositoryFile> projectMonitoring = paths.monitoring();
-    Optional<SourceText> routingText =
-        paths.routing().map(file -> new SourceText(file.toString(), InputFiles.routingText(file)));
+    Optional<SourceText> routingText = paths.routingText();
     Optional<Routing> routes = routingText.map(RuleFiles::routing);
     routes.ifPresent(each -> each.notes().forEach(console::note));
     Optional<RuleFiles> earlier =

@@ -1,7 +1,10 @@
 package dev.skew.serve.cli.alert;
 
 import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.observe.pager.PagerComments;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.setup.project.Project;
 import java.nio.file.Path;
@@ -14,10 +17,15 @@ import java.util.stream.Stream;
  *
  * @param audited the project whose monitoring is audited, unless options replace its rules or
  *     routing
+ * @param pagers those of the project that has given the routing
  * @param isWholeProject whether the project gave all inputs
  */
 record TuneFiles(
-    List<Path> rules, Optional<Path> routing, Optional<Project> audited, boolean isWholeProject) {
+    List<Path> rules,
+    Optional<Path> routing,
+    Optional<Project> audited,
+    List<String> pagers,
+    boolean isWholeProject) {
 
   private static final String NO_RULES = "missing RULES; name rule files or a built-in";
 
@@ -38,7 +46,7 @@ record TuneFiles(
     }
     scenarios.resolveIn(found);
     if (found.isEmpty()) {
-      return new TuneFiles(rules, routing, Optional.empty(), false);
+      return new TuneFiles(rules, routing, Optional.empty(), List.of(), false);
     }
 
     Project project = found.get();
@@ -51,6 +59,7 @@ record TuneFiles(
         project.rules(),
         routing.or(project::routing),
         found.filter(each -> routing.isEmpty() && !each.rules().isEmpty()),
+        routing.isEmpty() ? project.pagers() : List.of(),
         routing.isEmpty() && !scenarios.overridesProject());
   }
 
@@ -59,6 +68,13 @@ record TuneFiles(
     if (rules.isEmpty()) {
       throw new BadInputException(NO_RULES);
     }
+  }
+
+  Optional<SourceText> routingText() {
+    return routing.map(
+        file ->
+            new SourceText(
+                file.toString(), PagerComments.addTo(InputFiles.routingText(file), pagers)));
   }
 
   /** Empty without a project to audit. */

@@ -5,6 +5,7 @@ import dev.skew.monitoring.input.FoundRouting;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.monitoring.input.ScenarioRules;
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.pager.PagerComments;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.monitor.Calibration;
@@ -79,6 +80,9 @@ public final class MonitoringOptions {
   /** Read once, because the file may be a pipe. */
   private @Nullable SourceText routingFile;
 
+  /** Those of the project that has given the routing. */
+  private List<String> pagers = List.of();
+
   /** The rules for each scenario, read once for the same reason. */
   private final Map<Scenario, RuleFiles> ruleFiles = new HashMap<>(); // never iterated
 
@@ -113,6 +117,7 @@ public final class MonitoringOptions {
     }
     if (routing == null && project.routing().isPresent()) {
       routing = project.routing().get();
+      pagers = project.pagers();
       taken.add(routing);
     }
     return taken;
@@ -286,7 +291,9 @@ public final class MonitoringOptions {
 
   private Optional<SourceText> routingFile() {
     if (routing != null && routingFile == null) {
-      routingFile = new SourceText(routing.toString(), InputFiles.routingText(routing));
+      routingFile =
+          new SourceText(
+              routing.toString(), PagerComments.addTo(InputFiles.routingText(routing), pagers));
     }
     return Optional.ofNullable(routingFile);
   }

@@ -115,6 +115,7 @@ public final class CheckCommand extends CliCommand {
     List<Path> paths = project.map(Project::files).orElseGet(this::inputPaths);
     List<RepositoryFile> ofProject = project.map(Project::monitoringFiles).orElse(List.of());
     CheckInputs inputs = new CheckInputs(paths, routing);
+    project.ifPresent(inputs::addPagersOf);
     MonitoringProfile profile = profile(inputs);
     Optional<Long> scrapeMillis = CheckRequest.parseScrape(scrape, OptionStyle.FLAGS);
     DrillChecks drills = new DrillChecks(paths, model.value(), console);

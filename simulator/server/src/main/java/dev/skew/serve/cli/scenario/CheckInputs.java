@@ -8,6 +8,7 @@ import dev.skew.monitoring.input.FoundRouting;
 import dev.skew.monitoring.input.FoundRules;
 import dev.skew.monitoring.input.MonitoringDirectory;
 import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.observe.pager.PagerComments;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.catalog.ScenarioBase;
 import dev.skew.runs.input.BadInputException;
@@ -59,6 +60,20 @@ final class CheckInputs {
       Input input = read(routing);
       addNamed(new Input(routing, input.text(), FileKind.ROUTING, input.problems()));
     }
+  }
+
+  /** Gives the routing the comments for the pagers of its project. */
+  void addPagersOf(Project project) {
+    inputs.replaceAll(
+        each ->
+            project.routing().equals(Optional.of(each.file)) && each.problems.isEmpty()
+                ? new Input(
+                    each.file,
+                    PagerComments.addTo(each.text, project.pagers()),
+                    each.kind,
+                    each.problems,
+                    each.hasRoutingToo)
+                : each);
   }
 
   List<Input> all() {

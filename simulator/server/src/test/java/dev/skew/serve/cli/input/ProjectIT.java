@@ -62,7 +62,8 @@ class ProjectIT {
                 List.of(
                     moved.resolve("compose.yaml"),
                     moved.resolve("my alerts"),
-                    moved.resolve("am.yml"))));
+                    moved.resolve("am.yml")),
+                List.of()));
   }
 
   @Test

@@ -85,7 +85,7 @@ final class ServiceFootprint implements Footprint {
       List<String> attributes = signal.attributes();
       return switch (attributes.isEmpty() ? "" : attributes.get(0)) {
         case "method" -> isPlain ? responses() : 0;
-        case "peer" -> !isPlain ? 0 : signal == Signal.CALL_DURATION ? callees : stores;
+        case "peer" -> isPlain ? peers(signal) : 0;
         case "pool" -> pools;
         case "host", "backend" ->
             kind instanceof Kind.Ingress ingress
@@ -98,6 +98,14 @@ final class ServiceFootprint implements Footprint {
         case "name" -> component.jobs().size();
         case "target" -> kind instanceof Kind.Prober prober ? prober.probes().size() : 0;
         default -> 1;
+      };
+    }
+
+    private long peers(Signal signal) {
+      return switch (signal) {
+        case CALL_DURATION -> callees;
+        case QUERY_DURATION -> stores;
+        default -> callees + stores;
       };
     }
 

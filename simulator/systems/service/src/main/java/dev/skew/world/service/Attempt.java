@@ -76,6 +76,7 @@ final class Attempt {
 
   void send() {
     dependency.attempts.put(id, this);
+    dependency.reachability.onSent(sentNanos);
     context.record(
         call.job,
         new ServiceEvent.AttemptSent(context.self, edge(), call.request.id(), call.number, total));
@@ -255,6 +256,7 @@ final class Attempt {
     if (result.equals(Result.TIMEOUT)) {
       counters.add(Counter.TIMED_OUT, count);
     }
+    dependency.reachability.onResult(result, context.nowNanos());
     CallSignals.record(context, dependency.peer(), to, call, result, elapsedNanos, count);
   }
 }

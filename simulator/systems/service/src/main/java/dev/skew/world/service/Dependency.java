@@ -33,6 +33,7 @@ public final class Dependency {
   final Occupancy inFlight;
   final @Nullable HealthChecks health;
   final Map<Long, Attempt> attempts = new LinkedHashMap<>();
+  final Reachability reachability = new Reachability();
   @Nullable ConnectionPool pool;
 
   private final CircuitBreaker breaker;

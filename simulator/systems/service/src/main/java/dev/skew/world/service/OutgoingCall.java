@@ -190,6 +190,7 @@ final class OutgoingCall {
         }
         dependency.counters().add(Counter.NOT_CONNECTED, count());
         if (!hasInstances) {
+          dependency.reachability.onResult(Result.UNREACHABLE, context.nowNanos());
           CallSignals.recordRefused(context, dependency.peer(), count());
         }
         if (hasInstances || !awaitsReconnection()) {

@@ -207,6 +207,10 @@ public final class ServiceNode {
       if (each.pool != null) {
         each.pool.collect(sink);
       }
+      if (behavior instanceof ApplicationServer) {
+        sink.value(
+            Signal.DEPENDENCY_UP, List.of(each.peer()), each.reachability.isUp(nowNanos) ? 1 : 0);
+      }
     }
     context.begin(stepNanos);
   }

@@ -369,6 +369,7 @@
   choice: call-status
   aims:
     - { signal: call_duration, selects: { status: "", error: connection }, rejects: *ok }
+    - { signal: dependency_up, selects: { peer: "${place}" } }
     - { metric: envoy_cluster_upstream_cx_(connect_fail|destroy.*) }
 
 - defines: chaos service rate-limit
@@ -465,6 +466,7 @@
   aims:
     - { signal: query_duration, selects: { error: timeout }, rejects: { error: "" } }
     - { signal: query_duration, selects: { error: connection }, rejects: { error: "" } }
+    - { signal: dependency_up, selects: { peer: "${place}" } }
 - name: app-database-refusing
   on: database
   at: mysql
