@@ -4051,7 +4051,7 @@ paths:
                   items: { $ref: "#/components/schemas/NamedFile" }
                 environment: { type: string, description: "The one to read, such as `staging`. By default, the nearest to production." }
                 corrections:
-                  description: "`NAME=KIND`, `CALLER:CALLEE=required|optional|none|20%`, `users=200/s`, `zones=3`, `NAME.replicas=3`, `env=NAME`, or an answer such as `api:db.timeout=none`. Each can end in its source, as in `# src/app.js:41 catches the error`."
+                  description: "`NAME=KIND`, `CALLER:CALLEE=required|optional|none|20%`, `users=200/s`, `zones=3`, `NAME.replicas=3`, `env=NAME`, `NAME.metrics=scraped|none`, `metric/NAME=MEANING`, `receiver/NAME=pager|no-pager`, or an answer such as `api:db.timeout=none`. Each can end in its source, as in `# src/app.js:41 catches the error`."
                   type: array
                   maxItems: 1000
                   items: { type: string }

@@ -158,6 +158,7 @@ class AssistantParityIT {
         .allMatch(line -> replies.get(1).contains(line.asText()));
     assertThat(replies.get(1))
         .contains("are down: gap; 100 % fail", fault)
+        .contains("Questions about the monitoring", "web.metrics=scraped | web.metrics=none")
         .doesNotContain("The time ran out");
     assertThat(replies.get(2))
         .contains(

@@ -214,7 +214,10 @@ record CorrectedMetrics(
     for (Node caller : callers) {
       Node peer =
           parts.stream()
-              .filter(caller::calls)
+              .filter(
+                  each ->
+                      caller.calls().stream()
+                          .anyMatch(call -> call.to == each || call.cache == each))
               .findFirst()
               .orElseThrow(
                   () ->

@@ -202,7 +202,8 @@ public final class MonitoringQuestions {
         new Decision(
             Kind.MONITORING,
             subject,
-            "What does %s measure? The alert %s reads it.".formatted(metric, alert.rule().name()),
+            "The alert %2$s reads %1$s. Which signal is that, if any?"
+                .formatted(metric, alert.rule().name()),
             choices),
         metric);
   }

@@ -36,7 +36,7 @@ record DraftReply(DraftReport report, Path project) {
         "Compare the calls with the source, and pass corrections and answers to answer. Then call map.");
     List<Block> blocks = new ArrayList<>();
     blocks.add(lines("Findings", report.notes().findings().stream()));
-    blocks.add(questions());
+    blocks.add(questions("Open questions, the most important first", report.notes().questions()));
     blocks.add(lines("Components", graph().parts().stream().map(DraftReply::part)));
     blocks.add(lines("Calls and their sources", edges(component).map(DraftReply::call)));
     blocks.add(lines("Answers so far", report.corrections().stream()));
@@ -59,10 +59,9 @@ record DraftReply(DraftReport report, Path project) {
     return Section.of(title, Items.of(Items.Style.LINES, lines.toList()));
   }
 
-  private Section questions() {
-    List<Items.Item> items = report.notes().questions().stream().map(DraftReply::question).toList();
-    return Section.of(
-        "Open questions, the most important first", new Items(Items.Style.NUMBERED, items));
+  static Section questions(String title, List<Notes.Question> questions) {
+    List<Items.Item> items = questions.stream().map(DraftReply::question).toList();
+    return Section.of(title, new Items(Items.Style.NUMBERED, items));
   }
 
   private static Items.Item question(Notes.Question question) {

@@ -14,6 +14,7 @@ import dev.skew.map.report.MapAction;
 import dev.skew.map.report.MapText;
 import dev.skew.map.report.PreviewText;
 import dev.skew.rehearse.assume.SettingName;
+import dev.skew.rehearse.init.Notes;
 import dev.skew.runs.document.Block;
 import dev.skew.runs.document.Document;
 import dev.skew.runs.document.Items;
@@ -25,8 +26,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A coverage map for an assistant, whose next steps are tools instead of options. */
-record MapReply(TuneReport report, MapStage until) {
+/**
+ * A coverage map for an assistant, whose next steps are tools instead of options.
+ *
+ * @param monitoring the open questions about metrics, targets and receivers
+ */
+record MapReply(TuneReport report, MapStage until, List<Notes.Question> monitoring) {
 
   /** What follows the summary. */
   enum View {
@@ -50,7 +55,9 @@ record MapReply(TuneReport report, MapStage until) {
           case GAPS -> List.of(questions(), changes());
           case DETAILS -> details();
         };
-    return new Document(report.title(), opening, blocks);
+    Section doubts = DraftReply.questions("Questions about the monitoring", monitoring);
+    return new Document(
+        report.title(), opening, Stream.concat(Stream.of(doubts), blocks.stream()).toList());
   }
 
   private List<Block> details() {
@@ -100,9 +107,16 @@ record MapReply(TuneReport report, MapStage until) {
     if (until != MapStage.COMPLETE) {
       return "Compare these results with the source, and correct the draft with answer. Then call map with until=complete.";
     }
-    return OpenSetting.of(map()).isEmpty()
+    if (!monitoring.isEmpty()) {
+      return "Look up the questions below, pass the answers to answer, and call map again. Ask the user those that the source cannot settle; until then, the results can be wrong.";
+    }
+    if (!OpenSetting.of(map()).isEmpty()) {
+      return "Look up the settings below, pass them to answer, and call map again.";
+    }
+    return map().untested().isEmpty()
         ? "No question is open. Tell the user the results."
-        : "Look up the settings below, pass them to answer, and call map again.";
+        : "Alerts that may page were not tested: %s. Find out why with show=details and audit, and tell the user with the results."
+            .formatted(MapText.listing(map().untested()));
   }
 
   private Section questions() {

@@ -13,6 +13,7 @@ import dev.skew.map.coverage.MapStage;
 import dev.skew.map.trial.Seeds;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.document.TerminalWriter;
@@ -21,7 +22,11 @@ import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.job.OptionStyle;
 import dev.skew.serve.agent.ToolText;
+import dev.skew.setup.draft.Corrections;
+import dev.skew.setup.draft.MonitoringQuestions;
 import dev.skew.setup.project.Project;
+import dev.skew.setup.project.ProjectWriter;
+import dev.skew.setup.project.StoredCorrections;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -53,9 +58,19 @@ record MapTools(TeamSystem system) implements ToolGroup {
             ? MapReply.View.valueOf(constant(arguments.get("show")))
             : MapReply.View.usual(until, faults);
     String reply =
-        TerminalWriter.text(new MapReply(report, until).document(view))
+        TerminalWriter.text(new MapReply(report, until, questions(report, request)).document(view))
             + Workspace.warnings(warnings(request));
     return ToolText.page(reply, arguments.get("page").asInt());
+  }
+
+  /** Those that the draft asks, but of the project's files as they are now. */
+  private List<Notes.Question> questions(TuneReport report, TuneRequest request) {
+    Corrections stored = StoredCorrections.update(new ProjectWriter(system.project()), List.of());
+    Notes notes = new Notes();
+    new MonitoringQuestions(
+            report.plan().orElseThrow().adoption(), request.routing(), name -> name, notes)
+        .ask(stored);
+    return notes.questions();
   }
 
   private static String constant(JsonNode label) {

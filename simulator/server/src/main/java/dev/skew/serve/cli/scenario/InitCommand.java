@@ -68,7 +68,8 @@ public final class InitCommand extends CliCommand {
       description =
           "Correct the draft, now and in later runs: NAME=KIND (application, entry, job, external, none"
               + " or a product), CALLER:CALLEE=USE (required, optional, none or a percentage),"
-              + " NAME.replicas=COUNT, users=RATE, zones=COUNT, env=NAME, or an answer that skew tune asks for, such as"
+              + " NAME.replicas=COUNT, users=RATE, zones=COUNT, env=NAME,"
+              + " NAME.metrics=scraped|none, metric/NAME=MEANING, receiver/NAME=pager, or an answer that skew tune asks for, such as"
               + " api:db.timeout=none. Answers need no --from. A source can follow, as in"
               + " '# src/db.js:12 sets no timeout'. Repeatable.")
   private List<String> corrections = new ArrayList<>();

@@ -1,0 +1,196 @@
+package dev.skew.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.skew.alerts.report.WiringReport;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.monitoring.input.RuleFiles;
+import dev.skew.observe.pager.PagingPolicy;
+import dev.skew.rehearse.init.Decision;
+import dev.skew.setup.draft.Corrections;
+import dev.skew.setup.project.Project;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a user says about targets, metrics and receivers, and the questions that ask for it. */
+class InitMonitoringCorrectionsTest {
+
+  private static final String RULES =
+      """
+      groups:
+        - name: shop
+          rules:
+            - alert: Errors
+              expr: rate(shop_requests_total{status=~"5.."}[2m]) > 1
+              labels: { severity: critical }
+            - { alert: NoRedis, expr: web_Backplane_up == 0, labels: { severity: critical } }
+            - { alert: NoDatabase, expr: pg_up == 0, labels: { severity: critical } }
+            - alert: BadUploads
+              expr: increase(shop_upload_requests_total{result="error"}[10m]) > 1
+              labels: { severity: warning }
+            - { alert: Fraud, expr: fraud_score > 5, labels: { severity: warning } }
+      """;
+  private static final String ROUTING =
+      """
+      route:
+        receiver: quiet
+        routes: [{ receiver: Team Chat, matchers: ['severity="critical"'] }]
+      receivers:
+        - { name: quiet, slack_configs: [{ api_url: "https://chat.example.com/a", channel: a }] }
+        - { name: Team Chat, slack_configs: [{ api_url: "https://chat.example.com/b", channel: b }] }
+      """;
+
+  private final InitRepository repository;
+
+  InitMonitoringCorrectionsTest(@TempDir Path directory) throws IOException {
+    repository = new InitRepository(directory);
+    repository.write(
+        "compose.yaml",
+        """
+        services:
+          Web:
+            build: .
+            ports: ["80:80"]
+            environment: { REDIS_URL: "redis://redis:6379", DB_HOST: db }
+          redis: { image: redis }
+          db: { image: postgres }
+        """);
+    repository.write("rules.yml", RULES);
+    repository.write("alertmanager.yml", ROUTING);
+  }
+
+  private static List<Decision> decisions(InitRepository.Result result, Decision.Kind kind) {
+    return result.decisions().stream().filter(each -> each.kind() == kind).toList();
+  }
+
+  @Test
+  void asksFirstWhatDecidesPages() throws BadFileException {
+    List<Decision> asked = decisions(repository.read(), Decision.Kind.MONITORING);
+
+    assertThat(asked)
+        .extracting(Decision::subject)
+        .containsExactly(
+            "receiver/TeamChat",
+            "metric/shop_requests_total",
+            "metric/web_Backplane_up",
+            "db.metrics",
+            "Web.metrics",
+            "redis.metrics",
+            "metric/shop_upload_requests_total");
+    assertThat(asked.get(2).choices())
+        .flatExtracting(Decision.Choice::corrections)
+        .contains("metric/web_Backplane_up=dependency_up@Web:redis");
+  }
+
+  @Test
+  void answersReachTheProfileAndCloseTheQuestions() throws BadFileException {
+    InitRepository.Result result =
+        repository
+            .corrected(
+                "receiver/Team Chat=no-pager",
+                "metric/shop_requests_total=confirmed@Web",
+                "metric/web_Backplane_up=dependency_up@Web:redis",
+                "metric/shop_upload_requests_total=unaffected",
+                "metric/fraud_score=none",
+                "Web.metrics=scraped # src/app.js:7 serves /metrics",
+                "redis.metrics=none",
+                "db.metrics=none")
+            .read();
+
+    assertThat(decisions(result, Decision.Kind.MONITORING)).isEmpty();
+    assertThat(decisions(result, Decision.Kind.CORRECTION)).isEmpty();
+    assertThat(result.report().draft().profile().replaceAll("\\s+", " "))
+        .contains(
+            "absent_metrics: [fraud_score]",
+            "unaffected_metrics: [shop_upload_requests_total]",
+            "postgres: { scraped: false, source: corrections.txt }",
+            "redis: { scraped: false, source: corrections.txt }",
+            "web: { source: src/app.js:7 }",
+            "name: web_Backplane_up, signal: dependency_up, where: { peer: redis }, services: [web]")
+        .doesNotContain("assumed: true", "name: shop_upload");
+  }
+
+  @Test
+  void aPagerHoldsForTheProjectsRoutingAndAuditUntilItIsWithdrawn() throws BadFileException {
+    Path out = repository.directory().resolve("out");
+
+    DraftReport report = repository.corrected("receiver/teamchat=pager").writeProject();
+    Project project = Project.find(out).orElseThrow();
+
+    assertThat(report.routing().orElseThrow()).contains("# skew pager: \"Team Chat\"");
+    assertThat(hasPager(project)).isTrue();
+    assertThat(
+            WiringReport.of(project.monitoringFiles()).stream()
+                .flatMap(each -> each.findings().stream()))
+        .noneMatch(each -> each.check().equals("no-pager"));
+
+    repository.corrected("receiver/Team Chat=").writeProject();
+    Project withdrawn = Project.find(out).orElseThrow();
+
+    assertThat(hasPager(withdrawn)).isFalse();
+    assertThat(WiringReport.of(withdrawn.monitoringFiles()).orElseThrow().findings())
+        .anyMatch(each -> each.check().equals("no-pager"));
+  }
+
+  private static boolean hasPager(Project project) {
+    return PagingPolicy.hasPager(RuleFiles.routing(project.routingText().orElseThrow()));
+  }
+
+  @Test
+  void saysWhyACorrectionHasNoEffect() throws BadFileException {
+    InitRepository.Result result =
+        repository
+            .corrected(
+                "receiver/oncall=pager",
+                "cart.metrics=none",
+                "metric/shop_request_total=none",
+                "metric/fraud_score=confirmed",
+                "metric/web_backplane_up=dependency_up@redis:db",
+                "metric/shop_requests_total=request_duration@db")
+            .read();
+
+    assertThat(
+            decisions(result, Decision.Kind.CORRECTION).stream()
+                .map(Decision::prompt)
+                .collect(Collectors.joining("\n")))
+        .contains(
+            "receivers that notify anyone are quiet",
+            "the draft has no cart",
+            "no rule or dashboard reads it",
+            "assumed no meaning",
+            "redis does not call db",
+            "db is no service of yours");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "web.metrics=yes, scraped or none",
+    "web:db.metrics=none, scraped or none",
+    "receiver/chat=yes, pager or no-pager",
+    "receiver/=pager, pager or no-pager",
+    "metric/a-b=none, the name of a metric",
+    "metric/up=none, NAME.metrics=none",
+    "metric/a=latency, request_duration",
+    "metric/a=none@web, remove the @",
+    "metric/a=confirmed@, expected a meaning",
+    "metric/a=worker_busy@web:db, not about a dependency"
+  })
+  void refusesAnInvalidCorrection(String line, String remedy) {
+    assertThatThrownBy(() -> Corrections.parse(List.of(line))).hasMessageContaining(remedy);
+  }
+
+  @Test
+  void longNamesOfMetricsStayApart() {
+    String stem = "metric/" + "a".repeat(60);
+
+    assertThat(Corrections.parse(List.of(stem + "_x=none", stem + "_y=none", stem + "_X=")).lines())
+        .containsExactly(stem + "_y=none");
+  }
+}
