@@ -14,6 +14,7 @@ import dev.skew.observe.promql.Quotes;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.adopt.AssumedBinding;
+import dev.skew.rehearse.adopt.Reading;
 import dev.skew.rehearse.adopt.RuledOutAlerts;
 import dev.skew.rehearse.init.Decision;
 import dev.skew.rehearse.init.Decision.Choice;
@@ -197,7 +198,7 @@ public final class MonitoringQuestions {
     choices.addAll(withoutSignal(subject));
     notes.ask(
         Weights.UNKNOWN_METRIC_OF_PAGE,
-        "Pages are not tested, because Skew does not simulate",
+        "Paging alerts read metrics that Skew does not simulate",
         "--set %s=SIGNAL@SERVICE, or none or unaffected".formatted(subject),
         new Decision(
             Kind.MONITORING,
@@ -250,11 +251,16 @@ public final class MonitoringQuestions {
                 job ->
                     paging.stream()
                         .flatMap(each -> each.readings().stream())
-                        .anyMatch(each -> each.job().equals(job)));
+                        .anyMatch(each -> each.job().equals(job) && !isOfAllTargets(each)));
     Stream.concat(exporters, ScrapeFacts.of(system).assumed().stream())
         .map(ownName)
         .distinct()
         .forEach(this::askAboutTarget);
+  }
+
+  private static boolean isOfAllTargets(Reading reading) {
+    return reading.selector().metric().equals("up")
+        && reading.selector().matchers().stream().noneMatch(each -> each.name().equals("job"));
   }
 
   private void askAboutTarget(String name) {
