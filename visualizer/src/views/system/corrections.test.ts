@@ -16,6 +16,13 @@ it("replaces the correction of the same subject", () => {
   ]);
 });
 
+it("keeps the share of a call that is confirmed, until the call is removed", () => {
+  const both = withCorrections(["web:db=20%"], ["web:db=required"]);
+
+  expect(both).toEqual(["web:db=20%", "web:db=required"]);
+  expect(withCorrections(both, ["web:db=none"])).toEqual(["web:db=none"]);
+});
+
 it("withdraws a correction for one without a value", () => {
   expect(withCorrections(["db=mysql", "web=entry"], ["db="])).toEqual(["web=entry"]);
 });

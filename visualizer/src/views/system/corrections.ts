@@ -10,6 +10,15 @@ const statementOf = (line: string) => line.replace(/#.*|\s/g, "").toLowerCase();
 
 const subjectOf = (line: string) => statementOf(line).replace(/=.*/, "");
 
+const isShare = (line: string) => statementOf(line).endsWith("%");
+const isNeed = (line: string) => /=(required|optional)$/.test(statementOf(line));
+
+/** The share of a call and the need for it are separate facts. */
+const replaces = (later: string, earlier: string) =>
+  subjectOf(later) === subjectOf(earlier) &&
+  !(isShare(later) && isNeed(earlier)) &&
+  !(isNeed(later) && isShare(earlier));
+
 /**
  * Adds corrections at the end, where they outrank the others, and removes those of the same subject.
  * One without a value only withdraws.
@@ -17,7 +26,7 @@ const subjectOf = (line: string) => statementOf(line).replace(/=.*/, "");
 export function withCorrections(lines: readonly string[], added: readonly string[]): string[] {
   const all = [...lines, ...added];
   return all
-    .filter((line, i) => all.findLastIndex((each) => subjectOf(each) === subjectOf(line)) === i)
+    .filter((line, i) => !all.slice(i + 1).some((later) => replaces(later, line)))
     .filter((line) => !statementOf(line).endsWith("="));
 }
 
@@ -36,7 +45,7 @@ export function correctionsIn(text: string): string[] {
 }
 
 export function valueOf(lines: readonly string[], subject: string): string | undefined {
-  const line = lines.find((each) => subjectOf(each) === subject.toLowerCase());
+  const line = lines.findLast((each) => subjectOf(each) === subject.toLowerCase());
   return line && statementOf(line).slice(subject.length + 1);
 }
 

@@ -60,19 +60,34 @@ public enum Aspect implements Keyword {
       Scope.SERVER,
       "scrapesNeedWorker",
       "workers or separate",
-      "the port of its metrics; a route of the application needs a worker");
+      "the port of its metrics; a route of the application needs a worker"),
+  POOL(
+      Scope.CALL,
+      "pool.size",
+      "a number from 1 to 100000, or none",
+      "the largest size in the options of the pool; it is none if the client has no pool"),
+  PATIENCE(
+      Scope.USERS,
+      "requests.timeout",
+      "a duration from 1s to 1h",
+      "the timeout of the browser's or the app's client");
 
   public static final String NONE = "none";
   public static final String UNLIMITED = "unlimited";
 
   private static final int MAX_WORKERS = 100_000;
+  private static final int MAX_CONNECTIONS = 100_000;
+
+  /** Stands for all workloads in the name of a setting. */
+  static final String USERS = "users";
 
   /** What has the setting. */
   enum Scope {
     CALL,
     SERVER,
     CACHE,
-    QUEUE
+    QUEUE,
+    USERS
   }
 
   final Scope scope;
@@ -87,7 +102,9 @@ public enum Aspect implements Keyword {
     this.whereToLook = whereToLook;
   }
 
-  /** Its keys in an entry of {@code services.edges} or {@code services.graph}. */
+  /**
+   * Its keys in an entry of {@code services.edges}, {@code services.graph} or {@code workloads}.
+   */
   List<String> path() {
     return List.of(key.split("\\.", -1));
   }
@@ -113,6 +130,8 @@ public enum Aspect implements Keyword {
       case RETRIES -> isCount(value, 0, 100);
       case DELIVERIES -> value.equals(UNLIMITED) || isCount(value, 1, 1_000);
       case WORKERS -> value.equals(UNLIMITED) || isCount(value, 1, MAX_WORKERS);
+      case POOL -> value.equals(NONE) || isCount(value, 1, MAX_CONNECTIONS);
+      case PATIENCE -> isDuration(value, Duration.ofSeconds(1), Duration.ofHours(1));
       case OPTIONAL -> value.matches("true|false");
       case HEALTH -> value.matches("databases|none");
       case ABANDONED -> value.matches("when-finished|as-499|never");
@@ -137,7 +156,8 @@ public enum Aspect implements Keyword {
   /** An accepted value as a scenario has it. */
   Object written(String value) {
     return switch (this) {
-      case TIMEOUT, WAIT, KEEPALIVE, TTL, ABANDONED -> value;
+      case TIMEOUT, WAIT, KEEPALIVE, TTL, ABANDONED, PATIENCE -> value;
+      case POOL -> value.equals(NONE) ? value : Integer.valueOf(value);
       case SCRAPES -> value.equals("workers");
       case RETRIES -> Integer.valueOf(value);
       case DELIVERIES -> value.equals(UNLIMITED) ? 0 : Integer.parseInt(value);

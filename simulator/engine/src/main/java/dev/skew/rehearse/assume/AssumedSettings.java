@@ -113,6 +113,7 @@ public final class AssumedSettings {
       case ABANDONED ->
           isUnknown || (drafted.isDraft() && !services.valueOf(name).is(WHEN_FINISHED));
       case KEEPALIVE, WORKERS, SCRAPES -> isUnknown;
+      case POOL, PATIENCE -> false;
     };
   }
 
@@ -159,6 +160,7 @@ public final class AssumedSettings {
               ? List.of(Aspect.UNLIMITED, Long.toString(fewWorkers))
               : List.of(Aspect.UNLIMITED);
       case SCRAPES -> List.of("workers");
+      case POOL, PATIENCE -> List.of();
     };
   }
 

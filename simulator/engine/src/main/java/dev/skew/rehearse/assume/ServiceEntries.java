@@ -12,7 +12,6 @@ import dev.skew.world.application.Pool;
 import dev.skew.world.application.Server;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +26,9 @@ import java.util.stream.Stream;
 final class ServiceEntries {
   /** A timeout of {@code none} is longer than any that a scenario can state. */
   private static final Duration LONGEST_TIMEOUT = Duration.ofHours(1);
+
+  private static final List<Aspect> OF_ROUTES =
+      List.of(Aspect.TIMEOUT, Aspect.RETRIES, Aspect.KEEPALIVE);
 
   final YamlValue root;
   final Scenario scenario;
@@ -48,29 +50,48 @@ final class ServiceEntries {
     graph.edges().forEach(each -> calls.put(List.of(each.from(), each.to()), each));
   }
 
-  /** Every setting that an answer can name. */
+  /** The settings of applications, caches and queues, which a map can doubt. */
   List<SettingName> names() {
-    List<SettingName> all = new ArrayList<>();
-    for (Aspect aspect : Aspect.values()) {
-      Stream<SettingName> candidates =
-          aspect.scope == Aspect.Scope.CALL
-              ? graph.edges().stream().map(call -> new SettingName(call.from(), call.to(), aspect))
-              : graph.serviceNames().stream().map(service -> new SettingName(service, "", aspect));
-      candidates.filter(this::exists).forEach(all::add);
-    }
-    return all;
+    return statable().stream()
+        .filter(
+            name ->
+                switch (name.aspect().scope) {
+                  case CALL, SERVER -> kindOf(name.component()) instanceof Kind.Plain;
+                  case CACHE, QUEUE -> true;
+                  case USERS -> false;
+                })
+        .toList();
+  }
+
+  /** Every setting that an answer can name. */
+  List<SettingName> statable() {
+    return Stream.of(Aspect.values()).flatMap(this::candidates).filter(this::exists).toList();
+  }
+
+  private Stream<SettingName> candidates(Aspect aspect) {
+    return switch (aspect.scope) {
+      case CALL ->
+          graph.edges().stream().map(call -> new SettingName(call.from(), call.to(), aspect));
+      case SERVER, CACHE, QUEUE ->
+          graph.serviceNames().stream().map(service -> new SettingName(service, "", aspect));
+      case USERS -> Stream.of(new SettingName(Aspect.USERS, "", aspect));
+    };
   }
 
   private boolean exists(SettingName name) {
     Kind kind = kindOf(name.component());
-    return switch (name.aspect().scope) {
+    Aspect aspect = name.aspect();
+    return switch (aspect.scope) {
       case CALL ->
           kind instanceof Kind.Plain
-              && canHaveEntry(name)
-              && (name.aspect() != Aspect.WAIT || poolOf(name).isPresent());
-      case SERVER -> kind instanceof Kind.Plain;
+              ? canHaveEntry(name) && (aspect != Aspect.WAIT || poolOf(name).isPresent())
+              : (kind instanceof Kind.Ingress && OF_ROUTES.contains(aspect))
+                  || (kind instanceof Kind.MessageQueue && aspect == Aspect.TIMEOUT);
+      case SERVER ->
+          kind instanceof Kind.Plain || (kind instanceof Kind.Ingress && aspect == Aspect.WORKERS);
       case CACHE -> kind instanceof Kind.Cache;
       case QUEUE -> kind instanceof Kind.MessageQueue;
+      case USERS -> !root.itemsAt("workloads").isEmpty();
     };
   }
 
@@ -94,6 +115,8 @@ final class ServiceEntries {
         switch (name.aspect()) {
           case TIMEOUT -> limit(callOf(name).timeout());
           case WAIT -> limit(poolOf(name).orElseThrow().maxWait());
+          case POOL -> poolOf(name).map(pool -> Integer.toString(pool.size())).orElse(Aspect.NONE);
+          case PATIENCE -> Quantities.duration(scenario.workloads().get(0).requests().timeout());
           case RETRIES -> Integer.toString(callOf(name).retry().attempts());
           case KEEPALIVE ->
               limit(

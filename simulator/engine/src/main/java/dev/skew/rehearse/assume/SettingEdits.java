@@ -1,10 +1,8 @@
 package dev.skew.rehearse.assume;
 
-import dev.skew.kernel.text.Listing;
 import dev.skew.kernel.text.YamlCopy;
 import dev.skew.kernel.text.YamlPatch;
 import dev.skew.kernel.text.YamlText;
-import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.application.Kind;
 import dev.skew.world.fault.Quantities;
@@ -23,7 +21,7 @@ public final class SettingEdits {
   private static final int REQUESTS_PER_ENTRY = 20;
 
   private final ServiceEntries services;
-  private final List<SettingName> known;
+  private final StatableSettings known;
   private final YamlCopy document;
   private final DraftedValues original;
   private DraftedValues drafted;
@@ -31,7 +29,7 @@ public final class SettingEdits {
   /** Takes a valid text with the services and workloads of the scenario. */
   public SettingEdits(String text, Scenario scenario) {
     this.services = new ServiceEntries(text, scenario);
-    this.known = services.names();
+    this.known = new StatableSettings(services);
     this.document = YamlCopy.of(services.root);
     this.original = DraftedValues.of(services);
     this.drafted = original;
@@ -45,11 +43,14 @@ public final class SettingEdits {
 
   /** Whether the scenario has the component or the call of a setting. */
   public boolean has(SettingName name) {
-    return known.stream().anyMatch(resolve(name)::includes);
+    return !known.meantBy(resolve(name)).isEmpty();
   }
 
   /** A setting under the names of the scenario, given those or the user's own. */
   public SettingName resolve(SettingName name) {
+    if (name.aspect() == Aspect.PATIENCE) {
+      return name;
+    }
     return new SettingName(
         resolve(name.component()),
         name.callee().isEmpty() ? "" : resolve(name.callee()),
@@ -57,10 +58,9 @@ public final class SettingEdits {
   }
 
   private String resolve(String component) {
-    boolean isExact =
-        services.graph.serviceNames().contains(component)
-            || services.graph.edges().stream().anyMatch(each -> each.to().equals(component));
-    return isExact ? component : ComponentNames.of(services.scenario).resolve(component);
+    return known.isComponent(component)
+        ? component
+        : ComponentNames.of(services.scenario).resolve(component);
   }
 
   /**
@@ -69,48 +69,77 @@ public final class SettingEdits {
    * @throws IllegalArgumentException if the scenario lacks a setting
    */
   public SettingEdits state(List<SettingValue> values) {
-    Map<SettingName, String> last = new LinkedHashMap<>();
-    for (SettingValue each : values) {
-      if (!has(each.name())) {
-        throw new IllegalArgumentException(whyUnknown(each.name()));
-      }
-      known.stream()
-          .filter(resolve(each.name())::includes)
-          .forEach(name -> last.put(name, each.value()));
+    List<SettingValue> refused = stateFitting(values);
+    if (!refused.isEmpty()) {
+      SettingName name = refused.get(0).name();
+      throw new IllegalArgumentException(
+          "%s has no setting %s; %s"
+              .formatted(
+                  services.scenario.name(),
+                  name.text(),
+                  whyNot(name).orElseGet(() -> known.alike(resolve(name)))));
     }
-    // A stated wait replaces the one that comes with a timeout.
-    last.entrySet().stream()
-        .sorted(Comparator.comparing(each -> each.getKey().aspect()))
-        .forEach(each -> write(new SettingValue(each.getKey(), each.getValue())));
     return this;
   }
 
-  private String whyUnknown(SettingName name) {
-    List<String> alike =
-        known.stream()
-            .filter(each -> each.aspect() == name.aspect())
-            .sorted(
-                Comparator.comparing(each -> !each.component().equals(resolve(name.component()))))
-            .map(SettingName::text)
-            .toList();
-    return "%s has no setting %s; %s"
-        .formatted(
-            services.scenario.name(),
-            name.text(),
-            alike.isEmpty() ? "remove it" : "it has " + Listing.of(alike, 6));
+  /** The same, except that it returns the values whose settings the scenario lacks. */
+  public List<SettingValue> stateFitting(List<SettingValue> values) {
+    // The pools decide which calls have a wait.
+    Map<SettingName, String> pools =
+        lastOf(values.stream().filter(each -> each.name().aspect() == Aspect.POOL).toList());
+    pools.forEach((name, size) -> writePool(new SettingValue(name, size)));
+    // A stated wait replaces the one that comes with a timeout.
+    lastOf(values).entrySet().stream()
+        .filter(each -> !pools.containsKey(each.getKey()))
+        .sorted(Comparator.comparing(each -> each.getKey().aspect()))
+        .forEach(each -> write(new SettingValue(each.getKey(), each.getValue())));
+    return values.stream()
+        .filter(each -> !has(each.name()))
+        .filter(each -> !known.holdsAnyway(new SettingValue(resolve(each.name()), each.value())))
+        .toList();
+  }
+
+  private Map<SettingName, String> lastOf(List<SettingValue> values) {
+    Map<SettingName, String> last = new LinkedHashMap<>();
+    for (SettingValue each : values) {
+      known.meantBy(resolve(each.name())).forEach(name -> last.put(name, each.value()));
+    }
+    return last;
+  }
+
+  /**
+   * Why the scenario lacks a setting, and which ones apply instead. Empty if it lacks the
+   * components of that setting.
+   */
+  public Optional<String> whyNot(SettingName name) {
+    return known.whyNot(resolve(name));
+  }
+
+  private void writePool(SettingValue size) {
+    known.setPool(size.name(), !size.is(Aspect.NONE));
+    if (size.is(Aspect.NONE)) {
+      entryOf(size.name()).put("pool", Aspect.NONE);
+    } else {
+      write(size);
+    }
   }
 
   private void write(SettingValue value) {
     SettingName name = value.name();
+    Object written = name.aspect().written(value.value());
+    if (name.aspect() == Aspect.PATIENCE) {
+      document.list("workloads").forEach(each -> each.putAt(name.aspect().path(), written));
+      return;
+    }
     YamlCopy entry = entryOf(name);
-    entry.putAt(name.aspect().path(), name.aspect().written(value.value()));
+    entry.putAt(name.aspect().path(), written);
     drafted = drafted.without(name);
     switch (name.aspect()) {
       case TIMEOUT -> writeWaitFor(value);
       case WAIT ->
           services
               .inEntry(name, List.of("pool"))
-              .filter(YamlValue::isScalar)
+              .filter(size -> size.isScalar() && entry.map("pool").text("size").isEmpty())
               .ifPresent(size -> entry.map("pool").put("size", size));
       case TTL -> writeKeysFor(value, entry);
       default -> {}
@@ -124,13 +153,13 @@ public final class SettingEdits {
   private void writeWaitFor(SettingValue timeout) {
     SettingName wait =
         new SettingName(timeout.name().component(), timeout.name().callee(), Aspect.WAIT);
-    if (!known.contains(wait) || services.isWritten(wait)) {
+    if (known.meantBy(wait).isEmpty() || services.isWritten(wait)) {
       return;
     }
     boolean follows =
         timeout.is(Aspect.NONE)
             ? services.serverOf(wait).runtime().isEmpty()
-            : services.valueOf(wait).is(Aspect.NONE);
+            : services.poolOf(wait).isPresent() && services.valueOf(wait).is(Aspect.NONE);
     if (follows) {
       write(new SettingValue(wait, timeout.value()));
     }

@@ -37,6 +37,8 @@ public record SettingName(String component, String callee, Aspect aspect) {
           case HEALTH -> "Does %s's health check call its databases?";
           case ABANDONED -> "How does %s count a request whose caller has given up?";
           case WORKERS -> "How many requests can an instance of %s work on at once?";
+          case POOL -> "How many connections to %2$s does the pool of %1$s have?";
+          case PATIENCE -> "How long do %s wait for a response?";
           case SCRAPES -> "Do the workers of %s also serve its metrics?";
         };
     return form.formatted(component, callee);

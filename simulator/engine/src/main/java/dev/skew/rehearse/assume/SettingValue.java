@@ -105,6 +105,8 @@ public record SettingValue(SettingName name, String value) {
               };
           case WORKERS ->
               is(Aspect.UNLIMITED) ? "%s never runs out of workers" : "%1$s has %3$s workers";
+          case POOL -> is(Aspect.NONE) ? "%s has no pool for %s" : "%s has a pool for %s (%s)";
+          case PATIENCE -> "%1$s give up after %3$s";
           case SCRAPES ->
               is("workers") ? "scrapes of %s wait for a worker" : "scrapes of %s need no worker";
         };

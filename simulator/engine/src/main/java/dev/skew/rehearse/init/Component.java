@@ -43,7 +43,7 @@ public record Component(
         settings,
         dependsOn,
         container,
-        new Declaration(name, Map.of(), List.of()));
+        new Declaration(name, Map.of(), List.of(), "", List.of()));
   }
 
   /**
@@ -52,9 +52,17 @@ public record Component(
    * @param spelling its name with any capitals
    * @param startOrders where each of {@code dependsOn} is stated; for lookups only
    * @param image the configuration that a stated build puts into its image
+   * @param build the same for all components that are built from the same files; empty without a
+   *     stated build
+   * @param members the names of the components that it replaces, if the inputs declare each replica
+   *     by itself
    */
   public record Declaration(
-      String spelling, Map<String, SourceLine> startOrders, List<Setting> image) {}
+      String spelling,
+      Map<String, SourceLine> startOrders,
+      List<Setting> image,
+      String build,
+      List<String> members) {}
 
   /**
    * How it is reached.
@@ -107,7 +115,16 @@ public record Component(
         both(dependsOn, other.dependsOn),
         container,
         new Declaration(
-            declaration.spelling, other.declaration.startOrders, other.declaration.image));
+            declaration.spelling,
+            other.declaration.startOrders,
+            other.declaration.image,
+            declaration.build,
+            declaration.members));
+  }
+
+  /** Its image without a tag or a digest. */
+  public String imageRepository() {
+    return image.replaceFirst("@.*", "").replaceFirst(":[^/]*$", "");
   }
 
   public Component withReplicas(int count) {

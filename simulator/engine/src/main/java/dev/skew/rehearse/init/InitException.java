@@ -1,6 +1,7 @@
 package dev.skew.rehearse.init;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Thrown for inputs from which no scenario can be drafted, with each cause and its remedy. */
 public final class InitException extends RuntimeException {
@@ -16,6 +17,11 @@ public final class InitException extends RuntimeException {
   public InitException(List<String> problems) {
     super(String.join("\n", problems));
     this.problems = List.copyOf(problems);
+  }
+
+  /** The same problems, with further lines. */
+  public InitException followedBy(List<String> remedies) {
+    return new InitException(Stream.concat(problems.stream(), remedies.stream()).toList());
   }
 
   public List<String> problems() {

@@ -21,6 +21,7 @@ public final class Inventory {
    * @param host empty for any
    * @param backend a host name in the namespace
    * @param name that of the object that defines it, as its metrics have it; may be empty
+   * @param controller the same for the routes that one proxy serves, such as their ingress class
    */
   public record Route(
       String host,
@@ -29,13 +30,14 @@ public final class Inventory {
       String namespace,
       boolean hasTls,
       String name,
+      String controller,
       Optional<SourceLine> source) {
     public Route(String host, String path, String backend, String namespace, boolean hasTls) {
-      this(host, path, backend, namespace, hasTls, "", Optional.empty());
+      this(host, path, backend, namespace, hasTls, "", "", Optional.empty());
     }
 
     public Route statedAt(SourceLine line) {
-      return new Route(host, path, backend, namespace, hasTls, name, Optional.of(line));
+      return new Route(host, path, backend, namespace, hasTls, name, controller, Optional.of(line));
     }
 
     /** For the rule of a Traefik router. */
@@ -48,7 +50,11 @@ public final class Inventory {
     }
   }
 
+  /** The hosts among which a proxy in a namespace balances the same requests. */
+  public record ServerGroup(List<String> hosts, String namespace) {}
+
   private final List<Component> components = new ArrayList<>();
+  private final List<ServerGroup> groups = new ArrayList<>();
   private final Map<String, List<Component>> byHost = new HashMap<>(); // never iterated
   private final Map<String, String> aliases = new HashMap<>(); // never iterated
   private final List<Route> routes = new ArrayList<>();
@@ -63,6 +69,20 @@ public final class Inventory {
 
   public void add(Route route) {
     routes.add(route);
+  }
+
+  public void add(ServerGroup group) {
+    groups.add(group);
+  }
+
+  public List<ServerGroup> serverGroups() {
+    return groups;
+  }
+
+  /** Puts one component in the place of the first of some others, and removes the rest. */
+  public void replace(List<Component> members, Component whole) {
+    reset(
+        components.stream().map(each -> members.contains(each) ? whole : each).distinct().toList());
   }
 
   /** Adds a component, or completes the one of the same name that a platform runs. */
@@ -83,8 +103,10 @@ public final class Inventory {
 
   /** Replaces the settings of each component. */
   public void replaceSettings(Function<Component, List<Setting>> settings) {
-    List<Component> changed =
-        components.stream().map(each -> each.withSettings(settings.apply(each))).toList();
+    reset(components.stream().map(each -> each.withSettings(settings.apply(each))).toList());
+  }
+
+  private void reset(List<Component> changed) {
     components.clear();
     byHost.clear();
     changed.forEach(this::add);

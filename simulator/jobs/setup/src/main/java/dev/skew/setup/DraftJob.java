@@ -18,6 +18,7 @@ import dev.skew.setup.project.AlertingFiles;
 import dev.skew.setup.project.ProjectChanges;
 import dev.skew.setup.project.ProjectWriter;
 import dev.skew.setup.project.StoredCorrections;
+import dev.skew.setup.project.StoredInputs;
 import dev.skew.setup.project.Workflow;
 import dev.skew.setup.read.Inputs;
 import dev.skew.setup.read.SourceFile;
@@ -111,6 +112,9 @@ public final class DraftJob {
     check.accept(report);
     AlertingFiles alerting = AlertingFiles.of(inputs, routing, report.routing(), request.sources());
     project.putDraft(report.draft(), alerting.texts(directory, pagers));
+    StoredInputs.of(
+            request.sources(), request.environment(), request.matchers(), request.rendering())
+        .addTo(project, directory);
     Workflow.addTo(project, !report.rules().isEmpty());
     return report.with(project.write());
   }

@@ -46,7 +46,7 @@ class InitCorrectionsIT {
           web:cart=optional   | { from: web, to: cart, optional: true }  | ~
           web:cart=12.5%      | { from: web, to: cart, share: 12.5% }    | ~
           web:cart=none       | { from: cart, to: postgres               | from: web, to: cart
-          web:mail=required   | mail, optional: false } # corrected      | ~
+          web:mail=required   | mail, share: 1%, optional: false }       | ~
           admin:cart=required | from: admin, to: cart,                   | ~
           web:redis=required  | to: redis, optional: false               | cachedIn
           redis:jobs=required | consumer: jobs                           | name: poll
@@ -119,8 +119,8 @@ class InitCorrectionsIT {
     project.write("out/corrections.txt", "web:mail=required # for receipts\n");
     project.init(compose);
     edit(
-        "{ from: web, to: mail, optional: false }",
-        "{ from: web, to: mail, optional: false, timeout: 1s }");
+        "{ from: web, to: mail, share: 1%, optional: false }",
+        "{ from: web, to: mail, share: 1%, optional: false, timeout: 1s }");
     edit("{ from: cart, to: postgres, pool: 10 }", "{ from: cart, to: postgres, pool: 7 }");
 
     assertThat(project.corrected("cart:postgres=none").init(compose))

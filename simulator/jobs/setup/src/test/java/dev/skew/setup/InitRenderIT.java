@@ -192,6 +192,100 @@ class InitRenderIT {
   }
 
   @Test
+  void aFailedRenderingGivesItsCauseAndTheOtherEnvironments() throws Exception {
+    assumeInstalled("kustomize");
+    String patch = "long-".repeat(40) + "patch.yaml";
+    repository.write("base/kustomization.yaml", "resources: [web.yaml]");
+    repository.write("base/web.yaml", app("web", 1));
+    repository.write("uat/kustomization.yaml", "resources: [../base]");
+    repository.write(
+        "prod/kustomization.yaml",
+        "resources: [../base]\npatches: [{ path: %s }]".formatted(patch));
+
+    assertThat(repository.refusal())
+        .contains("no such file or directory", "--env uat", "env=uat")
+        .contains("prod/kustomization.yaml:2: " + patch + " does not exist; if a script");
+  }
+
+  @Test
+  void theSourcesOfRenderedCallsAreInTheUsersFiles() throws Exception {
+    assumeInstalled("kustomize");
+    repository.write(
+        "base/kustomization.yaml",
+        """
+        resources: [web.yaml, others.yaml]
+        configMapGenerator:
+          - name: urls
+            literals:
+              - CART_URL=http://cart
+        """);
+    repository.write(
+        "base/others.yaml",
+        InitRepository.server("stock")
+            + InitRepository.server("cart")
+            + InitRepository.server("pay"));
+    repository.write(
+        "base/web.yaml",
+        """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: web }
+        spec:
+          template:
+            spec:
+              containers:
+                - name: c
+                  image: example/web
+                  envFrom: [{ configMapRef: { name: urls } }]
+                  env:
+                    - { value: "http://stock", name: STOCK_URL }
+        """);
+    repository.write(
+        "prod/kustomization.yaml",
+        """
+        resources: [../base]
+        patches:
+          - target: { name: web }
+            patch: |
+              - op: add
+                path: /spec/template/spec/containers/0/env/-
+                value: { name: PAY_URL, value: "http://pay" }
+        """);
+
+    assertThat(repository.read().sources())
+        .contains(
+            "web:stock base/web.yaml:12 STOCK_URL",
+            "web:cart base/kustomization.yaml:5 CART_URL",
+            "web:pay prod/kustomization.yaml PAY_URL");
+  }
+
+  @Test
+  void thoseOfAChartAreInItsTemplates() throws Exception {
+    assumeInstalled("helm");
+    repository.write("shop/Chart.yaml", "{ apiVersion: v2, name: shop, version: 1.0.0 }");
+    repository.write("shop/templates/stock.yaml", InitRepository.server("stock"));
+    repository.write(
+        "shop/templates/web.yaml",
+        """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: web }
+        spec:
+          template:
+            spec:
+              containers:
+                - name: c
+                  image: example/web
+                  env:
+                    - name: STOCK_URL
+                      value: http://{{ .Values.host | default "stock" }}
+        """);
+
+    assertThat(repository.read().sources())
+        .contains("web:stock shop/templates/web.yaml:11 STOCK_URL");
+  }
+
+  @Test
   void aMissingProgramIsNamed() {
     Renderer renderer = new Rendering("", List.of(), Optional.empty()).renderer(new Notes());
 

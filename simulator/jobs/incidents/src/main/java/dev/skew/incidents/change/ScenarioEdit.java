@@ -121,7 +121,7 @@ public final class ScenarioEdit {
     }
     for (ObjectNode edge : document.items("/services/edges")) {
       JsonNode pool = edge.path("pool");
-      if (pool.isValueNode()) {
+      if (pool.isValueNode() && !pool.asText().equals("none")) {
         edge.putObject("pool").set("size", pool);
       }
     }

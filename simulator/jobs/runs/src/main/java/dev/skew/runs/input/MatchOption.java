@@ -10,6 +10,11 @@ public final class MatchOption {
 
   private MatchOption() {}
 
+  /** The value from which {@link #parse} has made a matcher. */
+  public static String textOf(LabelMatcher matcher) {
+    return matcher.name() + "=~" + matcher.value().replaceFirst("\\|$", "");
+  }
+
   /** Each matcher also accepts a series that lacks its label. */
   public static List<LabelMatcher> parse(List<String> matches) {
     List<LabelMatcher> matchers = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.skew.setup.draft;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.assume.SettingEdits;
 import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.assume.SettingValue;
@@ -36,9 +37,11 @@ public final class AnswerComments {
   private static String insert(String text, SettingName name, String comment) {
     YamlValue root = Objects.requireNonNull(YamlValue.read(text, KIND, new Problems("")));
     Optional<YamlValue> entry =
-        root.itemsAt("services", name.callee().isEmpty() ? "graph" : "edges").stream()
-            .filter(each -> isEntryOf(name, each))
-            .findFirst();
+        name.aspect() == Aspect.PATIENCE
+            ? root.itemsAt("workloads").stream().findFirst()
+            : root.itemsAt("services", name.callee().isEmpty() ? "graph" : "edges").stream()
+                .filter(each -> isEntryOf(name, each))
+                .findFirst();
     if (entry.isEmpty()) {
       return text;
     }

@@ -89,14 +89,16 @@ final class Caches {
     }
     for (Node caller : callers) {
       if (canDoWithout(caller, cache)) {
-        notes.ask(
-            Weights.ASSUMED_CACHE,
-            "Servers of queues that also seem to cache reads",
-            "--set %s=none, or =required if it holds sessions or locks"
-                .formatted(caller.pair(cache)),
-            Decisions.call(caller, cache),
-            "%s (%s)"
-                .formatted(cache.server().ownName, caller.callTo(cache).orElseThrow().evidence));
+        Call lookup = caller.callTo(cache).orElseThrow();
+        if (!lookup.isSettled()) {
+          notes.ask(
+              Weights.ASSUMED_CACHE,
+              "Servers of queues that also seem to cache reads",
+              "--set %s=none, or =required if it holds sessions or locks"
+                  .formatted(caller.pair(cache)),
+              Decisions.call(caller, cache),
+              "%s (%s)".formatted(cache.server().ownName, lookup.evidence));
+        }
         notes.assume(
             "Caches that answer 90% of reads, since the lookups of queues hide the real ratio",
             cache.name);
@@ -125,7 +127,7 @@ final class Caches {
     String topic =
         "Caches that answer %s of reads, and that requests can do without"
             .formatted(Units.percent(hitRatio(cache)));
-    if (caller.callTo(cache).orElseThrow().basis == Call.Basis.CORRECTION) {
+    if (caller.callTo(cache).orElseThrow().isSettled()) {
       notes.assume(topic, cache.ownName);
     } else {
       notes.ask(
@@ -139,7 +141,7 @@ final class Caches {
 
   private static boolean canDoWithout(Node caller, Node cache) {
     Call call = caller.callTo(cache).orElseThrow();
-    boolean isRequired = call.basis == Call.Basis.CORRECTION && !call.isOptional;
+    boolean isRequired = call.isSettled() && !call.isOptional;
     return !isRequired && cacheableCall(caller).isPresent();
   }
 

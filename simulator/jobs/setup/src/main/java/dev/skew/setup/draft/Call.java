@@ -1,5 +1,7 @@
 package dev.skew.setup.draft;
 
+import dev.skew.rehearse.assume.Aspect;
+import dev.skew.rehearse.assume.SettingValue;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Setting;
 import dev.skew.rehearse.init.SourceLine;
@@ -56,6 +58,12 @@ final class Call {
   /** Whether a request succeeds even if this call fails. */
   boolean isOptional;
 
+  /** Whether the user has stated that, by a correction of the call or by a setting. */
+  private boolean isNeedStated;
+
+  /** The size of its connection pool or {@code none}, if the user has stated it. */
+  Optional<String> statedPool = Optional.empty();
+
   /** The cache that the caller tries first. */
   @Nullable Node cache;
 
@@ -111,6 +119,21 @@ final class Call {
   /** Whether the user stated the call or traffic shows it, so that no guess may change it. */
   boolean isCertain() {
     return basis == Basis.CORRECTION || basis == Basis.TRAFFIC;
+  }
+
+  /** Whether the user has answered what a draft would ask about this call. */
+  boolean isSettled() {
+    return basis == Basis.CORRECTION || isNeedStated;
+  }
+
+  /** Takes an answer about this call. Most settings change only the scenario. */
+  void take(SettingValue answer) {
+    if (answer.name().aspect() == Aspect.OPTIONAL) {
+      isOptional = answer.is("true");
+      isNeedStated = true;
+    } else if (answer.name().aspect() == Aspect.POOL) {
+      statedPool = Optional.of(answer.value());
+    }
   }
 
   boolean isMadeBy(Endpoints.Endpoint endpoint) {

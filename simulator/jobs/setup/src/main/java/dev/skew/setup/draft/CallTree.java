@@ -313,9 +313,10 @@ final class CallTree {
     for (Node node : nodes.all()) {
       if (node.role() == Node.Role.APPLICATION) {
         node.calls().stream()
-            .filter(each -> each.basis != Call.Basis.CORRECTION)
+            .filter(each -> !each.isSettled())
             .forEach(each -> explain(node, each));
       }
+      UnknownCallees.ask(node, notes);
       for (Call call : pending(node)) {
         notes.omit(
             "Possible calls, whose address is in a list of all services", node.arrow(call.to));

@@ -1,19 +1,26 @@
 package dev.skew.setup.draft;
 
+import dev.skew.rehearse.init.Notes;
 import dev.skew.setup.draft.Corrections.Use;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /** Applies the corrections of calls, each as soon as drafting has added both of its ends. */
 final class CorrectedCalls {
 
+  static final String ONLY_ROUTES =
+      "the routes of an ingress lead to applications, and are required, none or a share";
+
   private final Nodes nodes;
+  private final Corrections corrections;
   private final List<Corrections.Call> open;
 
   CorrectedCalls(Corrections corrections, Nodes nodes) {
     this.nodes = nodes;
+    this.corrections = corrections;
     this.open = new ArrayList<>(corrections.calls());
   }
 
@@ -33,11 +40,47 @@ final class CorrectedCalls {
             resolve(each)
                 .map(edge -> edge.from.calls(edge.to) && edge.correctCall())
                 .orElse(false));
+    AnsweredSettings.applyTo(nodes, corrections);
   }
 
-  /** The subjects of the corrections that fit nothing. */
-  List<String> unused() {
-    return open.stream().map(each -> each.from() + ":" + each.to()).toList();
+  /** Asks about the corrections that had no effect, unless what they say is true anyway. */
+  void askAboutUnused(DraftGraph graph, Notes notes) {
+    for (Corrections.Call each : open) {
+      String subject = each.from() + ":" + each.to();
+      Optional<String> obstacle = obstacleOf(each);
+      if (obstacle.isEmpty()) {
+        Decisions.askAboutUnused(subject, graph, notes);
+      } else if (each.use() != Use.NONE) {
+        Decisions.askAboutInapplicable(subject, obstacle.get(), notes);
+      }
+    }
+  }
+
+  /** Why there is no such call; empty if one of its names is unknown. */
+  private Optional<String> obstacleOf(Corrections.Call correction) {
+    return Stream.of(correction.from(), correction.to())
+        .filter(nodes::isLeftOut)
+        .findFirst()
+        .map(Decisions::isLeftOut)
+        .or(
+            () ->
+                nodes
+                    .find(correction.from())
+                    .flatMap(from -> nodes.find(correction.to()).map(to -> obstacle(from, to))));
+  }
+
+  private static String obstacle(Node from, Node to) {
+    if (from == to) {
+      return "both are names of " + from.ownName;
+    }
+    return switch (from.role()) {
+      case INGRESS -> ONLY_ROUTES;
+      case APPLICATION ->
+          "%s is a part of a broker; state the call to that broker".formatted(to.ownName);
+      default ->
+          "%s makes no calls; if it is a service of yours, add %1$s=application"
+              .formatted(from.ownName);
+    };
   }
 
   private Optional<Edge> resolve(Corrections.Call correction) {
@@ -83,16 +126,10 @@ final class CorrectedCalls {
       return true;
     }
 
-    /**
-     * An ingress keeps at least one route. Its routes lead to applications, and are never optional.
-     */
+    /** The routes of an ingress lead to applications, and are never optional. */
     private boolean isValidRoute() {
       return from.role() == Node.Role.INGRESS
-          && switch (use) {
-            case NONE -> from.calls().size() != 1;
-            case OPTIONAL -> false;
-            case REQUIRED, SHARE -> to.role() == Node.Role.APPLICATION;
-          };
+          && (use == Use.NONE || (use != Use.OPTIONAL && to.role() == Node.Role.APPLICATION));
     }
 
     /** The new call keeps what the correction does not contradict. */
@@ -101,24 +138,18 @@ final class CorrectedCalls {
       from.allow(to);
       Call call = Call.corrected(to, citation);
       from.replaceCall(call);
-      old.ifPresent(each -> call.paths.putAll(each.paths));
-      switch (use) {
-        case REQUIRED -> {
-          old.filter(Call::isMeasured).ifPresent(call::copyUseOf);
-          call.isOptional = false;
-          call.share = 1;
-        }
-        case OPTIONAL -> {
-          old.ifPresent(call::copyUseOf);
-          call.isOptional = true;
-        }
-        case SHARE -> {
-          old.ifPresent(each -> call.isOptional = each.isOptional);
-          call.share = share.orElseThrow();
-        }
-        case NONE -> throw new IllegalStateException("a removed call is not replaced");
+      if (old.filter(each -> !Call.Basis.ADDRESS.isStrongerThan(each.basis)).isEmpty()) {
+        from.addedCallees.add(to);
       }
-      call.isShareStated = use == Use.SHARE;
+      old.ifPresent(each -> call.paths.putAll(each.paths));
+      if (use == Use.SHARE) {
+        old.ifPresent(each -> call.isOptional = each.isOptional);
+        call.share = share.orElseThrow();
+        call.isShareStated = true;
+      } else {
+        old.ifPresent(call::copyUseOf);
+        call.isOptional = use == Use.OPTIONAL;
+      }
     }
   }
 }

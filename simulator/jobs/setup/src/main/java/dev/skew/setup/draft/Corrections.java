@@ -1,16 +1,16 @@
 package dev.skew.setup.draft;
 
 import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.assume.ComponentNames;
+import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.assume.SettingValue;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
@@ -32,6 +32,7 @@ public final class Corrections {
   private static final String NOT_ZERO = "(?=.*[1-9])";
   private static final String PERCENTAGE = "100%|" + NOT_ZERO + "\\d{1,2}(\\.\\d{1,3})?%";
   private static final String RATE = NOT_ZERO + "\\d{1,6}(\\.\\d{1,3})?/s";
+  private static final String DEPLOYMENT = ".{0,500}(/.{0,500}|\\.ya?ml)";
   private static final int MAX_LINES = 1_000;
   private static final int MAX_QUOTED_LENGTH = 200;
 
@@ -97,9 +98,9 @@ public final class Corrections {
     }
   }
 
-  private record Line(Stated stated, Correction correction) {}
+  private record Line(String key, Stated stated, Correction correction) {}
 
-  private final Map<String, Line> bySubject = new LinkedHashMap<>();
+  private final List<Line> held = new ArrayList<>();
   private final ComponentNames names;
 
   private Corrections(ComponentNames names) {
@@ -151,16 +152,36 @@ public final class Corrections {
       throw new InitException(
           "expected a name as your files or the draft have it, or two of them with a colon between");
     }
-    // Corrections can overlap, so the latest one must come last.
-    bySubject.remove(keyOf(line));
-    if (!value.isEmpty()) {
-      Citation citation = Citation.parse(line.replaceFirst("^[^#]*#?", ""));
-      Correction correction =
-          MonitoringCorrection.isSubject(subject)
-              ? new OfMonitoring(MonitoringCorrection.parse(subject, value, citation))
-              : SettingValue.isMeantBy(text) ? readAnswer(text) : read(subject, value, citation);
-      bySubject.put(keyOf(line), new Line(new Stated(text, citation), correction));
+    String key = keyOf(line);
+    if (value.isEmpty()) {
+      held.removeIf(each -> each.key.equals(key));
+      return;
     }
+    Citation citation = Citation.parse(line.replaceFirst("^[^#]*#?", ""));
+    Correction correction =
+        MonitoringCorrection.isSubject(subject)
+            ? new OfMonitoring(MonitoringCorrection.parse(subject, value, citation))
+            : SettingValue.isMeantBy(text) ? readAnswer(text) : read(subject, value, citation);
+    // Corrections can overlap, so the latest one must come last.
+    held.removeIf(each -> each.key.equals(key) && !holdTogether(each.correction, correction));
+    held.add(new Line(key, new Stated(text, citation), correction));
+  }
+
+  /**
+   * The share of a call and the need for it are separate facts. So are the removals of two replicas
+   * that the last draft had as one service.
+   */
+  private static boolean holdTogether(Correction earlier, Correction later) {
+    if (earlier instanceof Call first && later instanceof Call second) {
+      return first.use != Use.NONE
+          && second.use != Use.NONE
+          && first.share.isPresent() != second.share.isPresent();
+    }
+    return earlier instanceof Name first
+        && later instanceof Name second
+        && first.kind == Kind.NONE
+        && second.kind == Kind.NONE
+        && !ComponentNames.plain(first.name).equals(ComponentNames.plain(second.name));
   }
 
   private static String statementOf(String line) {
@@ -209,7 +230,7 @@ public final class Corrections {
       return new ZoneCount(Integer.parseInt(value));
     }
     if (subject.equals(ENVIRONMENT)
-        && value.matches(ComponentNames.FORM)
+        && (value.matches(ComponentNames.FORM) || value.matches(DEPLOYMENT))
         && !kinds().contains(value)) {
       return new Environment(value);
     }
@@ -295,12 +316,12 @@ public final class Corrections {
   }
 
   public List<Stated> stated() {
-    return bySubject.values().stream().map(Line::stated).toList();
+    return held.stream().map(Line::stated).toList();
   }
 
   /** The answers to the questions of a map, as they were stated. */
   public List<Stated> statedAnswers() {
-    return bySubject.values().stream()
+    return held.stream()
         .filter(each -> each.correction instanceof Answer)
         .map(Line::stated)
         .toList();
@@ -335,6 +356,27 @@ public final class Corrections {
     return ofType(Answer.class).map(Answer::value).toList();
   }
 
+  /** The answers, and among them what the corrections of calls say about being optional. */
+  List<SettingValue> settings() {
+    return held.stream().flatMap(each -> settingOf(each.correction).stream()).toList();
+  }
+
+  private static Optional<SettingValue> settingOf(Correction correction) {
+    if (correction instanceof Call call && (call.use == Use.REQUIRED || call.use == Use.OPTIONAL)) {
+      SettingName name = new SettingName(call.from, call.to, Aspect.OPTIONAL);
+      return Optional.of(new SettingValue(name, Boolean.toString(call.use == Use.OPTIONAL)));
+    }
+    return correction instanceof Answer answer ? Optional.of(answer.value) : Optional.empty();
+  }
+
+  /** What the user says that the component of exactly this name is. */
+  Optional<Kind> kindOf(String name) {
+    return ofType(Name.class)
+        .filter(each -> ComponentNames.plain(each.name).equals(ComponentNames.plain(name)))
+        .map(Name::kind)
+        .findFirst();
+  }
+
   /** The requests per second of all users. */
   Optional<Double> rate() {
     return ofType(Rate.class).map(Rate::perSecond).findFirst();
@@ -346,9 +388,6 @@ public final class Corrections {
   }
 
   private <T extends Correction> Stream<T> ofType(Class<T> type) {
-    return bySubject.values().stream()
-        .map(Line::correction)
-        .filter(type::isInstance)
-        .map(type::cast);
+    return held.stream().map(Line::correction).filter(type::isInstance).map(type::cast);
   }
 }

@@ -176,6 +176,20 @@ final class Decisions {
         List.of(Choice.of("Withdraw the correction", subject + "=")));
   }
 
+  static String isLeftOut(String name) {
+    return "a correction leaves out " + name;
+  }
+
+  /** Asks about a correction whose names the draft knows. */
+  static void askAboutInapplicable(String subject, String reason, Notes notes) {
+    String problem = "The correction of %s does not apply: %s".formatted(subject, reason);
+    notes.ask(
+        Weights.UNUSED_CORRECTION,
+        problem,
+        "--set %s= withdraws it".formatted(subject),
+        withdrawal(subject, problem + "."));
+  }
+
   static void askAboutUnused(String subject, DraftGraph graph, Notes notes) {
     List<String> names = graph.parts().stream().map(DraftGraph.Part::ownName).toList();
     String known = names.isEmpty() ? "" : "; the draft has " + Listing.of(names, MAX_LISTED_NAMES);

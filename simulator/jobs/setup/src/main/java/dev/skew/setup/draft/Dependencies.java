@@ -70,7 +70,7 @@ final class Dependencies {
     callers.forEach(this::addStartOrder);
     callers.stream()
         .sorted(Comparator.comparing(each -> !each.isServer()))
-        .forEach(new UnaddressedStores(nodes, outside, notes)::addFor);
+        .forEach(new UnaddressedStores(nodes, outside)::addFor);
     for (Node caller : callers) {
       // A proxy often gets the variables of the application, without using them.
       caller.removeCalls(each -> caller.is(Product.Kind.PROXY) && each.to.isDatabase());
@@ -145,6 +145,9 @@ final class Dependencies {
       Node node = nodes.add(component, product, Nodes.roleOf(product));
       if (node.isRemoved()) {
         removed.add(component);
+        references
+            .from(component)
+            .forEach(each -> nodes.markLeftOut(OutsideHosts.nameOf(each.address().host())));
       } else {
         nodeOf.put(component, node);
       }

@@ -30,6 +30,7 @@ public record DraftGraph(List<Part> parts, List<Edge> edges) {
    * @param product the well-known program that it is; otherwise empty
    * @param isReached whether a request or a job reaches it
    * @param isJob whether it makes its calls on a schedule
+   * @param isAdded whether only the draft has it, so that its failures are no gaps
    */
   public record Part(
       String name,
@@ -38,7 +39,8 @@ public record DraftGraph(List<Part> parts, List<Edge> edges) {
       String product,
       int instances,
       boolean isReached,
-      boolean isJob) {}
+      boolean isJob,
+      boolean isAdded) {}
 
   /**
    * A call, a route of an ingress, or the delivery of a queue's messages.
@@ -93,7 +95,8 @@ public record DraftGraph(List<Part> parts, List<Edge> edges) {
         node.product.map(Product::title).orElse(""),
         node.instances(),
         node.isReached,
-        node.isBackground);
+        node.isBackground,
+        node.isAdded);
   }
 
   private record Edges(

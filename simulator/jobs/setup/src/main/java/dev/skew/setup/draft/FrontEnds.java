@@ -1,18 +1,17 @@
 package dev.skew.setup.draft;
 
 import dev.skew.rehearse.init.Component;
-import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
 import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,36 +30,65 @@ final class FrontEnds {
 
   private final Nodes nodes;
   private final Notes notes;
-  private final Map<String, Node> ingresses = new LinkedHashMap<>();
+  private final Ingresses ingresses;
 
-  private FrontEnds(Nodes nodes, Notes notes) {
+  /** If no input shows an entry, the services that are taken for one, and all that could be. */
+  private List<Node> guessedEntries = List.of();
+
+  private List<Node> possibleEntries = List.of();
+
+  /** Takes the hosts that the team's Prometheus probes. */
+  FrontEnds(Nodes nodes, Set<String> probedHosts, Notes notes) {
     this.nodes = nodes;
     this.notes = notes;
+    this.ingresses = new Ingresses(nodes, probedHosts, notes);
   }
 
-  /** The ingresses, one for each public host. */
-  static List<Node> find(
-      Inventory inventory,
-      Dependencies stated,
-      Nodes nodes,
-      CorrectedCalls corrected,
-      Notes notes) {
-    FrontEnds front = new FrontEnds(nodes, notes);
+  /** The ingresses, each with at least one route. Call it once. */
+  List<Node> find(Inventory inventory, Dependencies stated, CorrectedCalls corrected) {
     inventory.routes().stream()
-        .filter(route -> !isFallback(route, inventory.routes()))
-        .forEach(route -> front.add(route, stated));
-    if (front.ingresses.isEmpty()) {
-      front.infer(stated);
+        .filter(
+            route -> !isFallback(route, inventory.routes()) && !ingresses.isLeftOut(hostOf(route)))
+        .sorted(Comparator.comparing(route -> !ingresses.isProbed(hostOf(route))))
+        .forEach(route -> add(route, stated));
+    if (ingresses.all().isEmpty()) {
+      infer(stated);
       if (inventory.components().stream().anyMatch(ScrapeMatcher::isController)) {
-        front.ingresses.values().forEach(each -> each.isAdded = false);
+        ingresses.all().forEach(each -> each.isAdded = false);
       }
     } else {
-      front.assumeCalleesOfOnlyBackend();
+      assumeCalleesOfOnlyBackend();
     }
-    front.routeStatedEntries();
+    routeStatedEntries();
     corrected.apply();
-    front.ingresses.values().forEach(FrontEnds::divide);
-    return List.copyOf(front.ingresses.values());
+    ingresses.prune();
+    ingresses.all().forEach(FrontEnds::divide);
+    ingresses.all().forEach(this::askAboutGuesses);
+    return ingresses.all();
+  }
+
+  private void askAboutGuesses(Node ingress) {
+    List<Node> open =
+        ingress.calls().stream().filter(each -> !each.isSettled()).map(each -> each.to).toList();
+    for (Node backend : open) {
+      if (guessedEntries.contains(backend)) {
+        notes.ask(
+            Weights.ASSUMED_ENTRY,
+            "Nothing is exposed, so users call",
+            "--set NAME=entry",
+            Decisions.entry(possibleEntries),
+            backend.ownName);
+      }
+      if (backend.hasAssumedRoute) {
+        notes.ask(
+            Weights.ASSUMED_ROUTES,
+            "No input has the routes of the ingress, so users call",
+            "--set %s=none, or a share such as 20%%"
+                .formatted(ingress.pair(open.get(open.size() - 1))),
+            Decisions.route(ingress, backend),
+            backend.ownName);
+      }
+    }
   }
 
   /** A route without a host beside one with a host is a default, or meant for another platform. */
@@ -73,7 +101,7 @@ final class FrontEnds {
   /** With routes to several services, it is the browser that calls them. */
   private void assumeCalleesOfOnlyBackend() {
     List<Node> backends =
-        ingresses.values().stream()
+        ingresses.all().stream()
             .flatMap(each -> each.calls().stream())
             .map(each -> each.to)
             .distinct()
@@ -85,14 +113,9 @@ final class FrontEnds {
 
   /** Gives the first ingress a route to each service that the user has called an entry. */
   private void routeStatedEntries() {
-    Node first = ingresses.values().iterator().next();
-    if (first.calls().isEmpty()) {
-      throw new InitException(
-          "the corrections leave no service for users to call; withdraw one, as in --set NAME=");
-    }
     for (Node entry : nodes.with(Node.Role.APPLICATION)) {
-      if (entry.isEntry && ingresses.values().stream().noneMatch(each -> each.calls(entry))) {
-        route(first, "/", entry, "");
+      if (entry.isEntry && ingresses.all().stream().noneMatch(each -> each.calls(entry))) {
+        route(ingresses.all().get(0), "/", entry, "");
       }
     }
   }
@@ -106,27 +129,21 @@ final class FrontEnds {
       notes.omit("Routes to backends that are not in the scenario", route.backend());
       return;
     }
-    String host = route.host().toLowerCase(Locale.ROOT).replace("*", "www");
-    Node ingress = ingress(HOST.matcher(host).matches() ? host : "");
-    ingress.site = ingress.site.with(route);
+    Node ingress = ingresses.serving(hostOf(route), route);
     Matcher prefix = PATH.matcher(route.path());
-    String path = prefix.lookingAt() ? prefix.group().replaceFirst("/?\\.*$", "") : "";
+    String path =
+        ingress.site.prefixOf(hostOf(route))
+            + (prefix.lookingAt() ? prefix.group().replaceFirst("/?\\.*$", "") : "");
     for (Node backend : backends) {
       ingress.addCall(Call.of(backend, Call.Basis.ADDRESS, "").at(route.source()));
       route(ingress, path.isEmpty() ? "/" : path, backend, route.name());
     }
   }
 
-  private Node ingress(String host) {
-    return ingresses.computeIfAbsent(
-        host,
-        absent -> {
-          String name = ingresses.isEmpty() ? "ingress" : "ingress-" + host.split("\\.", -1)[0];
-          Node node = nodes.add(Component.named(name, 2), Optional.empty(), Node.Role.INGRESS);
-          node.site = Site.at(host);
-          notes.assume("Added in front of the services, on two machines", node.name);
-          return node;
-        });
+  /** Empty for any host, and for one that a scenario cannot have. */
+  private static String hostOf(Inventory.Route route) {
+    String host = route.host().toLowerCase(Locale.ROOT).replace("*", "www");
+    return HOST.matcher(host).matches() ? host : "";
   }
 
   /** If the path is taken, a backend without a route gets one that is named after it. */
@@ -160,31 +177,26 @@ final class FrontEnds {
       backends.remove(first);
       backends.addAll(0, ranked(backendsOf(first)));
       keepRoutes(first, backends);
-      first.becomeIngress();
-      ingresses.put("", first);
-      notes.assume("A proxy that becomes the ingress", first.name);
+      ingresses.promote(first);
     } else {
-      ingress = ingress("");
+      ingress = ingresses.create("");
       ingress.isAdded = true;
     }
     backends.forEach(each -> route(ingress, "/", each, ""));
     if (backends.size() > 1) {
       backends.forEach(each -> each.hasAssumedRoute = !each.isEntry);
-      backends.forEach(
-          each ->
-              notes.ask(
-                  Weights.ASSUMED_ROUTES,
-                  "No input has the routes of the ingress, so users call",
-                  "--set %s=none, or a share such as 20%%"
-                      .formatted(ingress.pair(backends.get(backends.size() - 1))),
-                  Decisions.route(ingress, each),
-                  each.ownName));
     }
   }
 
   /** Leaves a proxy the stated shares and the evidence of its calls to backends, in their order. */
-  private static void keepRoutes(Node proxy, List<Node> backends) {
+  private void keepRoutes(Node proxy, List<Node> backends) {
     List<Call> calls = new ArrayList<>(proxy.takeCalls());
+    for (Call call : calls) {
+      if (call.isSettled() && (call.isOptional || !backends.contains(call.to))) {
+        Decisions.askAboutInapplicable(proxy.pair(call.to), CorrectedCalls.ONLY_ROUTES, notes);
+      }
+      call.isOptional = false;
+    }
     calls.removeIf(each -> !backends.contains(each.to));
     calls.sort(
         Comparator.comparing((Call each) -> !each.isShareStated)
@@ -234,17 +246,9 @@ final class FrontEnds {
       return List.of(web);
     }
     List<Node> named = roots.stream().filter(FrontEnds::isNamedFront).toList();
-    List<Node> fronts = named.isEmpty() ? roots : named;
-    fronts.forEach(
-        each ->
-            notes.ask(
-                Weights.ASSUMED_ENTRY,
-                "Nothing is exposed, so users call",
-                "--set NAME=entry",
-                Decisions.entry(
-                    Stream.concat(fronts.stream(), servers.stream()).distinct().toList()),
-                each.ownName));
-    return fronts;
+    guessedEntries = named.isEmpty() ? roots : named;
+    possibleEntries = Stream.concat(guessedEntries.stream(), servers.stream()).distinct().toList();
+    return guessedEntries;
   }
 
   /** Development setups publish every port, so a candidate that another calls is no front end. */

@@ -2,6 +2,7 @@ package dev.skew.setup.draft;
 
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.compose.ServiceGraph;
 import dev.skew.rehearse.init.Notes;
@@ -143,6 +144,10 @@ final class GraphText {
    * is a single process, or too small for the load.
    */
   private @Nullable Integer workers(Node node) {
+    String answer = node.answers.get(Aspect.WORKERS);
+    if (answer != null && !answer.equals(Aspect.UNLIMITED)) {
+      return Integer.valueOf(answer);
+    }
     double busy = load.rate(node) * load.seconds(node) / node.instances();
     if (node.runtime.isEmpty()) {
       int workers = Load.size(busy, DEFAULT_WORKERS, MAX_WORKERS);
@@ -156,11 +161,11 @@ final class GraphText {
     if (stated.isEmpty() && workers == runtime.stack().workers()) {
       return null;
     }
-    if (stated.isEmpty()) {
+    if (stated.isEmpty() && answer == null) {
       notes.ask(
           Weights.ASSUMED_WORKERS,
           "Workers per instance, which the inputs do not state",
-          "edit concurrency in " + Starter.SCENARIO_FILE,
+          "--set %s.workers=%d".formatted(node.ownName, workers * threads),
           "%s (%d)".formatted(node.ownName, workers));
     }
     return (int) Math.min(MAX_WORKERS, workers * threads);

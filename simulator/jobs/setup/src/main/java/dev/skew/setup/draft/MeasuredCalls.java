@@ -144,6 +144,9 @@ final class MeasuredCalls {
     for (Call call : List.copyOf(caller.calls())) {
       if (!call.isCertain() && !call.to.holdsData() && !call.isOptional) {
         caller.exclude(call.to);
+        if (nodes.isCorrected(caller, call.to)) {
+          continue;
+        }
         notes.ask(
             Weights.UNOBSERVED_CALL,
             "Left out, because the metrics show no such call",

@@ -1,5 +1,6 @@
 package dev.skew.setup.draft;
 
+import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Product;
@@ -10,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -66,6 +68,15 @@ final class Node {
 
   /** The servers of other systems that those of this one need. */
   final List<Node> usedSystems = new ArrayList<>();
+
+  /** The settings of the node itself that the user has stated. */
+  final Map<Aspect, String> answers = new EnumMap<>(Aspect.class);
+
+  /** The variables whose hosts are secret or missing. */
+  final Set<String> unknownAddresses = new LinkedHashSet<>();
+
+  /** The callees that the user has stated, and of which the inputs have no address. */
+  final Set<Node> addedCallees = new LinkedHashSet<>();
 
   /** What the user's files call it, if a correction can use that name; otherwise its name. */
   String ownName;

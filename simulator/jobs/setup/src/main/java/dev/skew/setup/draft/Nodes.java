@@ -50,6 +50,13 @@ final class Nodes {
   /** The plain names of all components of the inputs, which outrank the host names of others. */
   private final Set<String> componentNames = new HashSet<>(); // never iterated
 
+  /** The plain names of what corrections have left out, and of what only that had shown. */
+  private final Set<String> leftOut = new HashSet<>(); // never iterated
+
+  /** The titles of the products whose simulated database the user has chosen. */
+  private final Set<String> chosenProducts;
+
+  private final List<Corrections.Call> statedCalls;
   private final Notes notes;
 
   /** A database that the user names is the simulated one of its product. */
@@ -64,6 +71,8 @@ final class Nodes {
         simulated.put(each.product().get().title(), Words.stem(each.name()));
       }
     }
+    this.chosenProducts = Set.copyOf(simulated.keySet());
+    this.statedCalls = corrections.calls();
   }
 
   static Node.Role roleOf(Optional<Product> product) {
@@ -75,6 +84,39 @@ final class Nodes {
 
   boolean isCorrected(String name) {
     return corrected.containsKey(ComponentNames.plain(name));
+  }
+
+  /** Whether a correction is about the call from one node to another. */
+  boolean isCorrected(Node from, Node to) {
+    return statedCalls.stream()
+        .anyMatch(
+            each ->
+                find(each.from()).equals(Optional.of(from))
+                    && find(each.to()).equals(Optional.of(to)));
+  }
+
+  /** Returns whether the user says that a name is none, and if so, records it as left out. */
+  boolean leaveOutIfStated(String name) {
+    Corrections.Name correction = corrected.get(ComponentNames.plain(name));
+    boolean isNone = correction != null && correction.kind() == Corrections.Kind.NONE;
+    if (isNone) {
+      markLeftOut(name);
+    }
+    return isNone;
+  }
+
+  /** Records that a correction keeps a name out of the draft, so that others may say so too. */
+  void markLeftOut(String name) {
+    leftOut.add(ComponentNames.plain(name));
+  }
+
+  boolean isLeftOut(String name) {
+    return leftOut.contains(ComponentNames.plain(name)) && find(name).isEmpty();
+  }
+
+  /** Lets corrections call a node by a further name. */
+  void addAlias(String name, Node node) {
+    byComponent.putIfAbsent(ComponentNames.plain(name), node);
   }
 
   Node add(Component component, Optional<Product> product, Node.Role role) {
@@ -92,11 +134,8 @@ final class Nodes {
   Node add(Component component, Optional<Product> product, Node.Role role, String identity) {
     String own = ComponentNames.plain(component.name());
     String drafted = nameOf(component, product, role, identity);
-    String subject =
-        Stream.concat(Stream.of(own, drafted), hostsOf(component))
-            .filter(corrected::containsKey)
-            .findFirst()
-            .orElse(drafted);
+    List<String> names = Stream.concat(Stream.of(own, drafted), hostsOf(component)).toList();
+    String subject = names.stream().filter(corrected::containsKey).findFirst().orElse(drafted);
     Corrections.Name correction = corrected.get(subject);
     if (correction == null
         || role == Node.Role.INGRESS
@@ -104,9 +143,14 @@ final class Nodes {
         || role == Node.Role.CACHE) {
       return register(component, product, role, identity);
     }
-    unused.remove(correction);
     Corrections.Kind kind = correction.kind();
+    unused.removeIf(
+        each ->
+            names.contains(ComponentNames.plain(each.name()))
+                && each.kind() == kind
+                && each.product().equals(correction.product()));
     if (kind == Corrections.Kind.NONE) {
+      leftOut.addAll(names);
       return Node.removed(subject, component, product, role);
     }
     // A proxy that users call stays a proxy, so that it can become the ingress.
@@ -145,7 +189,12 @@ final class Nodes {
   /** The subjects of the corrections that fit no node. */
   Stream<String> unused() {
     return Stream.concat(
-        unused.stream().map(Corrections.Name::name),
+        unused.stream()
+            .filter(
+                each ->
+                    each.kind() != Corrections.Kind.NONE
+                        || !leftOut.contains(ComponentNames.plain(each.name())))
+            .map(Corrections.Name::name),
         openSizes.stream().map(each -> each.name() + ".replicas"));
   }
 
@@ -166,7 +215,7 @@ final class Nodes {
       if (each.kind() != Corrections.Kind.NONE && each.kind() != Corrections.Kind.ENTRY) {
         String name = each.name();
         add(Component.named(name, 1), Optional.empty(), Node.Role.APPLICATION);
-        if (each.citation().source().isEmpty()) {
+        if (each.citation().source().isEmpty() && !isInStatedCall(name)) {
           notes.ask(
               Weights.NAME_ADDED_BY_CORRECTION,
               "Added by a correction, although the inputs have no such name",
@@ -176,6 +225,13 @@ final class Nodes {
         }
       }
     }
+  }
+
+  /** A name that the user has written twice is no typing error. */
+  private boolean isInStatedCall(String name) {
+    return statedCalls.stream()
+        .flatMap(each -> Stream.of(each.from(), each.to()))
+        .anyMatch(each -> find(each).equals(find(name)));
   }
 
   private String nameOf(
@@ -191,13 +247,7 @@ final class Nodes {
     String name = nameOf(component, product, role, identity);
     boolean isSeparate = role == Node.Role.SYSTEM && !name.equals(product.orElseThrow().system());
     if (isSeparate) {
-      String title = product.orElseThrow().title();
-      notes.ask(
-          Weights.SECOND_DATABASE,
-          "Only one database of a product is simulated, and plain services stand in for",
-          "--set %s=%s simulates this one instead".formatted(name, title.toLowerCase(Locale.ROOT)),
-          Decisions.simulatedDatabase(name, title),
-          "%s (%s)".formatted(name, title));
+      explainStandIn(name, product.orElseThrow().title());
     } else if (role == Node.Role.SYSTEM) {
       simulated.put(product.orElseThrow().title(), identity);
     }
@@ -220,6 +270,21 @@ final class Nodes {
               .formatted(Application.MAX_SERVICES));
     }
     return node;
+  }
+
+  private void explainStandIn(String name, String title) {
+    String topic = "Only one database of a product is simulated, and plain services stand in for";
+    String item = "%s (%s)".formatted(name, title);
+    if (chosenProducts.contains(title)) {
+      notes.assume(topic, item);
+    } else {
+      notes.ask(
+          Weights.SECOND_DATABASE,
+          topic,
+          "--set %s=%s simulates this one instead".formatted(name, title.toLowerCase(Locale.ROOT)),
+          Decisions.simulatedDatabase(name, title),
+          item);
+    }
   }
 
   /**

@@ -25,8 +25,6 @@ final class OutsideHosts {
   private static final Pattern OWN_ADDRESS =
       Pattern.compile("(?i)((app|server|site|web|frontend|.*external)_?)?(host|hostname|url)");
 
-  private static final String UNKNOWN =
-      "Left out, because the inputs do not say what is behind these addresses";
   private static final int MAX_ENGINE_NAME_LENGTH = 64;
 
   private final Inventory inventory;
@@ -86,9 +84,9 @@ final class OutsideHosts {
     if (isLink && !nodes.isCorrected(name)) {
       notes.assume("Links for browsers, and no calls", key);
     } else if (isPrivate(reference)) {
-      askAboutVariable(caller, key);
+      caller.unknownAddresses.add(key);
     } else if (Inventory.isInternal(host) && !nodes.isCorrected(name)) {
-      askAboutHost(caller, host, ComponentNames.plain(name));
+      UnknownCallees.askAboutHost(caller, host, ComponentNames.plain(name), notes);
     } else {
       return Optional.of(add(caller, name, Optional.empty(), host, key));
     }
@@ -235,24 +233,5 @@ final class OutsideHosts {
   /** The matching nodes that a component runs, as opposed to those added here. */
   List<Node> deployed(Predicate<Node> filter) {
     return nodes.all().stream().filter(filter).filter(each -> !added.containsValue(each)).toList();
-  }
-
-  /** Asks about a variable whose host is secret or missing, and so cannot name the callee. */
-  void askAboutVariable(Node caller, String key) {
-    notes.ask(
-        Weights.UNKNOWN_ADDRESS, UNKNOWN, remedy(caller, "NAME"), key + " of " + caller.ownName);
-  }
-
-  private void askAboutHost(Node caller, String host, String name) {
-    notes.ask(
-        Weights.UNKNOWN_ADDRESS,
-        UNKNOWN,
-        remedy(caller, name),
-        Decisions.unknownHost(caller, name),
-        host + " of " + caller.ownName);
-  }
-
-  private static String remedy(Node caller, String name) {
-    return "--set %s=external --set %s:%1$s=required".formatted(name, caller.ownName);
   }
 }

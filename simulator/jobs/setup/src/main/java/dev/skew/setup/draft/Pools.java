@@ -1,5 +1,6 @@
 package dev.skew.setup.draft;
 
+import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Notes;
@@ -101,6 +102,9 @@ final class Pools {
     double busy = load.rate(caller) * call.share * load.seconds(call.to) / caller.instances();
     int needed = Load.size(busy, MIN_SIZE, MAX_SIZE);
     boolean isSql = isPooled(call.to.name);
+    if (call.statedPool.isPresent()) {
+      return statedPool(caller, call, needed, workers);
+    }
     if (isSql && caller.runtime.isPresent() && decidesPool(caller.runtime.get(), needed)) {
       RuntimeDraft runtime = caller.runtime.get();
       runtime.pool().ifPresent(size -> written.put(call, size));
@@ -120,6 +124,19 @@ final class Pools {
     notes.assume("The sizes of the connection pools");
     written.put(call, needed);
     return new Pool(caller, call, needed, true);
+  }
+
+  /** The answer itself is written later, like any other. */
+  private Pool statedPool(Node caller, Call call, int needed, ToIntFunction<Node> workers) {
+    Optional<Integer> size =
+        call.statedPool.filter(each -> !each.equals(Aspect.NONE)).map(Integer::valueOf);
+    if (caller.runtime.isEmpty()) {
+      size.ifPresent(
+          each -> written.put(call, Entries.of("size", each, "idle", Math.min(each, IDLE))));
+    }
+    boolean hasProcesses = caller.runtime.filter(RuntimeDraft::hasProcesses).isPresent();
+    return new Pool(
+        caller, call, hasProcesses ? workers.applyAsInt(caller) : size.orElse(needed), false);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.skew.setup.draft;
 
+import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
@@ -100,11 +101,11 @@ final class ProbeDraft {
       notes.assume("A probe of / makes the calls of an ordinary request", service.name);
       return true;
     }
-    if (!service.calls().isEmpty()) {
+    if (!service.calls().isEmpty() && !service.answers.containsKey(Aspect.HEALTH)) {
       notes.ask(
           Weights.ASSUMED_HEALTH_CHECK,
           "Probed paths that call no dependency, unless the runtime does",
-          "set health.calls in " + Starter.SCENARIO_FILE,
+          "--set %s.health=databases, or =none".formatted(service.ownName),
           service.name + path);
     }
     return healthPaths.computeIfAbsent(service, key -> path).equals(path);

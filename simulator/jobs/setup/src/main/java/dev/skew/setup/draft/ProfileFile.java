@@ -350,7 +350,20 @@ final class ProfileFile {
       names.forEach(
           (path, name) -> steps.add(relabel(List.of("ingress", "path"), ".+;" + path, name)));
     }
+    steps.addAll(restoreHosts(ingress.site.otherHosts()));
     service.putAll(Entries.of("metric_relabel_configs", steps));
+  }
+
+  /**
+   * Moves the name of a further host from the start of its paths to the label that has it really.
+   */
+  private static List<Object> restoreHosts(List<String> hosts) {
+    String prefix = "/(%s)".formatted(String.join("|", hosts).replace(".", "\\."));
+    return hosts.isEmpty()
+        ? List.of()
+        : List.of(
+            relabel(List.of("host", "path"), ".+;" + prefix + "(/.*)?", "$1"),
+            relabel(List.of("path"), prefix + "(?:/(.*))?", "/$2"));
   }
 
   /**

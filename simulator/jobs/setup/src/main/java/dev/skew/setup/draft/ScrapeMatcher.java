@@ -64,7 +64,8 @@ record ScrapeMatcher(Inventory inventory, Nodes nodes, Wiring wiring) {
   }
 
   private Stream<Component> named(String name) {
-    return inventory.components().stream().filter(each -> each.name().equals(name));
+    return inventory.components().stream()
+        .filter(each -> each.name().equals(name) || each.declaration().members().contains(name));
   }
 
   /** An ingress stands for its controller. */

@@ -11,6 +11,7 @@ import dev.skew.observe.promql.Quotes;
 import dev.skew.observe.relabel.RelabelConfig;
 import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.scenario.Scraping;
+import dev.skew.setup.read.SourceFile;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -95,6 +96,9 @@ final class ScrapeSettingsText {
    * made.
    */
   static String source(Origin place) {
+    if (place.isInFile() && SourceFile.Rendered.isName(place.source())) {
+      return YamlWriter.oneLine(FileNames.last(place.source()), 200); // no file has its lines
+    }
     return place.isInFile()
         ? YamlWriter.oneLine(FileNames.last(place.source()), 200) + ":" + place.line()
         : place.kind().label();

@@ -66,7 +66,8 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
       Optional<Routing> routing,
       SimulationRunner runner,
       Notes notes) {
-    Inventory inventory = inputs.inventory();
+    Inventory inventory = inputs.inventory(name -> corrections.kindOf(name).isPresent());
+    UpstreamReplicas.merge(inventory, corrections, notes);
     measurements.explain(notes);
     if (inventory.components().isEmpty()) {
       MeasuredServices.describe(measurements, inventory, notes);
@@ -195,7 +196,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     MeasuredServices.matchRedis(measurements, nodes);
     nodes.addCorrected();
     CorrectedCalls corrected = new CorrectedCalls(corrections, nodes);
-    List<Node> order = connect(inventory, stated, nodes, corrected, notes);
+    List<Node> order = connect(inventory, inputs, stated, nodes, corrected, notes);
     Node main = order.get(0).calls().get(0).to;
     List<Node> applications = nodes.with(Node.Role.APPLICATION);
     Map<Node, Program> programs = MeasuredServices.match(measurements, applications, main, notes);
@@ -236,8 +237,8 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     Map<String, Object> places =
         new MonitoringPlaces(inventory, inputs.platform(), zones).settings(notes);
     DraftGraph graph = DraftGraph.of(order, nodes, corrections, inputs::relative);
-    Stream.concat(nodes.unused(), corrected.unused().stream())
-        .forEach(each -> Decisions.askAboutUnused(each, graph, notes));
+    nodes.unused().forEach(each -> Decisions.askAboutUnused(each, graph, notes));
+    corrected.askAboutUnused(graph, notes);
     ScenarioText text = new ScenarioText(order, nodes.aliases(), load, monitoring, notes);
     String scenario = text.write(layout, zones, places, inventory.hasDockerRestarts());
     return new Starter(scenario, profile.text(), graph, true);
@@ -284,6 +285,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
   /** All nodes, each before those that it calls, starting with an ingress. */
   private static List<Node> connect(
       Inventory inventory,
+      Inputs inputs,
       Dependencies stated,
       Nodes nodes,
       CorrectedCalls corrected,
@@ -291,7 +293,9 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     nodes.resize();
     nodes.completeSystems();
     corrected.apply();
-    List<Node> ingresses = FrontEnds.find(inventory, stated, nodes, corrected, notes);
+    List<Node> ingresses =
+        new FrontEnds(nodes, inputs.monitoring().probedHosts(), notes)
+            .find(inventory, stated, corrected);
     nodes.resize();
     return CallTree.build(ingresses, nodes, corrected, notes);
   }

@@ -1,10 +1,8 @@
 package dev.skew.setup.draft;
 
-import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.init.Setting;
-import dev.skew.setup.question.Weights;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -14,7 +12,7 @@ import java.util.regex.Pattern;
  * Finds the data stores whose address the inputs lack, by the names of variables and secrets. A
  * credential shows that a service uses a store, but only an address that a further store exists.
  */
-record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
+record UnaddressedStores(Nodes nodes, OutsideHosts outside) {
 
   /** What remains of a URL whose variables are not set. */
   private static final Pattern WITHOUT_HOST =
@@ -24,11 +22,6 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
     for (Setting setting : caller.component.settings()) {
       addByScheme(caller, setting);
       addByName(caller, setting);
-    }
-    if (caller.calls().stream().noneMatch(call -> Pools.isPooled(call.to.name))) {
-      caller.component.settings().stream()
-          .filter(UnaddressedStores::isMissingSet)
-          .forEach(each -> askAboutMissingSet(caller, each.value()));
     }
   }
 
@@ -56,7 +49,7 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
     } else if (isStore && isCredential(setting)) {
       addForCredential(caller, setting, product.orElseThrow());
     } else if (product.isEmpty() && canHideCallee(setting)) {
-      outside.askAboutVariable(caller, setting.key());
+      caller.unknownAddresses.add(setting.key());
     }
   }
 
@@ -119,7 +112,7 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
   }
 
   /** Whether a setting stands for all variables of a secret or config map that the inputs lack. */
-  private static boolean isMissingSet(Setting setting) {
+  static boolean isMissingSet(Setting setting) {
     return setting.key().isEmpty();
   }
 
@@ -140,15 +133,5 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside, Notes notes) {
         && isMissingAddress(setting)
         && !isMissingSet(setting)
         && !Words.LINK.areIn(setting.key());
-  }
-
-  private void askAboutMissingSet(Node caller, String name) {
-    String usualDatabase = Products.byName("database").orElseThrow().system();
-    notes.ask(
-        Weights.MISSING_VARIABLES,
-        "These sets of variables are not among the inputs, and can name a database",
-        "--set db=%s --set %s:db=required".formatted(usualDatabase, caller.ownName),
-        Decisions.missingDatabase(caller, usualDatabase),
-        name);
   }
 }

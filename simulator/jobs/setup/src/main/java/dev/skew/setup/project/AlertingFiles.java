@@ -123,7 +123,7 @@ public record AlertingFiles(
   private static boolean canBeReadAgain(Path file) {
     try {
       return Files.isRegularFile(file)
-          && !file.toString().matches("/dev/(stdin|fd/.*)|/proc/.*")
+          && !StoredInputs.isPipe(file)
           && Documents.isPlain(InputFiles.anyText(file));
     } catch (BadInputException e) {
       return false;
@@ -169,7 +169,7 @@ public record AlertingFiles(
   }
 
   /** Keeps symbolic links, unless one makes {@code ..} lead elsewhere. */
-  private static Path relative(Path directory, Path file) {
+  static Path relative(Path directory, Path file) {
     Path plain =
         directory.toAbsolutePath().normalize().relativize(file.toAbsolutePath().normalize());
     try {

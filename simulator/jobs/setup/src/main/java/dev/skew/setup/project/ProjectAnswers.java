@@ -27,6 +27,11 @@ public final class ProjectAnswers {
     return corrections.stream().allMatch(each -> !parse(List.of(each)).isEmpty());
   }
 
+  /** Whether one of some corrections names the environment to read. */
+  public static boolean chooseEnvironment(List<String> corrections) {
+    return read(corrections).environment().isPresent();
+  }
+
   /**
    * Edits the scenario. A drafted project also keeps the answers for its next draft.
    *
@@ -50,19 +55,28 @@ public final class ProjectAnswers {
     if (name.equals(Starter.SCENARIO_FILE) && project.read(drafted).isPresent()) {
       // Otherwise the next draft would take the answers for edits, which outlast their withdrawal.
       SettingEdits edits = editsOf(project.path(drafted));
+      List<SettingValue> refused = edits.stateFitting(valuesOf(answers));
       List<Corrections.Stated> fitting =
           answers.stream()
-              .filter(each -> edits.has(SettingValue.parse(each.statement()).name()))
+              .filter(each -> !refused.contains(SettingValue.parse(each.statement())))
               .toList();
-      project.put(drafted, answered(project.path(drafted), edits, fitting));
+      project.put(drafted, textOf(project.path(drafted), edits, fitting));
       StoredCorrections.update(project, fitting.stream().map(Corrections.Stated::text).toList());
     }
     return project.write();
   }
 
   private static List<Corrections.Stated> parse(List<String> lines) {
+    return read(lines).statedAnswers();
+  }
+
+  private static List<SettingValue> valuesOf(List<Corrections.Stated> answers) {
+    return answers.stream().map(each -> SettingValue.parse(each.statement())).toList();
+  }
+
+  private static Corrections read(List<String> lines) {
     try {
-      return Corrections.parse(lines).statedAnswers();
+      return Corrections.parse(lines);
     } catch (InitException e) {
       throw new BadInputException(e.problems());
     }
@@ -80,10 +94,14 @@ public final class ProjectAnswers {
 
   private static String answered(Path file, SettingEdits edits, List<Corrections.Stated> answers) {
     try {
-      edits.state(answers.stream().map(each -> SettingValue.parse(each.statement())).toList());
+      edits.state(valuesOf(answers));
     } catch (IllegalArgumentException e) {
       throw new BadInputException(file + ": " + e.getMessage());
     }
+    return textOf(file, edits, answers);
+  }
+
+  private static String textOf(Path file, SettingEdits edits, List<Corrections.Stated> answers) {
     String text =
         edits
             .textInPlace()

@@ -120,6 +120,14 @@ record ComposeFiles(Documents documents, Environments environments) {
                         .anyMatch(each -> Manifests.isApplication(each.textAt("image"))));
   }
 
+  /** Whether two files are the usual ones of two directories, and have mostly the same services. */
+  boolean areTwins(SourceFile first, SourceFile second) {
+    return isUsual(first)
+        && isUsual(second)
+        && !first.directory().equals(second.directory())
+        && Environments.mostlyShare(services(first).keySet(), services(second).keySet());
+  }
+
   private Map<String, YamlValue> services(SourceFile file) {
     Map<String, YamlValue> all = new LinkedHashMap<>();
     documents.of(file).forEach(each -> all.putAll(ComposeProject.definitions(each)));

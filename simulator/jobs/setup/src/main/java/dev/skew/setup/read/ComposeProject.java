@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,11 +73,13 @@ public final class ComposeProject {
    * Adds the services that the files start. The first file locates {@code .env}.
    *
    * @param onlyCompletes whether to add only the calls between the components of the inventory
+   * @param isCorrected whether the user says what a service is, so that it is not taken for a task
    */
   static void describe(
       List<SourceFile> files,
       Documents documents,
       boolean onlyCompletes,
+      Predicate<String> isCorrected,
       Inventory inventory,
       Notes notes) {
     ComposeProject project = new ComposeProject(documents, notes);
@@ -95,7 +98,7 @@ public final class ComposeProject {
           } else if (onlyCompletes) {
             inventory.merge(service.callsTo(known));
           } else {
-            project.describe(name, service, inventory);
+            project.describe(name, service, isCorrected.test(name), inventory);
           }
         });
   }
@@ -120,14 +123,16 @@ public final class ComposeProject {
     }
   }
 
-  private void describe(String name, ComposeService service, Inventory inventory) {
-    if (services.values().stream().anyMatch(each -> each.awaitsCompletionOf(name))) {
+  private void describe(
+      String name, ComposeService service, boolean isCorrected, Inventory inventory) {
+    if (!isCorrected
+        && services.values().stream().anyMatch(each -> each.awaitsCompletionOf(name))) {
       notes.omit("Tasks that run once", name);
-    } else if (isTask(service)) {
+    } else if (!isCorrected && isTask(service)) {
       notes.ask(
           Weights.ASSUMED_TASK,
           "Taken for tasks that run once, because only they do not restart",
-          "give it a restart policy",
+          "--set %s=none, =job or =application".formatted(name),
           name);
     } else {
       inventory.merge(service.component());

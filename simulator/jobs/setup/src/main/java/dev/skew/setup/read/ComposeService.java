@@ -239,6 +239,23 @@ final class ComposeService {
         });
   }
 
+  /** All that decides which image its build gives; empty without a build. */
+  private String build() {
+    Map<String, String> keys = attribute("build");
+    return buildBase
+        .filter(any -> !keys.isEmpty())
+        .map(base -> FileNames.resolve(base.name(), keys.getOrDefault("context", ".")))
+        .map(
+            context ->
+                List.of(
+                        context,
+                        keys.getOrDefault("dockerfile", "Dockerfile"),
+                        keys.getOrDefault("target", ""),
+                        new TreeMap<>(attribute("build.args")))
+                    .toString())
+        .orElse("");
+  }
+
   /** The configuration that its Dockerfile copies. */
   private List<Setting> image() {
     if (buildBase.isEmpty() || attribute("build").isEmpty()) {
@@ -364,7 +381,7 @@ final class ComposeService {
         settings,
         dependsOn,
         Optional.empty(),
-        new Component.Declaration(spelling, Map.copyOf(startOrders), image()));
+        new Component.Declaration(spelling, Map.copyOf(startOrders), image(), build(), List.of()));
   }
 
   private Component.Listener listener() {

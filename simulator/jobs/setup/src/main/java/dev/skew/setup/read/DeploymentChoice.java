@@ -22,12 +22,25 @@ record DeploymentChoice(
 
   static DeploymentChoice of(
       Repository repository, ComposeFiles projects, Environments environments) {
-    List<String> available = new ArrayList<>(environmentsOfManifests(repository, environments));
-    String ofManifests = available.stream().min(environments.order()).orElse(Environments.DEFAULT);
-    Optional<SourceFile> compose = projects.best(repository.composeFiles());
-    if (compose.isPresent()) {
+    List<String> available = new ArrayList<>(environmentsOf(repository.parts(), environments));
+    List<Part> picked =
+        repository.parts().stream()
+            .filter(part -> part.deploys() && environments.isInPicked(part.file()))
+            .toList();
+    List<SourceFile> pickedCompose =
+        repository.composeFiles().stream()
+            .filter(file -> picked.isEmpty() && environments.isInPicked(file))
+            .toList();
+    environments.offer(repository.deployments(), !picked.isEmpty() || !pickedCompose.isEmpty());
+    String ofManifests =
+        (picked.isEmpty() ? available : environmentsOf(picked, environments))
+            .stream().min(environments.order()).orElse(Environments.DEFAULT);
+    Optional<SourceFile> compose =
+        projects.best(pickedCompose.isEmpty() ? repository.composeFiles() : pickedCompose);
+    if (compose.isPresent() && picked.isEmpty()) {
       String ofCompose = environments.of(compose.get().path());
       if (available.isEmpty()
+          || !pickedCompose.isEmpty()
           || prefersCompose(environments.rank(ofCompose), environments.rank(ofManifests))) {
         repository.composeFiles().forEach(file -> available.add(environments.of(file.path())));
         return new DeploymentChoice(ofCompose, true, compose, available);
@@ -49,10 +62,9 @@ record DeploymentChoice(
    * The files that name no environment form one only if no other has more applications. Otherwise
    * they are what the environments share.
    */
-  private static Set<String> environmentsOfManifests(
-      Repository repository, Environments environments) {
+  private static Set<String> environmentsOf(List<Part> parts, Environments environments) {
     Map<String, Integer> applications = new TreeMap<>();
-    for (Part part : repository.parts()) {
+    for (Part part : parts) {
       if (part.kind() == Part.Kind.CHART) {
         for (String environment : part.namedEnvironments(environments)) {
           applications.merge(environment, APPLICATIONS_OF_A_CHART, Integer::sum);

@@ -1,5 +1,6 @@
 package dev.skew.setup.read;
 
+import dev.skew.rehearse.init.InitException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,10 +21,13 @@ final class DeploymentFiles {
   private final DeploymentChoice choice;
   private final Environments environments;
   private final PartReader reader;
+  private final Rivals rivals;
 
   private final Set<SourceFile> files = new LinkedHashSet<>();
   private final Set<String> applications = new HashSet<>();
   private final Set<String> directories = new HashSet<>();
+  private final List<Part> readParts = new ArrayList<>();
+  private final List<Part> alternatives = new ArrayList<>();
   private final List<String> readLabels = new ArrayList<>();
   private final List<String> alternativeLabels = new ArrayList<>();
 
@@ -36,35 +40,50 @@ final class DeploymentFiles {
     this.choice = choice;
     this.environments = environments;
     this.reader = reader;
+    this.rivals =
+        new Rivals(
+            repository, choice, environments, new ComposeFiles(reader.documents(), environments));
   }
 
   /**
    * Returns the files other than those of Compose, and tells the user of the choice. Call it once.
    *
    * @param namedApplications those in the files that the user has named, which are read in any case
+   * @param isNamed whether the user has named files with workloads, and so made the choice
    * @param composeProject the Compose files that are read
    */
-  List<SourceFile> collect(List<String> namedApplications, List<SourceFile> composeProject) {
+  List<SourceFile> collect(
+      List<String> namedApplications, boolean isNamed, List<SourceFile> composeProject) {
+    rivals.remedy().ifPresent(reader.unread()::suggest);
+    List<Part> outranked = rivals.outranked();
     applications.addAll(namedApplications);
     boolean hasDeployment =
         choice.isCompose() || repository.parts().stream().anyMatch(Part::deploys);
     for (Part part : repository.parts().stream().sorted(preference()).toList()) {
       if (hasDeployment && !isForChosenEnvironment(part)) {
         skipOtherEnvironment(part);
-      } else if (part.deploys() && (choice.isCompose() || isRepeated(part) || isUnusedBase(part))) {
+      } else if (part.deploys()
+          && (choice.isCompose()
+              || outranked.contains(part)
+              || isRepeated(part)
+              || isUnusedBase(part))) {
         skipAlternative(part);
       } else {
         read(part);
       }
     }
     noteValuesWithoutChart();
-    reportChoice(composeProject);
+    reportChoice(composeProject, isNamed);
     return List.copyOf(files);
   }
 
-  /** First the environment's own parts, then a top-level kustomization, then the largest parts. */
+  /**
+   * First what the user has chosen, then the environment's own parts, then a top-level
+   * kustomization, then the largest parts.
+   */
   private Comparator<Part> preference() {
-    return Comparator.comparing(this::namesChosenEnvironment)
+    return Comparator.comparing((Part part) -> environments.isInPicked(part.file()))
+        .thenComparing(this::namesChosenEnvironment)
         .thenComparing(Part::isTopLevelKustomization)
         .thenComparing(part -> part.applications().size())
         .reversed();
@@ -116,6 +135,7 @@ final class DeploymentFiles {
    * cache.yaml}.
    */
   private void skipAlternative(Part part) {
+    alternatives.add(part);
     alternativeLabels.add(part.label());
     Documents documents = reader.documents();
     boolean isInReadDirectory =
@@ -134,16 +154,25 @@ final class DeploymentFiles {
     if (part.deploys()) {
       readLabels.add(part.label());
     }
-    List<SourceFile> plainFiles =
-        switch (part.kind()) {
-          case CHART -> readChart(part);
-          case KUSTOMIZATION -> reader.kustomization(part);
-          case PLAIN -> reader.plain(part.files());
-        };
-    for (SourceFile file : plainFiles) {
+    if (part.canHaveApplications()) {
+      readParts.add(part);
+    }
+    for (SourceFile file : plainFilesOf(part)) {
       if (files.add(file)) {
         applications.addAll(reader.documents().applications(List.of(file)));
       }
+    }
+  }
+
+  private List<SourceFile> plainFilesOf(Part part) {
+    try {
+      return switch (part.kind()) {
+        case CHART -> readChart(part);
+        case KUSTOMIZATION -> reader.kustomization(part);
+        case PLAIN -> reader.plain(part.files());
+      };
+    } catch (InitException e) {
+      throw e.followedBy(rivals.remedy().stream().toList());
     }
   }
 
@@ -185,7 +214,7 @@ final class DeploymentFiles {
     }
   }
 
-  private void reportChoice(List<SourceFile> composeProject) {
+  private void reportChoice(List<SourceFile> composeProject, boolean isNamed) {
     boolean composeGivesWorkloads = choice.isCompose() || applications.isEmpty();
     List<String> projectNames = composeProject.stream().map(SourceFile::name).toList();
     for (SourceFile file : repository.composeFiles()) {
@@ -195,7 +224,16 @@ final class DeploymentFiles {
         alternativeLabels.add(file.name());
       }
     }
+    List<String> paths =
+        composeGivesWorkloads || readParts.isEmpty()
+            ? rivals.ofCompose(composeProject)
+            : rivals.ofManifests(readParts, alternatives);
     environments.report(
-        readLabels, choice.environment(), choice.available(), alternativeLabels, reader.notes());
+        readLabels,
+        choice.environment(),
+        choice.available(),
+        alternativeLabels,
+        isNamed ? List.of() : paths,
+        reader.notes());
   }
 }

@@ -31,6 +31,7 @@ public final class Documents {
 
   private final Map<String, List<YamlValue>> parsed = new HashMap<>(); // never iterated
   private final Map<String, SourceFile> files = new HashMap<>(); // never iterated
+  private final Map<String, RenderedLines> originals = new HashMap<>(); // never iterated
   private final Map<String, Problems> problems = new LinkedHashMap<>();
 
   /** The documents of a file; none if it is invalid. */
@@ -50,9 +51,17 @@ public final class Documents {
     return MESSAGES.matcher(text).replaceAll(each -> each.group().replaceAll(".+", ""));
   }
 
-  /** A line under the path that its file has below the searched directory. */
+  /**
+   * A line under the path that its file has below the searched directory. For a rendered line, that
+   * is the file from which it comes.
+   */
   SourceLine relative(SourceLine line) {
     SourceFile file = files.get(line.file());
+    if (file instanceof SourceFile.Rendered rendered) {
+      return originals
+          .computeIfAbsent(rendered.name(), name -> new RenderedLines(rendered, of(rendered)))
+          .locate(line.line());
+    }
     return file == null ? line : new SourceLine(file.path(), line.line());
   }
 

@@ -35,6 +35,7 @@ final class Environments {
   static final int DEFAULT_RANK = 1;
 
   private static final int MAX_LISTED = 5;
+  private static final String PATH = "(?is).*(/.*|\\.ya?ml)";
 
   /** The spellings of each environment, the usual one first. The index is its rank. */
   private static final List<List<String>> SPELLINGS =
@@ -67,14 +68,52 @@ final class Environments {
 
   private Optional<String> wanted;
 
+  /** The path of a deployment that the user has given instead, as a {@link #keyOf key}. */
+  private final Optional<String> picked;
+
+  private boolean isPickFound;
+
+  /** The paths of the deployments in the inputs, for a message. */
+  private final Set<String> deployments = new TreeSet<>();
+
   /** The environments that only the layout shows, by the paths of their directories. */
   private final Map<String, String> ofDirectories = new TreeMap<>();
 
   private final Set<String> seen = new TreeSet<>();
 
+  /** Takes the name of an environment, or the path of a Compose file or a directory. */
   Environments(Optional<String> wanted) {
-    this.given = wanted.map(name -> name.toLowerCase(Locale.ROOT));
+    this.picked = wanted.filter(each -> each.matches(PATH)).map(Environments::keyOf);
+    this.given = wanted.filter(any -> picked.isEmpty()).map(name -> name.toLowerCase(Locale.ROOT));
     this.wanted = given.map(name -> NAME.matcher(name).matches() ? lastNameIn(name) : name);
+  }
+
+  /** A path as a correction spells it, followed by a slash. The searched directory is empty. */
+  private static String keyOf(String path) {
+    return (path.toLowerCase(Locale.ROOT).replaceAll("\\s", "") + "/")
+        .replaceAll("/+", "/")
+        .replaceFirst("^(\\.?/)+", "");
+  }
+
+  /** Whether the user has chosen neither an environment nor a deployment. */
+  boolean isOpen() {
+    return given.isEmpty() && picked.isEmpty();
+  }
+
+  /** Whether the user has chosen the deployment at exactly this path. */
+  boolean isPicked(String path) {
+    return picked.equals(Optional.of(keyOf(path)));
+  }
+
+  /** Whether a file is, or lies below, the path that the user has chosen. */
+  boolean isInPicked(SourceFile file) {
+    return picked.filter(keyOf(file.path())::startsWith).isPresent();
+  }
+
+  /** Records the paths that the user could choose, and whether the chosen one deploys anything. */
+  void offer(Collection<String> paths, boolean hasPicked) {
+    deployments.addAll(paths);
+    isPickFound |= hasPicked;
   }
 
   /**
@@ -117,7 +156,7 @@ final class Environments {
         && Stream.of(directory, other).anyMatch(each -> wordIn(FileNames.last(each)).isPresent());
   }
 
-  private static boolean mostlyShare(Set<String> first, Set<String> second) {
+  static boolean mostlyShare(Collection<String> first, Collection<String> second) {
     return 2 * first.stream().filter(second::contains).count()
         > Math.min(first.size(), second.size());
   }
@@ -228,49 +267,68 @@ final class Environments {
   }
 
   /**
-   * Tells the user of a choice, if there was one.
+   * Tells the user of a choice, if there was one, and asks if several could be production.
    *
    * @param read the files and directories that were read
    * @param alternatives those that deploy the same system in another way
+   * @param rivals the paths of the deployments that no name tells apart, the one that was read
+   *     first
    */
   void report(
       List<String> read,
       String chosen,
       Collection<String> all,
       List<String> alternatives,
+      List<String> rivals,
       Notes notes) {
     seen.addAll(all);
-    List<String> others =
-        all.stream()
-            .filter(each -> !each.equals(chosen) && !each.equals(DEFAULT))
-            .distinct()
-            .sorted(order())
-            .toList();
+    List<String> others = othersThan(chosen, all);
     List<String> skipped = Stream.concat(others.stream(), alternatives.stream()).toList();
     List<String> productions =
         Stream.concat(Stream.of(chosen), others.stream())
             .filter(each -> rank(each) == PRODUCTION_RANK)
             .toList();
+    List<String> answers =
+        productions.size() > 1
+            ? Stream.concat(productions.stream(), rivals.stream().skip(1)).toList()
+            : rivals;
     String topic =
         "Read the %s deployment (%s), and not %s"
             .formatted(chosen, listing(read), listing(skipped));
-    if (wanted.isEmpty() && productions.size() > 1) {
+    if (isOpen() && answers.size() > 1 && rank(chosen) <= DEFAULT_RANK) {
       notes.ask(
           Weights.SEVERAL_PRODUCTIONS,
           topic,
-          productions.stream().map(each -> "--env " + each).collect(Collectors.joining(", or ")),
+          options(answers),
           new Decision(
               Decision.Kind.ENVIRONMENT,
               "env",
               "Which environment is production?",
-              productions.stream().map(each -> Decision.Choice.of(each, "env=" + each)).toList()));
-    } else if (!skipped.isEmpty()) {
+              answers.stream().map(each -> Decision.Choice.of(each, "env=" + each)).toList()));
+    } else if (picked.isEmpty() && rivals.size() > 1) {
+      notes.ask(Weights.CHOSEN_DEPLOYMENT, topic, options(rivals));
+    } else if (isOpen() && !skipped.isEmpty()) {
       notes.ask(
           Weights.CHOSEN_DEPLOYMENT,
           topic,
           (others.isEmpty() ? "" : "--env " + others.get(0) + ", or ")
               + "name the files of another after --from");
+    } else if (!skipped.isEmpty()) {
+      notes.assume(topic);
     }
+  }
+
+  /** The further named environments among some, the nearest to production first. */
+  List<String> othersThan(String chosen, Collection<String> all) {
+    return all.stream()
+        .filter(each -> !each.equals(chosen) && !each.equals(DEFAULT))
+        .distinct()
+        .sorted(order())
+        .toList();
+  }
+
+  private static String options(List<String> answers) {
+    return answers.stream().map(each -> "--env " + each).collect(Collectors.joining(", or "));
   }
 
   private static String listing(List<String> names) {
@@ -279,6 +337,13 @@ final class Environments {
 
   /** Refuses an environment that was in none of the reported choices. */
   void requireWanted() {
+    if (picked.isPresent() && !isPickFound) {
+      throw new InitException(
+          "--env %s: no such deployment below the searched directories; the inputs have %s"
+              .formatted(
+                  picked.get().replaceFirst("(?<=ml)/$", ""),
+                  deployments.isEmpty() ? "only one" : listing(List.copyOf(deployments))));
+    }
     if (wanted.isPresent() && !seen.contains(wanted.get())) {
       throw new InitException(
           "--env %s: no such environment; the inputs have %s"

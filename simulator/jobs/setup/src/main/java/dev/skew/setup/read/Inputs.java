@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -87,7 +88,7 @@ public final class Inputs {
     this.notes = notes;
     this.environments = new Environments(environment);
     this.renderer = renderer;
-    this.upstreams = new Upstreams(environments, documents, notes);
+    this.upstreams = new Upstreams(environments, documents);
     this.variables = new NamespaceVariables(notes);
     this.monitoring = new MonitoringSources(environments);
     this.alerting = new AlertingChoice(monitoring, variables, notes);
@@ -150,7 +151,7 @@ public final class Inputs {
     PartReader reader = new PartReader(candidates, repository.charts(), renderer, unread, notes);
     List<SourceFile> chosen =
         new DeploymentFiles(repository, choice, environments, reader)
-            .collect(namedApplications, compose);
+            .collect(namedApplications, hasNamedWorkloads, compose);
     addFoundCompose(compose);
     boolean isAnyKnown = !compose.isEmpty() || !unread.isEmpty();
     for (SourceFile file : chosen) {
@@ -277,9 +278,10 @@ public final class Inputs {
   /**
    * The components of the manifests, completed by those of the Compose files.
    *
+   * @param isCorrected whether the user says what the component of a name is
    * @throws InitException if the application can be among what was not read
    */
-  public Inventory inventory() {
+  public Inventory inventory(Predicate<String> isCorrected) {
     if (!isSettled) {
       settle();
       isSettled = true;
@@ -288,10 +290,11 @@ public final class Inputs {
     platform().ifPresent(each -> each.describe(inventory, notes));
     if (!composeFiles.isEmpty()) {
       boolean onlyCompletes = isComposeFound && !Manifests.applications(objects.keySet()).isEmpty();
-      ComposeProject.describe(composeFiles, documents, onlyCompletes, inventory, notes);
+      ComposeProject.describe(
+          composeFiles, documents, onlyCompletes, isCorrected, inventory, notes);
     }
     throwIfInvalid();
-    inventory.replaceSettings(upstreams::settingsOf);
+    upstreams.applyTo(inventory);
     if (inventory.components().isEmpty()
         && objects.keySet().stream().anyMatch(Manifests::hasImages)) {
       throw new InitException(
@@ -344,7 +347,8 @@ public final class Inputs {
         .values()
         .removeIf(each -> Collections.disjoint(Manifests.applications(each), applications));
     if (rivals.size() > 1 || !chosen.equals(Environments.DEFAULT)) {
-      environments.report(List.of("by namespace"), chosen, rivals.keySet(), List.of(), notes);
+      environments.report(
+          List.of("by namespace"), chosen, rivals.keySet(), List.of(), List.of(), notes);
     }
     rivals.remove(chosen);
     if (!rivals.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.skew.setup.read;
 
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.monitoring.repository.FileNames;
 import dev.skew.monitoring.repository.KustomizationFile;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,7 +28,20 @@ final class Kustomization {
   private final List<SourceFile> resources = new ArrayList<>();
   private final Set<String> included = new HashSet<>();
   private final List<String> incomplete = new ArrayList<>();
+  private final List<Reference> references = new ArrayList<>();
   private boolean onlyListsResources = true;
+
+  /** A path in a kustomization. Unless it names a resource, it may be no file at all. */
+  private record Reference(SourceFile from, int line, String path, boolean isResource) {
+    Optional<SourceFile> file() {
+      return isResource ? partAt(from, path) : Optional.ofNullable(from.filesAt(path).get(""));
+    }
+
+    String asMissing() {
+      return "%s:%d: %s does not exist; if a script or a pipeline generates it, create it first"
+          .formatted(from.name(), line, path);
+    }
+  }
 
   Kustomization(SourceFile file, Documents documents) {
     this.documents = documents;
@@ -51,6 +65,27 @@ final class Kustomization {
   /** The name of the first file that needs a chart, or a remote or missing file. */
   Optional<String> incompleteFile() {
     return incomplete.stream().findFirst();
+  }
+
+  /** The files that it refers to, directly or not, in the order in which they are listed. */
+  List<SourceFile> referencedFiles() {
+    return references.stream().flatMap(each -> each.file().stream()).toList();
+  }
+
+  /** The problem of the first resource that does not exist. */
+  Optional<String> missingResource() {
+    return references.stream()
+        .filter(each -> each.isResource && each.file().isEmpty())
+        .map(Reference::asMissing)
+        .findFirst();
+  }
+
+  /** The problems of the files that an error names, and that do not exist. */
+  List<String> missingFilesIn(String error) {
+    return references.stream()
+        .filter(each -> error.contains(FileNames.last(each.path)) && each.file().isEmpty())
+        .map(Reference::asMissing)
+        .toList();
   }
 
   /** Whether its resources describe the system without being rendered. */
@@ -82,19 +117,27 @@ final class Kustomization {
     } else if (!value.isScalar()) {
       value.itemsAt().forEach(each -> visit(file, key, each));
       value.peekEntries().forEach((inner, each) -> visit(file, inner, each));
-    } else if (key.matches(FILE_KEYS) && path.matches(".*\\.(ya?ml|json)")) {
-      file.sibling(path).ifPresent(each -> included.add(each.name()));
+    } else if (key.matches(FILE_KEYS) && path.matches(".*\\.\\w+")) {
+      // A generator can put a key before the path.
+      references.add(new Reference(file, value.line(), path.replaceFirst(".*=", ""), false));
+      if (path.matches(".*\\.(ya?ml|json)")) {
+        file.sibling(path).ifPresent(each -> included.add(each.name()));
+      }
     } else if (key.matches(RESOURCE_KEYS) && !value.isEmpty()) {
+      references.add(new Reference(file, value.line(), path, true));
       include(file, path);
     }
   }
 
   /** The path names a file, or the directory of another kustomization. */
+  private static Optional<SourceFile> partAt(SourceFile from, String path) {
+    return Stream.concat(Stream.of(""), KustomizationFile.NAMES.stream().map(name -> "/" + name))
+        .flatMap(each -> from.sibling(path + each).stream())
+        .findFirst();
+  }
+
   private void include(SourceFile from, String path) {
-    Optional<SourceFile> part =
-        Stream.concat(Stream.of(""), KustomizationFile.NAMES.stream().map(name -> "/" + name))
-            .flatMap(each -> from.sibling(path + each).stream())
-            .findFirst();
+    Optional<SourceFile> part = partAt(from, path);
     if (part.isEmpty() || included.size() > MAX_FILES) {
       incomplete.add(from.name());
     } else if (included.add(part.get().name())) {

@@ -10,6 +10,7 @@ import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.monitoring.ruler.RemoteRuler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,16 @@ public final class MonitoringSources {
             running.stream().map(RunningPrometheus::server), wiring().servers().stream())
         .filter(each -> !(each.rules() instanceof RemoteRuler))
         .toList();
+  }
+
+  /** The hosts that any of the servers probes. */
+  public Set<String> probedHosts() {
+    return servers().stream()
+        .flatMap(server -> server.jobs().stream())
+        .flatMap(job -> job.targets().stream())
+        .flatMap(target -> target.probed().stream())
+        .map(address -> address.host())
+        .collect(Collectors.toSet()); // never iterated
   }
 
   /** Whether the files have anything that an audit could check. */

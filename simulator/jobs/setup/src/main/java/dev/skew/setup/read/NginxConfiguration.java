@@ -47,8 +47,10 @@ final class NginxConfiguration {
    * A server to which requests are passed.
    *
    * @param address a host with any port; empty if a variable without a known value gives it
+   * @param group the name of the {@code upstream} block that lists it; otherwise empty
    */
-  record Upstream(String directive, Optional<String> address, Optional<SourceLine> source) {}
+  record Upstream(
+      String directive, Optional<String> address, String group, Optional<SourceLine> source) {}
 
   private record Pass(Directive directive, Setting file, Map<String, List<String>> variables) {}
 
@@ -177,10 +179,17 @@ final class NginxConfiguration {
   /** A name is that of a group of servers, or else of a host. Sockets are in the same container. */
   private Stream<Upstream> resolve(Pass pass) {
     Optional<SourceLine> source = pass.file.source().map(each -> each.below(pass.directive.line()));
-    return expand(pass.directive.argument(1), pass.variables).stream()
-        .flatMap(each -> serversBehind(each).stream())
-        .filter(each -> !each.matches("(?s)(\\w+://)?(unix:|\\[::1]).*"))
-        .map(each -> new Upstream(pass.directive.name(), addressOf(each), source));
+    List<Upstream> upstreams = new ArrayList<>();
+    for (String target : expand(pass.directive.argument(1), pass.variables)) {
+      String group = addressOf(target).filter(groups::containsKey).orElse("");
+      serversBehind(target).stream()
+          .filter(each -> !each.matches("(?s)(\\w+://)?(unix:|\\[::1]).*"))
+          .forEach(
+              each ->
+                  upstreams.add(
+                      new Upstream(pass.directive.name(), addressOf(each), group, source)));
+    }
+    return upstreams.stream();
   }
 
   private List<String> serversBehind(String target) {

@@ -1,5 +1,6 @@
 package dev.skew.setup.read;
 
+import dev.skew.monitoring.repository.FileNames;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -43,6 +44,17 @@ record Part(
         .map(each -> environments.of(each.path()))
         .distinct()
         .toList();
+  }
+
+  /**
+   * The path of its directory below the searched one, with a slash at the end unless it is empty.
+   */
+  String directory() {
+    return FileNames.directory(file.path());
+  }
+
+  boolean canHaveApplications() {
+    return kind == Kind.CHART || !applications.isEmpty();
   }
 
   boolean isTopLevelKustomization() {

@@ -1,9 +1,11 @@
 package dev.skew.setup.read;
 
+import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Notes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Turns the parts of a deployment into plain files. What it cannot render is recorded as unread.
@@ -18,7 +20,14 @@ record PartReader(
     String label = part.label();
     if (renderer.isPresent()) {
       String text = renderer.get().chart(part.file(), values, charts.byName());
-      return List.of(new SourceFile.Rendered(label, text));
+      Stream<SourceFile> defaults = part.file().sibling("values.yaml").stream();
+      return List.of(
+          new SourceFile.Rendered(
+              label,
+              text,
+              Stream.of(Stream.of(part.file()), defaults, values.stream())
+                  .flatMap(each -> each)
+                  .toList()));
     }
     String name = charts.nameOf(part.file());
     StringBuilder command = new StringBuilder();
@@ -42,15 +51,15 @@ record PartReader(
       String problem =
           incomplete.get()
               + " needs charts, or remote or missing files, which Skew does not download";
-      unread.addApplication(
-          label, problem + "; run kubectl kustomize --enable-helm " + label + SAVE_AND_ADD);
+      String remedy = "; run kubectl kustomize --enable-helm " + label + SAVE_AND_ADD;
+      unread.addApplication(label, kustomization.missingResource().orElse(problem + remedy));
       return List.of();
     }
     if (documents.objects(part.files()).stream().noneMatch(Manifests::hasImages)) {
       return plain(part.files());
     }
     if (renderer.isPresent()) {
-      return List.of(new SourceFile.Rendered(label, renderer.get().kustomization(part.file())));
+      return List.of(render(part, kustomization, renderer.get()));
     }
     if (kustomization.onlyListsResources()) {
       notes.omit("The namespaces, images and labels that kustomizations set; add --render", label);
@@ -61,6 +70,17 @@ record PartReader(
         !part.applications().isEmpty(),
         "add --render, or run kubectl kustomize " + label + SAVE_AND_ADD);
     return List.of();
+  }
+
+  private static SourceFile render(Part part, Kustomization kustomization, Renderer renderer) {
+    try {
+      return new SourceFile.Rendered(
+          part.label(),
+          renderer.kustomization(part.file()),
+          Stream.concat(Stream.of(part.file()), kustomization.referencedFiles().stream()).toList());
+    } catch (InitException e) {
+      throw e.followedBy(kustomization.missingFilesIn(String.valueOf(e.getMessage())));
+    }
   }
 
   /** The files that need no rendering. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The files found in all searched directories, sorted by what deploys them.
@@ -33,6 +34,14 @@ record Repository(
     Sorter sorter = new Sorter(files, documents, environments);
     sorter.dropAuxiliaryFiles(monitoring, notes);
     return sorter.sort();
+  }
+
+  /** The paths by which a user can choose among them. */
+  List<String> deployments() {
+    return Stream.concat(
+            parts.stream().filter(Part::deploys).map(part -> Rivals.spelled(part.directory())),
+            composeFiles.stream().map(SourceFile::path))
+        .toList();
   }
 
   /** Each step takes its files out of the unsorted ones, so that later steps do not see them. */

@@ -2,6 +2,7 @@ package dev.skew.setup.read;
 
 import dev.skew.rehearse.init.Setting;
 import dev.skew.rehearse.init.SourceLine;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -54,11 +55,26 @@ public interface SourceFile {
         .placedAt(pathInContainer);
   }
 
-  /** The output of a {@link Renderer}. */
-  record Rendered(String source, String text) implements SourceFile {
+  /**
+   * The output of a {@link Renderer}.
+   *
+   * @param origins the chart or the kustomization, and then the files that it was made from
+   */
+  record Rendered(String source, String text, List<SourceFile> origins) implements SourceFile {
+    private static final String SUFFIX = " (rendered)";
+
+    public Rendered(String source, String text) {
+      this(source, text, List.of());
+    }
+
+    /** Whether a {@link #name} is that of such a text, which no file has. */
+    public static boolean isName(String name) {
+      return name.endsWith(SUFFIX);
+    }
+
     @Override
     public String name() {
-      return source + " (rendered)";
+      return source + SUFFIX;
     }
 
     @Override

@@ -24,6 +24,13 @@ final class Unread {
 
   private final List<Entry> entries = new ArrayList<>();
 
+  private final List<String> otherRemedies = new ArrayList<>();
+
+  /** Adds a last line to any refusal. */
+  void suggest(String remedy) {
+    otherRemedies.add(remedy);
+  }
+
   void add(String name, boolean canBeApplication, String remedy) {
     entries.add(new Entry(name, canBeApplication, remedy, Optional.empty()));
   }
@@ -71,7 +78,7 @@ final class Unread {
         lines.add(
             fatal.size() - MAX_LISTED + " more were not read; name the files of one application");
       }
-      throw new InitException(lines);
+      throw new InitException(lines).followedBy(otherRemedies);
     }
     if (!entries.isEmpty()) {
       String names = Listing.of(entries.stream().map(Entry::name).distinct().toList(), MAX_LISTED);

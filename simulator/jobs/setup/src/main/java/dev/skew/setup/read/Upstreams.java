@@ -3,14 +3,15 @@ package dev.skew.setup.read;
 import dev.skew.monitoring.repository.FileNames;
 import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.init.Component;
-import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.init.Setting;
-import dev.skew.rehearse.init.SourceLine;
-import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -21,12 +22,10 @@ final class Upstreams {
   private final List<SourceFile> dockerfiles = new ArrayList<>();
   private final Environments environments;
   private final Documents documents;
-  private final Notes notes;
 
-  Upstreams(Environments environments, Documents documents, Notes notes) {
+  Upstreams(Environments environments, Documents documents) {
     this.environments = environments;
     this.documents = documents;
-    this.notes = notes;
   }
 
   /** Keeps a file if it is a Dockerfile, and returns whether it is. */
@@ -34,8 +33,13 @@ final class Upstreams {
     return Dockerfile.is(file) && dockerfiles.add(file);
   }
 
+  /** Replaces the settings of all components, and adds the groups of servers that they balance. */
+  void applyTo(Inventory inventory) {
+    inventory.replaceSettings(each -> settingsOf(each, inventory));
+  }
+
   /** The upstreams come first, so that they are the evidence of their calls. */
-  List<Setting> settingsOf(Component component) {
+  private List<Setting> settingsOf(Component component, Inventory inventory) {
     List<Setting> all =
         Stream.concat(imageOf(component).stream(), component.settings().stream()).toList();
     Map<String, String> environment = new TreeMap<>();
@@ -48,23 +52,38 @@ final class Upstreams {
     if (upstreams.isEmpty()) {
       return component.settings();
     }
-    List<Setting> settings = new ArrayList<>();
+    groupsAmong(upstreams)
+        .forEach(hosts -> inventory.add(new Inventory.ServerGroup(hosts, component.namespace())));
+    return Stream.concat(
+            upstreams.stream().map(this::settingOf),
+            component.settings().stream().filter(each -> !isConfiguration(each)))
+        .toList();
+  }
+
+  /** One whose address is unknown has no value. */
+  private Setting settingOf(NginxConfiguration.Upstream upstream) {
+    return new Setting(
+        upstream.directive(),
+        upstream.address().map(address -> "http://" + address).orElse(""),
+        Setting.Origin.UPSTREAM,
+        "",
+        upstream.address().isPresent()
+            ? upstream.source()
+            : upstream.source().map(documents::relative),
+        "");
+  }
+
+  /** The hosts of each {@code upstream} block. */
+  private static Collection<List<String>> groupsAmong(List<NginxConfiguration.Upstream> upstreams) {
+    Map<String, List<String>> hosts = new LinkedHashMap<>();
     for (NginxConfiguration.Upstream each : upstreams) {
-      each.address()
-          .ifPresentOrElse(
-              address ->
-                  settings.add(
-                      new Setting(
-                          each.directive(),
-                          "http://" + address,
-                          Setting.Origin.UPSTREAM,
-                          "",
-                          each.source(),
-                          "")),
-              () -> askAbout(each, component.declaration().spelling()));
+      if (!each.group().isEmpty() && each.address().isPresent()) {
+        hosts
+            .computeIfAbsent(each.group(), name -> new ArrayList<>())
+            .add(each.address().get().replaceFirst(":.*", "").toLowerCase(Locale.ROOT));
+      }
     }
-    component.settings().stream().filter(each -> !isConfiguration(each)).forEach(settings::add);
-    return settings;
+    return hosts.values();
   }
 
   private static boolean isVariable(Setting setting) {
@@ -75,20 +94,12 @@ final class Upstreams {
     return setting.origin() == Setting.Origin.FILE && NginxConfiguration.isIn(setting.value());
   }
 
-  private void askAbout(NginxConfiguration.Upstream upstream, String caller) {
-    notes.ask(
-        Weights.UNKNOWN_UPSTREAM,
-        "Left out, because the inputs lack the variables in these upstreams",
-        "--set %s:NAME=required".formatted(caller),
-        upstream.source().map(documents::relative).map(SourceLine::text).orElse(caller));
-  }
-
   /** The settings from the build that Compose states, or else from a Dockerfile of that name. */
   private List<Setting> imageOf(Component component) {
     if (!component.declaration().image().isEmpty()) {
       return component.declaration().image();
     }
-    String repository = component.image().replaceFirst("@.*", "").replaceFirst(":[^/]*$", "");
+    String repository = component.imageRepository();
     boolean isStock =
         repository.matches("(docker\\.io/)?(library/)?[^/]*")
             && Products.byImage(repository).isPresent();

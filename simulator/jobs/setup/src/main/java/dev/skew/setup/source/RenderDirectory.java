@@ -20,7 +20,7 @@ final class RenderDirectory implements AutoCloseable {
 
   private static final int MAX_SECONDS = 60;
   private static final int POLL_MILLIS = 100;
-  private static final int MAX_ERROR_LENGTH = 400;
+  private static final int MAX_ERROR_LENGTH = 4_000;
 
   private final SourceFile input;
   private final Path directory;
@@ -89,7 +89,14 @@ final class RenderDirectory implements AutoCloseable {
   private String firstError() throws IOException {
     String text = read(err);
     String error = text.substring(Math.max(0, text.indexOf("Error: "))).split("\n\n", 2)[0];
-    return YamlWriter.oneLine(error, MAX_ERROR_LENGTH).replaceFirst("[. ]+$", "");
+    String line = YamlWriter.oneLine(error, error.length() + 1).replaceFirst("[. ]+$", "");
+    if (line.length() <= MAX_ERROR_LENGTH) {
+      return line;
+    }
+    // Both programs name the place first and the cause last.
+    return line.substring(0, MAX_ERROR_LENGTH / 2).replaceFirst(" \\S*$", "")
+        + " ... "
+        + line.substring(line.length() - MAX_ERROR_LENGTH / 2).replaceFirst("^\\S* ", "");
   }
 
   private static String read(File file) throws IOException {

@@ -85,6 +85,9 @@ record DraftReply(DraftReport report, Path project) {
     if (part.isJob()) {
       facts.add("works on a schedule");
     }
+    if (part.isAdded()) {
+      facts.add("only in the simulation, so its failures are no gaps");
+    }
     if (!part.name().equals(part.ownName())) {
       facts.add(part.name() + " in the names of faults");
     }

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.scenario;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.ControlCharacters;
 import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.runs.document.Block;
@@ -19,11 +20,15 @@ import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.setup.DraftJob;
 import dev.skew.setup.DraftReport;
 import dev.skew.setup.project.ExampleProject;
+import dev.skew.setup.project.Project;
 import dev.skew.setup.project.ProjectAnswers;
 import dev.skew.setup.project.ProjectChanges;
+import dev.skew.setup.project.StoredInputs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,7 +75,7 @@ public final class InitCommand extends CliCommand {
               + " or a product), CALLER:CALLEE=USE (required, optional, none or a percentage),"
               + " NAME.replicas=COUNT, users=RATE, zones=COUNT, env=NAME,"
               + " NAME.metrics=scraped|none, metric/NAME=MEANING, receiver/NAME=pager, or an answer that skew tune asks for, such as"
-              + " api:db.timeout=none. Answers need no --from. A source can follow, as in"
+              + " api:db.timeout=none. In a drafted project, it needs no --from. A source can follow, as in"
               + " '# src/db.js:12 sets no timeout'. Repeatable.")
   private List<String> corrections = new ArrayList<>();
 
@@ -81,6 +86,10 @@ public final class InitCommand extends CliCommand {
 
   @Override
   public Integer call() throws BadFileException {
+    if (!from.hasSources()
+        && (format.isJson() || from.hasOptions() || !ProjectAnswers.areAll(corrections))) {
+      StoredInputs.read(directory).ifPresent(this::recall);
+    }
     if (!from.areGiven()) {
       if (format.isJson()) {
         throw new BadInputException("--format json prints a draft, so it requires --from");
@@ -102,6 +111,29 @@ public final class InitCommand extends CliCommand {
     return report.draft().isHealthy() ? ExitCode.MET : ExitCode.FAILED;
   }
 
+  /** A project's files must not make Skew run a program or request a URL. */
+  private void recall(StoredInputs stored) {
+    List<String> needed = from.recall(stored, !ProjectAnswers.chooseEnvironment(corrections));
+    if (!needed.isEmpty()) {
+      String reason =
+          stored.placeholders().isEmpty()
+              ? "the draft needs rendering, which only --render allows; run:"
+              : "the draft read a URL or a pipe, which only --from can give; add any credentials, and run:";
+      throw new BadInputException(List.of(reason, commandWith(needed.stream())));
+    }
+  }
+
+  /** This command with further arguments, to be copied. */
+  private String commandWith(Stream<String> arguments) {
+    Stream<String> project = Stream.of(directory.toString()).filter(each -> !each.isEmpty());
+    Stream<String> output = Stream.of("--format=json").filter(any -> format.isJson());
+    Stream<String> set = corrections.stream().flatMap(each -> Stream.of("--set", each));
+    return Stream.of(project, arguments, output, set)
+        .flatMap(each -> each)
+        .map(each -> DisplayText.quoted(ControlCharacters.toSpaces(each)))
+        .collect(Collectors.joining(" ", services.program() + " init ", ""));
+  }
+
   private DraftReport draft(List<String> added) throws BadFileException {
     try {
       return DraftJob.run(from.request(directory, added, console), new Simulation());
@@ -113,8 +145,16 @@ public final class InitCommand extends CliCommand {
 
   private int writeAnswers() {
     if (!ProjectAnswers.areAll(corrections)) {
+      // An earlier release recorded only the inputs that have any monitoring.
+      List<Path> known = Project.find(directory).map(Project::monitoring).orElse(List.of());
+      Stream<String> inputs =
+          known.isEmpty()
+              ? Stream.of("PATH")
+              : known.stream().map(each -> each.toString().isEmpty() ? "." : each.toString());
       throw new BadInputException(
-          "--set requires --from, except to give an answer; repeat the command that drafted the project");
+          List.of(
+              "--set requires --from, because no draft has recorded its inputs here; run this with the files that deploy your system:",
+              commandWith(Stream.concat(Stream.of("--from"), inputs))));
     }
     ProjectChanges changes = ProjectAnswers.write(directory, corrections);
     print(new Opening(), List.of(new Items(Items.Style.LINES, changes.items())));

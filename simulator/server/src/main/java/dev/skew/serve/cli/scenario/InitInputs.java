@@ -5,6 +5,7 @@ import dev.skew.runs.input.MatchOption;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.HistoryConnection;
 import dev.skew.setup.DraftRequest;
+import dev.skew.setup.project.StoredInputs;
 import dev.skew.setup.source.Rendering;
 import dev.skew.setup.source.Source;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ public final class InitInputs {
       names = "--env",
       paramLabel = "NAME",
       description =
-          "The environment to read, such as staging (default: the nearest to production).")
+          "The environment to read, such as staging, or the path of a deployment, such as k8s/blue/ (default: the nearest to production).")
   private String environment = "";
 
   @Option(
@@ -83,6 +84,57 @@ public final class InitInputs {
       throw new BadInputException("--values and --namespace require --render");
     }
     return !sources.isEmpty();
+  }
+
+  boolean hasSources() {
+    return !sources.isEmpty();
+  }
+
+  /** Whether any option says how to read the sources. */
+  boolean hasOptions() {
+    return renders || !environment.isEmpty() || !matches.isEmpty();
+  }
+
+  /**
+   * Takes the sources of an earlier draft, and those of its options that are not given anew. It
+   * never turns on rendering, and never takes a URL.
+   *
+   * @param keepsEnvironment false if a correction chooses one, which the option would outrank
+   * @return the arguments with which the user must repeat the command; none if these suffice
+   */
+  List<String> recall(StoredInputs stored, boolean keepsEnvironment) {
+    List<String> given = options();
+    sources = stored.paths().stream().map(Path::toString).toList();
+    matches = matches.isEmpty() ? stored.matches() : matches;
+    values = values.isEmpty() ? stored.values() : values;
+    namespace = namespace.isEmpty() ? stored.namespace().orElse("") : namespace;
+    if (environment.isEmpty() && keepsEnvironment) {
+      environment = stored.environment().orElse("");
+    }
+    Stream<String> render = Stream.of("--render").filter(any -> renders || stored.renders());
+    if (!stored.placeholders().isEmpty()) {
+      return Stream.of(
+              Stream.of("--from"),
+              sources.stream(),
+              stored.placeholders().stream(),
+              options().stream(),
+              render)
+          .flatMap(each -> each)
+          .toList();
+    }
+    return stored.renders() && !renders
+        ? Stream.concat(given.stream(), render).toList()
+        : List.of();
+  }
+
+  private List<String> options() {
+    return Stream.of(
+            Stream.of("--env=" + environment, "--namespace=" + namespace),
+            matches.stream().map(each -> "--match=" + each),
+            values.stream().map(each -> "--values=" + each))
+        .flatMap(each -> each)
+        .filter(each -> !each.matches("--\\w+="))
+        .toList();
   }
 
   /** A pipe gives its text only once. */

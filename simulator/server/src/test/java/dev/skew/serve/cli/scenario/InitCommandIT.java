@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.setup.DraftRequest;
 import dev.skew.setup.InitProject;
+import dev.skew.setup.project.StoredInputs;
 import dev.skew.setup.source.Rendering;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -99,6 +102,70 @@ class InitCommandIT {
         .interactive()
         .piped(typed)
         .type(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+  }
+
+  @Test
+  void aProjectDraftsAgainFromItsOwnInputsWhereverItIsMoved() throws IOException {
+    String compose =
+        "services: { web: { image: web, scale: %d, depends_on: [db] }, db: { image: postgres } }";
+    project.write("a/compose.prod.yaml", compose.formatted(3));
+    project.write("a/compose.qa.yaml", compose.formatted(2));
+    Path first = project.directory().resolve("a");
+    Terminal.real()
+        .type("init", first + "/out", "--from=" + first, "--env=qa", "--set=web:db.timeout=7s");
+    Path out = Files.move(first, first.resolveSibling("b")).resolve("out");
+
+    Terminal.Answer answer =
+        Terminal.real().type("init", out.toString(), "--set=users=2/s", "--set=web:db.timeout=");
+
+    assertThat(answer.exitCode()).as(answer.err()).isZero();
+    assertThat(out.resolve("scenario.yaml"))
+        .content()
+        .contains("rate: 2/s", "web, count: 2")
+        .doesNotContain("7s");
+
+    Terminal.real().type("init", out.toString(), "--set=env=prod");
+    assertThat(out.resolve("scenario.yaml")).content().contains("web, count: 3");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          { from: [..], render: true }                        | out --render --set users=5/s
+          { from: [..], others: ['http://metrics.invalid'] }  | http://metrics.invalid --set users=5/s
+          { from: [gone] }                                    | drafted from gone
+          { from: [ }                                         | is damaged
+          """)
+  void aProjectNeitherRendersNorRequestsByItself(String stored, String message) throws IOException {
+    project.write("out/.skew/inputs.yaml", stored);
+
+    Terminal.Answer answer = init("--set", "users=5/s");
+
+    assertThat(answer.exitCode()).isEqualTo(2);
+    assertThat(answer.err()).contains(message);
+  }
+
+  @Test
+  void aProjectKeepsNoSecretOfAUrl() {
+    InitInputs options =
+        CommandLine.populateCommand(
+            new InitInputs(),
+            "--from",
+            "https://ann:hunter2@a.invalid/prometheus?key=hunter2",
+            "http://b.invalid:9090/hunter2",
+            "--match=cluster=a|b");
+    Console console = new Console(System.in, System.out, System.err, false, false, false, 0);
+    DraftRequest request = options.request(Path.of("out"), List.of(), console);
+
+    StoredInputs stored =
+        StoredInputs.of(
+            request.sources(), request.environment(), request.matchers(), request.rendering());
+
+    assertThat(stored.placeholders())
+        .containsExactly("https://a.invalid/prometheus", "http://b.invalid:9090/PATH");
+    assertThat(stored.matches()).containsExactly("cluster=~a|b");
   }
 
   @Test

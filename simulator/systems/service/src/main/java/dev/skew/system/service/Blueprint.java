@@ -238,6 +238,7 @@ record Blueprint(
     PoolParts defaults = isPooled(edge.call().to()) ? caller.runtime().pool() : PoolParts.NONE;
     return edge.pool()
         .or(() -> defaults.size().map(any -> PoolParts.NONE))
+        .filter(own -> !own.equals(PoolParts.ABSENT))
         .map(own -> own.toPool(defaults, caller.service().concurrency()));
   }
 

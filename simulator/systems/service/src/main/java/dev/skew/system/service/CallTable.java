@@ -200,7 +200,7 @@ final class CallTable {
           "pool",
           Shapes.optional(PoolTable.POOL),
           Edge::pool,
-          "Connection pool, or its size (default: that of the runtime, or no limit).");
+          "Connection pool, its size, or none for no pool (default: that of the runtime, or no limit).");
   private static final Field<Edge, Boolean> PARALLEL =
       Field.of(
           "parallel",

@@ -6,6 +6,7 @@ import dev.skew.rehearse.init.SourceLine;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads the routes of Ingress objects, the Gateway API, Istio, Traefik and OpenShift. */
 final class Routes {
@@ -113,7 +114,20 @@ final class Routes {
               source.namespace(),
               hasTls,
               source.kind().equals("Ingress") ? source.name() : "",
+              controller(),
               Optional.of(SourceLine.of(place))));
     }
+  }
+
+  /** The class of an ingress, or else the gateway to which a route is attached. */
+  private String controller() {
+    return Stream.of(
+            spec.textAt("ingressClassName"),
+            source.value().textAt("metadata", "annotations", "kubernetes.io/ingress.class"),
+            first(spec.itemsAt("parentRefs"), "name"),
+            first(spec.itemsAt("gateways")))
+        .filter(each -> !each.isEmpty())
+        .findFirst()
+        .orElse(source.kind());
   }
 }
