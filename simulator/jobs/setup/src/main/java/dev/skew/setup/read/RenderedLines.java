@@ -133,7 +133,7 @@ final class RenderedLines {
         && original.peekEntries().entrySet().stream()
             .allMatch(
                 each ->
-                    !isOutermost && each.getKey().equals("name")
+                    (!isOutermost && each.getKey().equals("name"))
                         ? value.textAt("name").contains(each.getValue().textAt())
                         : isSame(
                             Objects.requireNonNull(entries.get(each.getKey())),

@@ -73,7 +73,7 @@ final class Upstreams {
         "");
   }
 
-  /** The hosts of each {@code upstream} block. */
+  /** The hosts of each group of servers. */
   private static Collection<List<String>> groupsAmong(List<NginxConfiguration.Upstream> upstreams) {
     Map<String, List<String>> hosts = new LinkedHashMap<>();
     for (NginxConfiguration.Upstream each : upstreams) {
