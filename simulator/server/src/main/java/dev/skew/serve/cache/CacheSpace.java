@@ -56,7 +56,7 @@ public final class CacheSpace {
       return;
     }
     Files.createDirectories(directory);
-    try (OutputFile output = OutputFile.generated(file)) {
+    try (OutputFile output = OutputFile.cached(file)) {
       output.write(bytes);
       output.commit();
     }

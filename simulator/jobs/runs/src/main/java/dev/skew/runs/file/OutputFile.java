@@ -124,6 +124,18 @@ public final class OutputFile implements AutoCloseable {
     }
   }
 
+  /**
+   * An entry of a cache, which itself evicts any temporary file that an interrupt leaves. The JVM
+   * would keep the name of each in memory until it exits.
+   */
+  public static OutputFile cached(Path file) {
+    try {
+      return new OutputFile(file, file, Files.createFile(temporaryName(file, "")), null);
+    } catch (IOException e) {
+      throw new OutputException(file, e);
+    }
+  }
+
   /** A {@linkplain #generated generated} file that only its owner can read. */
   public static OutputFile secret(Path file) {
     try {
@@ -321,9 +333,13 @@ public final class OutputFile implements AutoCloseable {
         : null;
   }
 
+  private static Path temporaryName(Path target, String extension) {
+    return target.resolveSibling(".skew-" + UUID.randomUUID() + ".partial" + extension);
+  }
+
   private static Path createBeside(Path target, String extension, boolean isPrivate)
       throws IOException {
-    Path file = target.resolveSibling(".skew-" + UUID.randomUUID() + ".partial" + extension);
+    Path file = temporaryName(target, extension);
     try {
       file.toFile().deleteOnExit(); // an interrupt ends the process without closing anything
     } catch (IllegalStateException e) {
