@@ -1,5 +1,6 @@
 package dev.skew.rehearse.init;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -19,9 +20,11 @@ public final class InitException extends RuntimeException {
     this.problems = List.copyOf(problems);
   }
 
-  /** The same problems, with further lines. */
+  /** The same problems, with further lines after the last. */
   public InitException followedBy(List<String> remedies) {
-    return new InitException(Stream.concat(problems.stream(), remedies.stream()).toList());
+    List<String> all = new ArrayList<>(problems);
+remedies.forEach(each -> all.set(all.size() - 1, all.get(all.size() - 1) + "\n" + each));
+return new InitException(all);
   }
 
   public List<String> problems() {

@@ -119,7 +119,7 @@ public final class InitCommand extends CliCommand {
           stored.placeholders().isEmpty()
               ? "the draft needs rendering, which only --render allows; run:"
               : "the draft read a URL or a pipe, which only --from can give; add any credentials, and run:";
-      throw new BadInputException(List.of(reason, commandWith(needed.stream())));
+      throw new BadInputException(reason + "\n" + commandWith(needed.stream()));
     }
   }
 
@@ -152,9 +152,7 @@ public final class InitCommand extends CliCommand {
               ? Stream.of("PATH")
               : known.stream().map(each -> each.toString().isEmpty() ? "." : each.toString());
       throw new BadInputException(
-          List.of(
-              "--set requires --from, because no draft has recorded its inputs here; run this with the files that deploy your system:",
-              commandWith(Stream.concat(Stream.of("--from"), inputs))));
+          "--set requires --from, because no draft has recorded its inputs here; run this with the files that deploy your system:\n" + commandWith(Stream.concat(Stream.of("--from"), inputs)));
     }
     ProjectChanges changes = ProjectAnswers.write(directory, corrections);
     print(new Opening(), List.of(new Items(Items.Style.LINES, changes.items())));
