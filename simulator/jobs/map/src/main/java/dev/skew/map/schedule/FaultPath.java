@@ -55,6 +55,7 @@ record FaultPath(CallGraph graph, Strains strains, Optional<String> unresolved) 
                   || strains.with(Sign.TIMED_OUT).anyMatch(each -> each.peer().equals(component)));
       case KEEPALIVE -> unresolved.equals(Optional.of(graph.application().hostOf(name.callee())));
       case WORKERS, SCRAPES -> strains.has(Sign.SATURATED, component, "");
+      case POOL, PATIENCE -> throw new IllegalArgumentException("a map never varies " + name);
     };
   }
 
