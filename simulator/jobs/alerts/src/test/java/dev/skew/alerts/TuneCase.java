@@ -17,6 +17,7 @@ import dev.skew.map.plan.TuningPlan;
 import dev.skew.map.trial.RoutineRates;
 import dev.skew.map.trial.Seeds;
 import dev.skew.monitoring.input.RuleFiles;
+import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.Model;
@@ -55,6 +56,7 @@ final class TuneCase {
   private Optional<Path> against = Optional.empty();
   private Optional<MonitoringProfile> profile = Optional.empty();
   private Optional<Routing> routing = Optional.empty();
+  private List<RepositoryFile> monitoring = List.of();
   private @Nullable Model model;
   private List<String> faults = List.of();
   private List<String> answers = List.of();
@@ -194,6 +196,12 @@ final class TuneCase {
     return this;
   }
 
+  /** Includes the audit of a directory, as in a project. */
+  TuneCase audited(Path directory) {
+    monitoring = RepositoryFile.at(directory);
+    return this;
+  }
+
   TuneCase detailed() {
     isDetailed = true;
     return this;
@@ -210,7 +218,7 @@ final class TuneCase {
             rules(paths, target),
             against.map(old -> rules(List.of(old), target)),
             routing,
-            List.of(),
+            monitoring,
             target,
             Seeds.of(1, seeds),
             effort,

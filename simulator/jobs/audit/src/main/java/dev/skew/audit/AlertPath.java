@@ -1,6 +1,7 @@
 package dev.skew.audit;
 
 import dev.skew.audit.finding.AlertName;
+import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Conclusion;
 import java.util.List;
@@ -31,6 +32,13 @@ public record AlertPath(
   /** Whether its path to a receiver is complete. */
   public Answer isWired() {
     return Answer.all(stages().map(Conclusion::answer));
+  }
+
+  /** Whether the answer is no at one of some stages, and before the alert fires. */
+  public boolean cannotFireAt(List<Stage> stages) {
+    return (stages.contains(Stage.LOAD) && !loaded.isPossible())
+        || (stages.contains(Stage.SCRAPE) && !scraped.isPossible())
+        || (stages.contains(Stage.MATCH) && !matches.isPossible());
   }
 
   public Answer canMatch() {

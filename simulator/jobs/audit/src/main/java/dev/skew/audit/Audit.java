@@ -1,9 +1,12 @@
 package dev.skew.audit;
 
 import dev.skew.audit.change.Baseline;
+import dev.skew.audit.check.Check;
 import dev.skew.audit.check.comment.Silences;
+import dev.skew.audit.finding.AlertName;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
+import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Origin;
 import java.util.List;
@@ -71,6 +74,21 @@ public record Audit(
 
   private boolean isNew(AuditFinding finding) {
     return baseline.map(each -> each.isNew(finding)).orElse(true);
+  }
+
+  /** Those alerts of a finding that cannot fire, at a stage that the finding breaks. */
+  public List<AlertName> unableToFireBy(AuditFinding finding) {
+    List<Stage> stages =
+        Checks.ALL.stream()
+            .map(Check::info)
+            .filter(each -> each.name().equals(finding.check()) && !finding.broken().isEmpty())
+            .flatMap(each -> each.stages().stream())
+            .toList();
+    return alerts.stream()
+        .filter(each -> each.cannotFireAt(stages))
+        .map(AlertPath::alert)
+        .filter(finding.alerts()::contains)
+        .toList();
   }
 
   public long countWired(Answer answer) {

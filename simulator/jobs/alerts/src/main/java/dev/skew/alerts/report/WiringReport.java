@@ -7,6 +7,7 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.delivery.InhibitedPageCheck;
 import dev.skew.audit.check.delivery.NoPagerCheck;
 import dev.skew.audit.check.delivery.NotDeliveredCheck;
+import dev.skew.audit.finding.AlertName;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
 import dev.skew.audit.format.AuditDocument;
@@ -27,9 +28,7 @@ import dev.skew.runs.document.Section;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The part of an audit that another report adds to its own findings about expressions. */
@@ -82,24 +81,31 @@ public record WiringReport(Audit audit) {
    */
   public Map<String, String> unsentAlerts() {
     Map<String, String> reasons = new TreeMap<>();
-    Set<String> routingFiles =
-        audit.routings().stream().map(Origin::source).collect(Collectors.toSet());
     for (AuditFinding finding : findings()) {
-      boolean isOfRouting =
-          (isOf(NotDeliveredCheck.INFO, finding) && routingFiles.contains(finding.place().source()))
-              || isOf(InhibitedPageCheck.INFO, finding);
-      if (finding.level() == Level.ERROR && !isOfRouting) {
-        finding
-            .alerts()
-            .forEach(
-                each ->
-                    reasons.putIfAbsent(each.name(), finding.place() + ": " + finding.message()));
+      for (AlertName alert : stoppedBy(finding)) {
+        reasons.putIfAbsent(alert.name(), finding.place() + ": " + finding.message());
       }
     }
     audit.alerts().stream()
         .filter(each -> each.isWired().isPossible())
         .forEach(each -> reasons.remove(each.alert().name()));
     return reasons;
+  }
+
+  /** A warning counts only where the audit concludes from it that an alert cannot fire. */
+  private List<AlertName> stoppedBy(AuditFinding finding) {
+    return switch (finding.level()) {
+      case ERROR -> isOfRouting(finding) ? List.of() : finding.alerts();
+      case WARNING -> audit.unableToFireBy(finding);
+      case NOTE -> List.of();
+    };
+  }
+
+  private boolean isOfRouting(AuditFinding finding) {
+    boolean isInRouting =
+        audit.routings().stream().map(Origin::source).anyMatch(finding.place().source()::equals);
+    return (isOf(NotDeliveredCheck.INFO, finding) && isInRouting)
+        || isOf(InhibitedPageCheck.INFO, finding);
   }
 
   /** One sentence; empty if there is no finding. */
