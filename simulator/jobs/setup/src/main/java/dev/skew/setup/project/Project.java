@@ -207,7 +207,7 @@ public record Project(
     return pagers.isEmpty() ? files : files.stream().map(this::withPagersIn).toList();
   }
 
-  private RepositoryFile withPagersIn(RepositoryFile file) {
+  RepositoryFile withPagersIn(RepositoryFile file) {
     Supplier<String> content =
         () -> {
           String text = file.content().get();

@@ -24,6 +24,7 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.HistoryConnection;
+import dev.skew.setup.project.AuditedProjects;
 import dev.skew.setup.source.RenderedChart;
 import dev.skew.setup.source.Rendering;
 import java.nio.file.Files;
@@ -144,10 +145,14 @@ public final class AuditCommand extends CliCommand {
       throw new BadInputException(
           "--since compares files, and a server has no earlier commit; audit the URL separately");
     }
-    Audit audit =
-        AuditJob.run(new AuditRequest(files(paths(), values), SourceCode.below(paths()), server()));
+    AuditedProjects projects = AuditedProjects.find(services.directory(), named(), console::warn);
+    List<Path> paths = inputs.isEmpty() ? projects.defaultPaths() : named();
+    List<RepositoryFile> files = projects.withPagersIn(files(paths, values));
+    Audit audit = AuditJob.run(new AuditRequest(files, SourceCode.below(paths), server()));
     if (since != null) {
-      audit = audit.since(MergeBase.compare(since, paths(), audit.findings(), this::findingsAt));
+      audit =
+          audit.since(
+              MergeBase.compare(since, paths, audit.findings(), base -> findingsAt(base, paths)));
     }
     if (output != null) {
       OutputFile.replace(output, String.join("\n", lines(audit, format)) + "\n");
@@ -169,12 +174,15 @@ public final class AuditCommand extends CliCommand {
   }
 
   /** Unlike the current files, those of the commit may have nothing to audit. */
-  private List<AuditFinding> findingsAt(MergeBase base) {
-    List<Path> copies = paths().stream().flatMap(each -> base.copyOf(each).stream()).toList();
+  private List<AuditFinding> findingsAt(MergeBase base, List<Path> paths) {
+    List<Path> copies = paths.stream().flatMap(each -> base.copyOf(each).stream()).toList();
     List<Path> valueFiles = values.stream().map(each -> base.copyOf(each).orElse(each)).toList();
+    Path directory = base.copyOf(services.directory()).orElse(services.directory());
     try {
-      return Auditor.ofFiles(Wiring.read(files(copies, valueFiles)), SourceCode.below(copies))
-          .findings();
+      List<RepositoryFile> files =
+          AuditedProjects.find(directory, copies, warning -> {})
+              .withPagersIn(files(copies, valueFiles));
+      return Auditor.ofFiles(Wiring.read(files), SourceCode.below(copies)).findings();
     } catch (BadInputException e) {
       throw new BadInputException(
           "--since: cannot audit the earlier commit; run the audit without this option\n"
@@ -186,14 +194,15 @@ public final class AuditCommand extends CliCommand {
   private Origin inRepository(Origin place) {
     String chart = chartsByOutput.get(place.source());
     Origin inFile = chart == null ? place : Origin.stated(chart, 1);
-    return paths().stream()
+    return named().stream()
         .findFirst()
         .flatMap(WorkTree::around)
         .map(tree -> Origin.stated(tree.pathOf(inFile.source()), inFile.line()))
         .orElse(inFile);
   }
 
-  private List<Path> paths() {
+  /** The paths of the arguments, or the working directory if there are no arguments. */
+  private List<Path> named() {
     List<Path> paths =
         inputs.isEmpty()
             ? List.of(services.directory())

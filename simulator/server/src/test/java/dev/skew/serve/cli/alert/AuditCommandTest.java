@@ -49,6 +49,63 @@ class AuditCommandTest {
   }
 
   @Test
+  void thePagersOfAProjectHoldForItsFilesFromAnyDirectory(@TempDir Path root) throws IOException {
+    Path shop = chatOnly(root.resolve("shop"));
+    Path other = chatOnly(root.resolve("other"));
+    Path project = project(shop, "pagers: [chat]");
+
+    assertThat(Terminal.real().in(shop).type("audit").out())
+        .contains("1 alert")
+        .doesNotContain("no-pager");
+    assertThat(Terminal.real().in(project).type("audit").out())
+        .contains("1 alert")
+        .doesNotContain("no-pager");
+    assertThat(Terminal.real().type("audit", shop.toString()).out()).doesNotContain("no-pager");
+    assertThat(auditFilesOf(shop, project)).contains("1 alert").doesNotContain("no-pager");
+    assertThat(auditFilesOf(other, project)).contains("no-pager");
+  }
+
+  @Test
+  void anInvalidProjectDoesNotPreventAnAudit(@TempDir Path root) throws IOException {
+    project(chatOnly(root), "pager: [chat]");
+
+    Terminal.Answer answer = Terminal.real().in(root).type("audit");
+
+    assertThat(answer.out()).contains("no-pager");
+    assertThat(answer.unwrapped().err()).contains("skew-project.yaml", "the audit ignores");
+  }
+
+  private static String auditFilesOf(Path repository, Path directory) {
+    return Terminal.real()
+        .in(directory)
+        .type("audit", repository + "/rules.yml", repository + "/alertmanager.yml")
+        .out();
+  }
+
+  private static Path chatOnly(Path repository) throws IOException {
+    Files.createDirectories(repository);
+    Files.writeString(
+        repository.resolve("rules.yml"),
+        "groups: [{ name: a, rules: [{ alert: Down, expr: up == 0, labels: { severity: critical } }] }]");
+    Files.writeString(
+        repository.resolve("alertmanager.yml"),
+        """
+        route: { receiver: chat }
+        receivers: [{ name: chat, slack_configs: [{ api_url_file: /run/slack, channel: ops }] }]
+        """);
+    return repository;
+  }
+
+  private static Path project(Path repository, String line) throws IOException {
+    Path project = Files.createDirectory(repository.resolve("skew"));
+    Files.writeString(project.resolve("scenario.yaml"), "name: shop\n");
+    Files.writeString(
+        project.resolve("skew-project.yaml"),
+        "routing: ../alertmanager.yml\nmonitoring: [..]\n" + line + "\n");
+    return project;
+  }
+
+  @Test
   void aUrlWithoutItsSchemeIsRefusedWithoutItsPassword() {
     Terminal.Answer answer = Terminal.real().type("audit", "me:hunter2@prometheus.invalid");
 
