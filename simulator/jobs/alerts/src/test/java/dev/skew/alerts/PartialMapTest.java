@@ -70,6 +70,13 @@ class PartialMapTest {
   }
 
   @Test
+  void aPartialReportIsTheSameIfRulesWereToBeWritten() throws IOException {
+    TuneReport partial = untilFirstFault(site.map("app-backends-down-web", "app-few-errors-web"));
+
+    assertThat(partial.html(true)).isEqualTo(partial.html(false));
+  }
+
+  @Test
   void aBudgetThatEndsBeforeTheFirstRunGivesAReportInEveryFormat() throws IOException {
     TuneCase request =
         site.map().timeBudget(Duration.ZERO).require("silent-harm<=5%").allowUntested();

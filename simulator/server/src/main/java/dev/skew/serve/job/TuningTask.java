@@ -145,7 +145,7 @@ public final class TuningTask extends ComputeTask implements TuneListener {
               options
                   .client()
                   .filter(ClientOptions::html)
-                  .map(client -> report.html(isWritten(report))))
+                  .map(client -> report.html(client.write())))
           .putIfPresent("formatted", options.format().map(format -> formatted(report, format)));
     };
   }
@@ -228,10 +228,6 @@ public final class TuningTask extends ComputeTask implements TuneListener {
     return Base64.getEncoder().encodeToString(archive);
   }
 
-  private boolean isWritten(TuneReport report) {
-    return options.client().filter(ClientOptions::write).isPresent() && !report.isPartial();
-  }
-
   private String formatted(TuneReport report, TuneFormat format) {
     Optional<ClientOptions> client = options.client();
     Printer.Painter painter =
@@ -239,7 +235,8 @@ public final class TuningTask extends ComputeTask implements TuneListener {
             ? AnsiColors::paint
             : (paint, text) -> text;
     int columns = client.map(ClientOptions::columns).orElse(0);
-    TuneDocument content = new TuneDocument(report, options.isDetailed(), isWritten(report));
+    boolean wantsRules = client.filter(ClientOptions::write).isPresent();
+    TuneDocument content = new TuneDocument(report, options.isDetailed(), wantsRules);
     return Printer.plainText(
         plain -> format.write(content, new Printer(plain.out(), columns, painter)));
   }

@@ -35,13 +35,14 @@ public final class TuneDocument {
   /**
    * Prepares the sections.
    *
-   * @param isWritten whether the recommendations are applied, so that none may be left out
+   * @param wantsRules whether the user has asked for rules with the recommendations applied, so
+   *     that none may be left out. A partial report gives no rules.
    */
-  public TuneDocument(TuneReport report, boolean isDetailed, boolean isWritten) {
+  public TuneDocument(TuneReport report, boolean isDetailed, boolean wantsRules) {
     this.report = report;
     this.tuning = report.tuning();
     this.isDetailed = isDetailed;
-    this.isWritten = isWritten;
+    this.isWritten = wantsRules && !report.isPartial();
     this.verdicts = new TuneVerdicts(report, isDetailed);
     this.outcomes = new TuneOutcomes(report, verdicts);
     this.caveats = new TuneCaveats(report, verdicts);

@@ -243,10 +243,10 @@ public record TuneReport(
   /**
    * A self-contained page.
    *
-   * @param isWritten whether the recommendations are applied to a rule file
+   * @param wantsRules whether the user has asked for rules with the recommendations applied
    */
-  public String html(boolean isWritten) {
-    return HtmlWriter.page(new TuneDocument(this, /* isDetailed= */ true, isWritten).forPage());
+  public String html(boolean wantsRules) {
+    return HtmlWriter.page(new TuneDocument(this, /* isDetailed= */ true, wantsRules).forPage());
   }
 
   /** Writes only the field {@code plan}, for a tuning that has not run. */

@@ -32,9 +32,7 @@ final class LocalTuning implements FinishedTuning {
     this.report = report.withTemplates(rules.templates());
     this.rules = rules;
     this.edited =
-        outputs.rulePath().isPresent()
-            ? EditedRules.of(rules.sources(), this.report)
-            : EditedRules.NONE;
+        outputs.writesRules() ? EditedRules.of(rules.sources(), this.report) : EditedRules.NONE;
     this.outputs = outputs;
     this.runner = runner;
     this.console = console;
@@ -54,16 +52,13 @@ final class LocalTuning implements FinishedTuning {
     outputs
         .format()
         .write(
-            new TuneDocument(report, outputs.isDetailed(), isWritten()), LocalJob.printer(console));
+            new TuneDocument(report, outputs.isDetailed(), outputs.writesRules()),
+            LocalJob.printer(console));
   }
 
   @Override
   public String html() {
-    return report.html(isWritten());
-  }
-
-  private boolean isWritten() {
-    return outputs.rulePath().isPresent() && !report.isPartial();
+    return report.html(outputs.writesRules());
   }
 
   @Override

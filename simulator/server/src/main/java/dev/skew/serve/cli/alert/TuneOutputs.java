@@ -63,6 +63,10 @@ final class TuneOutputs {
     return reportFile != null;
   }
 
+  boolean writesRules() {
+    return outputPath != null;
+  }
+
   Optional<Path> rulePath() {
     return Optional.ofNullable(outputPath);
   }

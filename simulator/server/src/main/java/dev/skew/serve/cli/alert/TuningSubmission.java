@@ -197,6 +197,6 @@ record TuningSubmission(
         Math.min(console.columns(), ClientOptions.MAX_COLUMNS),
         console.colors(),
         outputs.hasHtmlReport(),
-        outputs.rulePath().isPresent());
+        outputs.writesRules());
   }
 }
