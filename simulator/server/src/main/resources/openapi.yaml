@@ -6603,7 +6603,7 @@ components:
         firstSeed: { type: integer, description: The default is `1`. }
         lastSeed: { type: integer, description: "The range needs at least two seeds (default: 20 seeds with a scenario, 2 with a system, otherwise 4)." }
         exhaustive: { type: boolean, description: "With a `system`, simulates every run in full. The default is `false`." }
-        until: { type: string, enum: [losses, provisional, complete], default: complete, description: "With a `system`, the last stage that runs. An earlier one gives a partial map." }
+        until: { type: string, enum: [losses, provisional, complete], description: "With a `system`, the last stage that runs. The default is `complete`; an earlier one gives a partial map." }
         timeBudget: { type: string, description: "With a `system`, the time after which the job ends with a partial map, such as `2m`. It starts again if the job resumes." }
         client: { $ref: "#/components/schemas/TuningClient" }
     TuningClient:
