@@ -6,6 +6,7 @@ import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.rehearse.monitor.ExampleSignals;
 import dev.skew.rehearse.scenario.MetricPresets;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,11 @@ public final class RuledOutAlerts {
     if (selector.metric().isEmpty() || profile.equals(profile.withAllScraped())) {
       return false;
     }
-    List<KnownSeries.Example> all = ifAllScraped().of(selector.metric());
+    // That the simulated users are not scraped says nothing about the metrics of production.
+    List<KnownSeries.Example> all =
+        ifAllScraped().of(selector.metric()).stream()
+            .filter(each -> isScraped(each) || !each.source().job().equals(ScrapeJob.CLIENT))
+            .toList();
     List<KnownSeries.Example> matching =
         all.stream()
             .filter(each -> selector.matchers().stream().allMatch(it -> it.matches(each.labels())))

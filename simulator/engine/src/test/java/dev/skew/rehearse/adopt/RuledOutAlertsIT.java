@@ -77,6 +77,28 @@ class RuledOutAlertsIT {
   }
 
   @Test
+  void aMetricThatOnlyTheSimulatedUsersHaveLeavesADoubt() {
+    String system =
+        """
+        name: shop
+        duration: 3s
+        topology: { nodes: [{ role: service, service: web }, { role: client }] }
+        services: { graph: [{ name: web }] }
+        workloads: [{ name: users, target: services, open: { rate: 2/s } }]
+        monitoring: { jobs: { client: { scraped: false } } }
+        """;
+    Adoption adoption =
+        Adoption.onSystem(
+            Adoptions.groups("rate(request_timeouts_total[2m]) > 1"),
+            List.of(),
+            TestScenarios.read(system),
+            true);
+
+    assertThat(adoption.alerts()).noneMatch(each -> each.coverage().isTestable());
+    assertThat(adoption.alerts()).noneMatch(new RuledOutAlerts(adoption)::contains);
+  }
+
+  @Test
   void aGaugeOfADependencyHasItsSeriesBeforeAnyCall() {
     assertThat(adopt(List.of("web_stock_up == 0")).alerts().get(0).coverage().isTestable())
         .isTrue();

@@ -59,7 +59,7 @@ class InitMonitoringIT {
             project.query(
                 "up{job='acme', instance='api:8080', tier='core'} + on () redis_up{job='sessions'}"))
         .isEqualTo(2);
-    assertThat(project.query("count(up{job!='client'})")).isEqualTo(2);
+    assertThat(project.query("count(up)")).isEqualTo(2);
     assertThat(project.query("absent(process_start_time_seconds{job=~'acme|sessions'})"))
         .isEqualTo(1);
   }
@@ -68,7 +68,9 @@ class InitMonitoringIT {
   void aTargetThatCouldBeAnyServiceLeavesTheOthersAssumed() throws IOException {
     draft("- { job_name: other, static_configs: [{ targets: ['10.0.0.7:8080'] }] }");
 
-    assertThat(project.profile()).doesNotContain("scraped: false");
+    assertThat(project.profile())
+        .contains("client: { scraped: false }")
+        .containsOnlyOnce("scraped: false");
     assertThat(project.scenario()).contains("match nothing in the draft: other");
   }
 
@@ -135,7 +137,7 @@ class InitMonitoringIT {
   void aJobOnThePortOfADatabaseScrapesNothing() throws IOException {
     draft("- { job_name: db, static_configs: [{ targets: ['db:5432', 'cache:6379'] }] }");
 
-    assertThat(project.query("count(up{job!='client'})")).isEqualTo(2);
+    assertThat(project.query("count(up)")).isEqualTo(2);
   }
 
   @ParameterizedTest

@@ -45,6 +45,8 @@ final class MonitoringDraft {
   }
 
   void addTo(ProfileFile profile) {
+    // The simulated users export metrics, but real ones are no target of any Prometheus.
+    profile.setJob(ScrapeJob.CLIENT, Entries.of("scraped", false));
     stated.ifPresent(each -> addJobs(each, profile));
     stated
         .map(StatedScrapes::exporters)

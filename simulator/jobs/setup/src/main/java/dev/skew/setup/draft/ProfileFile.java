@@ -245,7 +245,7 @@ final class ProfileFile {
             (job, fields) -> {
               Map<String, Object> kept = map(fields);
               kept.keySet().removeIf(key -> hasHosted && key.equals("metric_relabel_configs"));
-              if (!isSettled(section(jobs, job))) {
+              if (!isSettled(section(jobs, job)) && !job.equals(ScrapeJob.CLIENT.label())) {
                 adopt(kept, section(jobs, job), hasHosted);
               }
             });
