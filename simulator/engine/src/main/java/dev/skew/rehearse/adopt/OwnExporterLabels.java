@@ -46,7 +46,7 @@ record OwnExporterLabels(OwnSystem system, OwnTargetLabels targetLabels, Missing
     boolean hasSuffix = listed.isPresent() && listed.get().hasSuffix();
     boolean isStated =
         listed.isPresent()
-            ? listed.get().origin() == Subjects.Origin.STATED && system.hasPods()
+            ? system.states(listed.get().origin())
             : statesAttributes(attributes(use, originalLabel), sources, values);
     if (isStated) {
       if (hasSuffix) {

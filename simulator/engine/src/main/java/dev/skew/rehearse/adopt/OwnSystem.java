@@ -2,6 +2,7 @@ package dev.skew.rehearse.adopt;
 
 import dev.skew.rehearse.monitor.ScrapedTarget;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.DraftFacts;
 import dev.skew.rehearse.scenario.JobSettings;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.world.application.Application;
@@ -34,6 +35,9 @@ record OwnSystem(Application application, List<String> services, KnownSeries kno
     if (discovered.isPod() && (label.equals("pod") || value.equals(discovered.pod().namespace()))) {
       return true;
     }
+    if (discovered.isPod() && "${container}".equals(template)) {
+      return isDraft();
+    }
     if (template != null) {
       return !hasVariable(template) || template.contains("${service}");
     }
@@ -63,9 +67,27 @@ record OwnSystem(Application application, List<String> services, KnownSeries kno
     return services.stream().anyMatch(service -> containsWords(name, service));
   }
 
-  /** A system without pods states no workloads, although it has their series. */
-  boolean hasPods() {
-    return known.targets().stream().anyMatch(each -> each.discovered().isPod());
+  /**
+   * Whether the system gives an exporter's label its values. A system without pods states no
+   * workloads, although it has their series.
+   */
+  boolean states(Subjects.Origin origin) {
+    boolean isDescribed =
+        origin == Subjects.Origin.STATED || (origin == Subjects.Origin.DRAFTED && isDraft());
+    return isDescribed && !pods().isEmpty();
+  }
+
+  private boolean isDraft() {
+    return known.system().map(DraftFacts::of).filter(DraftFacts::isDraft).isPresent();
+  }
+
+  /** A pod of each workload. The platform's exporters describe it even if it is not scraped. */
+  List<DiscoveredTarget.Pod> pods() {
+    return known.system().stream()
+        .flatMap(scenario -> DiscoveredTarget.of(scenario).stream())
+        .filter(DiscoveredTarget::isPod)
+        .map(DiscoveredTarget::pod)
+        .toList();
   }
 
   /** Names without their generated suffixes, such as {@code orders} for {@code orders-7d9f-x2}. */

@@ -90,17 +90,14 @@ record OwnTargetLabels(OwnSystem system, MissingNames missing) {
   }
 
   private List<String> statedNamespaces() {
-    return system.known().targets().stream()
-        .map(target -> target.discovered().pod().namespace())
-        .filter(name -> !name.isEmpty() && !name.equals(OwnSystem.DEFAULT_NAMESPACE))
+    return system.pods().stream()
+        .map(DiscoveredTarget.Pod::namespace)
+        .filter(name -> !name.equals(OwnSystem.DEFAULT_NAMESPACE))
         .distinct()
         .toList();
   }
 
   private boolean hasOnlyPodsIn(List<String> namespaces) {
-    return system.known().targets().stream()
-        .map(ScrapedTarget::discovered)
-        .filter(DiscoveredTarget::isPod)
-        .allMatch(target -> namespaces.contains(target.pod().namespace()));
+    return system.pods().stream().allMatch(pod -> namespaces.contains(pod.namespace()));
   }
 }

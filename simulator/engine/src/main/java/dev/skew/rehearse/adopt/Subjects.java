@@ -32,6 +32,8 @@ record Subjects(
     DEFAULT,
     /** Skew makes them from the names of other things. */
     DERIVED,
+    /** A draft copies them from the deployment files. In other scenarios, they are derived. */
+    DRAFTED,
     /** The description of the system has them. */
     STATED
   }

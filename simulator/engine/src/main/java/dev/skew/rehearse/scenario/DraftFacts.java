@@ -85,4 +85,9 @@ public record DraftFacts(
   public static DraftFacts of(Scenario scenario) {
     return scenario.machinery().section(DraftFacts.class);
   }
+
+  /** Whether the scenario was drafted from a team's files, as opposed to written by hand. */
+  public boolean isDraft() {
+    return !equals(NONE);
+  }
 }
