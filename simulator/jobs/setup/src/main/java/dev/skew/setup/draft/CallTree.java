@@ -274,6 +274,7 @@ final class CallTree {
             Node.Role.APPLICATION);
     node.isBackground = true;
     node.addCall(broker, Call.Basis.ADDRESS, "stands in for other systems");
+    node.standsForOthers = true;
     addedPublishers.add(node);
     reached.add(node);
     notes.assume("Added for the other systems that publish to a queue", node.name);

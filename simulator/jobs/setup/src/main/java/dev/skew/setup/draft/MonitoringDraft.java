@@ -44,6 +44,19 @@ final class MonitoringDraft {
     return metrics;
   }
 
+  /**
+   * The nodes whose machines are outside the deployment, and no target of a node exporter's job.
+   */
+  List<Node> withoutNodeExporter() {
+    List<Scrape> exporters =
+        stated.map(each -> each.ofJobs().get(ScrapeJob.NODE)).orElse(List.of());
+    return matcher.nodes().all().stream()
+        .filter(matcher::isOutside)
+        .filter(
+            node -> exporters.stream().noneMatch(each -> matcher.isOnHostOf(each.target(), node)))
+        .toList();
+  }
+
   void addTo(ProfileFile profile) {
     // The simulated users export metrics, but real ones are no target of any Prometheus.
     profile.setJob(ScrapeJob.CLIENT, Entries.of("scraped", false));

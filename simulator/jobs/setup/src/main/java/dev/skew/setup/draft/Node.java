@@ -60,6 +60,9 @@ final class Node {
   /** The variables that hold the plain address of a callee. */
   final Map<String, String> addresses = new TreeMap<>();
 
+  /** For a data store that no component runs, the hosts at which its callers reach it. */
+  final Set<String> outsideHosts = new LinkedHashSet<>();
+
   /** The brokers whose messages this node is known to consume. */
   final Set<Node> subscriptions = new LinkedHashSet<>();
 
@@ -95,6 +98,9 @@ final class Node {
 
   /** Whether no input has this node. */
   boolean isAdded;
+
+  /** Whether this node stands in for other systems. */
+  boolean standsForOthers;
 
   /** Whether it is one of several that users are only assumed to call. */
   boolean hasAssumedRoute;

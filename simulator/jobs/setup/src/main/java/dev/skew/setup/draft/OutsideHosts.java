@@ -110,7 +110,9 @@ final class OutsideHosts {
     }
     String name =
         !isPrivate(reference) && Inventory.isInternal(host) ? nameOf(host) : product.title();
-    return add(caller, name, Optional.of(product), isStore ? identityOf(host) : host, key);
+    Node node = add(caller, name, Optional.of(product), isStore ? identityOf(host) : host, key);
+    node.outsideHosts.add(host);
+    return node;
   }
 
   /** Whether the host can be a secret, and so must not appear in the draft. */

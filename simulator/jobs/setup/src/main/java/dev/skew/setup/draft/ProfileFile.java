@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +96,20 @@ final class ProfileFile {
   private static void correct(Map<String, Object> section, boolean isScraped, String source) {
     section.remove("scraped");
     section.putAll(Entries.of("scraped", isScraped ? null : false, "source", source));
+  }
+
+  /** Removes the machines of some nodes from the targets of the node exporter's job. */
+  void dropMachines(List<Node> nodes) {
+    Map<String, Object> job = section(jobs, ScrapeJob.NODE.label());
+    if (nodes.isEmpty() || job.containsKey("scraped")) {
+      return;
+    }
+    String machines =
+        nodes.stream().map(each -> each.name).collect(Collectors.joining("|", "(", ")-[0-9]+"));
+    Object step =
+        Entries.of(
+            "action", "drop", "source_labels", List.of("__meta_skew_node"), "regex", machines);
+    job.put("relabel_configs", List.of(step));
   }
 
   /** A copy of the fields of a metric's own binding; empty if it has none. */

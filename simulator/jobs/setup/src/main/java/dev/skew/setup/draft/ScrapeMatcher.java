@@ -56,6 +56,32 @@ record ScrapeMatcher(Inventory inventory, Nodes nodes, Wiring wiring) {
     return containers.stream().map(Container::name).distinct().flatMap(this::named).toList();
   }
 
+  /**
+   * Whether the machines of a node stand for something that the inputs do not deploy, such as a
+   * managed database. A store on the Docker host shares the machine of the deployment.
+   */
+  boolean isOutside(Node node) {
+    Node server = node.shownAs().server();
+    boolean isManaged =
+        server.holdsData()
+            && !inventory.components().contains(server.component)
+            && Collections.disjoint(server.outsideHosts, DOCKER_HOST);
+    return node.role() != Node.Role.EXTERNAL && (node.isAdded || node.standsForOthers || isManaged);
+  }
+
+  /** Whether the address of a target is that of a node which no component runs. */
+  boolean isOnHostOf(Target target, Node node) {
+    Node server = node.shownAs().server();
+    return target
+        .address()
+        .map(each -> each.host().toLowerCase(Locale.ROOT))
+        .filter(
+            host ->
+                server.outsideHosts.contains(host)
+                    || nodes.find(OutsideHosts.nameOf(host)).equals(Optional.of(server)))
+        .isPresent();
+  }
+
   private List<Container> publishing(String port) {
     return wiring.containers().stream()
         .filter(

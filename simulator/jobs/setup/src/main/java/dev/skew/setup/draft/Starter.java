@@ -234,6 +234,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     nodes.with(Node.Role.INGRESS).forEach(profile::nameRoutes);
     scraped.forEach((node, each) -> profile.nameQueue(node, each, nodes.with(Node.Role.QUEUE)));
     new CorrectedMetrics(profile, nodes, adoption, notes).apply(corrections);
+    profile.dropMachines(monitoring.withoutNodeExporter());
     Map<String, Object> places =
         new MonitoringPlaces(inventory, inputs.platform(), zones).settings(notes);
     DraftGraph graph = DraftGraph.of(order, nodes, corrections, inputs::relative);
