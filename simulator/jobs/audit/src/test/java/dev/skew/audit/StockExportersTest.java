@@ -49,6 +49,24 @@ class StockExportersTest {
         .doesNotContain("missing-series");
   }
 
+  @ParameterizedTest
+  @CsvSource({"kube_pod_labels", "kube_namespace_annotations"})
+  void aJoinWithTheMetadataOfObjectsNeedsAnAllowlist(String metric) {
+    Team team = onStack("kube_pod_info * on (namespace) group_left (label_app) " + metric + " > 0");
+
+    assertThat(team.findings()).contains("error missing-series");
+    assertThat(team.replacing(" --version 67.0.0", "").findings()).contains("error missing-series");
+    assertThat(team.replacing("67.0.0", "45.0.0").findings()).doesNotContain("missing-series");
+    assertThat(team.adding("install.sh", " --set kube-state-metrics.image.tag=v2.9.2").findings())
+        .doesNotContain("missing-series");
+  }
+
+  @Test
+  void anExclusionByTheLabelsOfObjectsFiresWithoutAnAllowlist() {
+    assertThat(onStack("kube_pod_info unless on (pod) kube_pod_labels").findings())
+        .doesNotContain("error missing-series");
+  }
+
   @Test
   void aCurrentStackRulesOutTheOldLabelOfContainers() {
     Team team = onStack("container_memory_working_set_bytes{container_name=\"web\"} > 9");

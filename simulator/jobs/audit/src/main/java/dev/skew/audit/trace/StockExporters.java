@@ -10,6 +10,7 @@ import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Release;
 import dev.skew.observe.lint.ExporterMetrics;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
 public record StockExporters(PrometheusServer server, Wiring wiring) {
   /** From this version on, the stack has kube-state-metrics 2 and needs Kubernetes 1.16. */
   private static final int FIRST_CURRENT_STACK = 16;
+
+  /** From this version on, the stack has at least kube-state-metrics 2.10. */
+  private static final int FIRST_STACK_WITHOUT_METADATA = 52;
 
   private static final Pattern OF_METADATA = Pattern.compile("kube_[a-z]+_(label|annotation)s");
 
@@ -64,18 +68,32 @@ public record StockExporters(PrometheusServer server, Wiring wiring) {
     return selector.matchers().stream()
         .filter(
             each -> each.name().startsWith(kind + "_") && !each.matches("") && !mayAdd(each.name()))
+        .map(LabelMatcher::name)
         .findFirst()
+        .or(() -> Optional.of(selector.metric()).filter(any -> omitsMetadata()))
         .map(
-            each ->
+            name ->
                 Presence.missing(
                     new Presence.Gap(
                         Presence.Cause.MISSING_SERIES,
                         knowsAllStateMetrics() ? Level.ERROR : Level.WARNING,
-                        "kube-state-metrics exports no %s without an allowlist"
-                            .formatted(each.name()),
+                        "kube-state-metrics exports no %s without an allowlist".formatted(name),
                         "list the %s under kube-state-metrics.%s in the values of the chart"
                             .formatted(kind, key)),
                     stacks().map(stack -> stack.origin().says("sets no " + key)).toList()));
+  }
+
+  /**
+   * Whether the metrics of labels and annotations have no series at all without an allowlist.
+   * Before kube-state-metrics 2.10, they have the name and the namespace of each object.
+   */
+  private boolean omitsMetadata() {
+    return !mayAdd(Labels.NAME)
+        && stacks()
+            .noneMatch(
+                each ->
+                    each.isBefore(FIRST_STACK_WITHOUT_METADATA)
+                        || each.values().has(ExporterCharts.STATE_METRICS, "image", "tag"));
   }
 
   /** Whether only the stacks run kube-state-metrics, and the files have all of their values. */
