@@ -16,7 +16,7 @@ public final class InjectedCommands {
 
   /** Flags that say where or how a fault is injected, but not which fault it is. */
   private static final Pattern DETAIL =
-      Pattern.compile(" --(version|set|kind|nodes|peers|role|region|zone|require) \\S+");
+      Pattern.compile(" --(version|set|kind|nodes|peers|role|region|zone|require) \\S+| --waiting");
 
   /** A flag with a number is a size, except for an HTTP status. */
   private static final Pattern SIZE = Pattern.compile(" --(?!status)\\S+ [-+]?\\d\\S*");

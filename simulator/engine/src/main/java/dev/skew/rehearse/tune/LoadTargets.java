@@ -67,10 +67,20 @@ final class LoadTargets {
     String name = service.name();
     double work = workSeconds(service);
     double utilization = retried.total(name) * work / service.concurrency() / instancesOf(name);
+    boolean isPlaced =
+        Placed.in(Names.of(system)).stream().anyMatch(each -> each.program().equals(name));
     return DistributedTargets.standardIf(
         utilization >= STORM_UTILIZATION && isAffordable(),
         new IncidentTarget(
-            "retried", name, Map.of("service", name, "work", Double.toString(work * 1e3))));
+            "retried",
+            name,
+            Map.of(
+                "service",
+                name,
+                "work",
+                Double.toString(work * 1e3),
+                "waiting",
+                isPlaced ? " --waiting" : "")));
   }
 
   private IncidentTarget queriedStore(MachineGroup group, double queriesPerSecond) {

@@ -70,7 +70,7 @@
   on: retried
   mapped: standard
   description: a slowdown of 30s makes callers retry
-  command: chaos service slow --service ${service} --factor ${10000/work} --duration 30s && chaos workload --factor 1 --duration ${duration}
+  command: chaos service slow --service ${service} --factor ${10000/work}${waiting} --duration 30s && chaos workload --factor 1 --duration ${duration}
   once: true
   hurtsUsers: true
   aims: []

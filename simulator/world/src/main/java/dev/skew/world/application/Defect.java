@@ -26,6 +26,9 @@ public record Defect(Set<NodeId> instances, String endpoint, Effect effect) {
   /** The work takes longer. */
   public record Slowdown(double factor) implements Effect {}
 
+  /** The work takes longer, and spends the added time waiting instead of using a CPU. */
+  public record Waiting(double factor) implements Effect {}
+
   /** Each request retains memory until the process restarts or the defect ends. */
   public record MemoryLeak(long bytesPerRequest) implements Effect {}
 

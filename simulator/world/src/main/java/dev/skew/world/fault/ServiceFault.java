@@ -113,8 +113,13 @@ public sealed interface ServiceFault extends Fault {
    * Slows down a service.
    *
    * @param factor the multiplier of processing time, at least 1
+   * @param isWaiting whether the added time uses no CPU
    */
-  record Slow(String service, double factor) implements ServiceFault {
+  record Slow(String service, double factor, boolean isWaiting) implements ServiceFault {
+
+    public Slow(String service, double factor) {
+      this(service, factor, false);
+    }
 
     public Slow {
       if (!(factor >= 1 && factor <= 100_000)) {

@@ -8,6 +8,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.YamlData;
 import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.simulation.RecoveryProblem;
+import dev.skew.rehearse.tune.ApplicableFaults;
 import dev.skew.system.kubernetes.api.Edits;
 import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.ObjectKind;
@@ -278,6 +279,33 @@ class ServicePodsTest {
       Cgroup cgroup = run.process(run.newest("web")).cgroup();
       assertThat(cgroup.throttledPeriods()).isGreaterThan(cgroup.periods() * 8 / 10);
       assertThat(cgroup.lastCores()).isCloseTo(0.1, within(0.001));
+    }
+  }
+
+  @Test
+  void aPlannedSlowdownWaitsInsteadOfUsingTheCpu() {
+    try (PodsRun run = web(PROBED + ", resources: { limits: { cpu: 2 } }")) {
+      String command =
+          ApplicableFaults.of(run.cluster().scenario()).faults().stream()
+              .filter(each -> each.name().equals("app-slow-web"))
+              .map(each -> each.fault().command())
+              .findFirst()
+              .orElseThrow();
+      run.perform(command).advanceTo(40);
+
+      assertThat(run.errorsUntil(50)).isZero();
+      assertThat(run.process(run.newest("web")).cgroup().throttledPeriods()).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"slow --factor 150", "release --version v3.0.0 --slow 150"})
+  void requestsThatWaitTooLongTimeOut(String slowdown) {
+    try (PodsRun run = web("resources: { limits: { cpu: 2 } }")) {
+      run.perform("chaos service %s --service web --waiting".formatted(slowdown)).advanceTo(40);
+
+      assertThat(run.errorsUntil(50)).isGreaterThan(0.5);
+      assertThat(run.process(run.newest("web")).cgroup().throttledPeriods()).isZero();
     }
   }
 

@@ -21,6 +21,7 @@ import java.util.function.Function;
 /**
  * The ways in which a release or a setting is bad, as the flags of its command state them.
  *
+ * @param isWaiting whether the time that the slowdown adds uses no CPU
  * @param status that of the failed requests; 0 for the default
  * @param leakedBytes per request
  * @param connectionLeak the fraction of the calls that do not return their connection
@@ -30,6 +31,7 @@ import java.util.function.Function;
  */
 record Flaws(
     double slowdown,
+    boolean isWaiting,
     double failShare,
     int status,
     long leakedBytes,
@@ -40,7 +42,7 @@ record Flaws(
     String dependency,
     ProcessFlaws process) {
   static final Flaws NONE =
-      new Flaws(1, 0, 0, 0, 0, 1, Optional.empty(), "", "", ProcessFlaws.NONE);
+      new Flaws(1, false, 0, 0, 0, 0, 1, Optional.empty(), "", "", ProcessFlaws.NONE);
 
   private static final long MAX_LEAKED_BYTES = 1L << 30;
   private static final Flag<Double> SLOW = Flag.number("slow", 1.0, "processing time multiplier");
@@ -72,6 +74,7 @@ record Flaws(
 
   Flaws {
     require(slowdown >= 1 && slowdown <= 100_000, "--slow must be in [1, 100000]");
+    require(!isWaiting || slowdown > 1, "--waiting requires --slow");
     require(status == 0 || failShare > 0, "--status requires --fail");
     require(calls >= 1 && calls <= 1_000, "--calls must be in [1, 1000]");
     require(leakedBytes <= MAX_LEAKED_BYTES, "--leak-memory must be at most 1GiB");
@@ -99,13 +102,15 @@ record Flaws(
   }
 
   static Flaws leakingConnections(String dependency, double share) {
-    return new Flaws(1, 0, 0, 0, share, 1, Optional.empty(), "", dependency, ProcessFlaws.NONE);
+    return new Flaws(
+        1, false, 0, 0, 0, share, 1, Optional.empty(), "", dependency, ProcessFlaws.NONE);
   }
 
   /** A dependency no longer accepts the credential. */
   static Flaws rejectedBy(String dependency) {
     return new Flaws(
         1,
+        false,
         0,
         0,
         0,
@@ -121,6 +126,7 @@ record Flaws(
   static <F extends Fault> Verb.Builder<F> declare(Verb.Builder<F> verb, Function<F, Flaws> flaws) {
     Verb.Builder<F> common =
         verb.with(SLOW, flaws.andThen(Flaws::slowdown))
+            .with(ServiceFlags.WAITING, flaws.andThen(Flaws::isWaiting))
             .with(FAIL, flaws.andThen(Flaws::failShare))
             .with(ServiceFlags.STATUS, flaws.andThen(Flaws::status))
             .with(LEAK_MEMORY, flaws.andThen(Flaws::leakedBytes))
@@ -135,6 +141,7 @@ record Flaws(
   static Flaws read(Arguments args) {
     return new Flaws(
         args.get(SLOW),
+        args.get(ServiceFlags.WAITING),
         args.get(FAIL),
         args.get(ServiceFlags.STATUS),
         args.get(LEAK_MEMORY),
@@ -179,7 +186,7 @@ record Flaws(
   private List<Defect.Effect> effects() {
     List<Defect.Effect> effects = new ArrayList<>(process.effects());
     if (slowdown > 1) {
-      effects.add(new Defect.Slowdown(slowdown));
+      effects.add(isWaiting ? new Defect.Waiting(slowdown) : new Defect.Slowdown(slowdown));
     }
     if (failShare > 0) {
       effects.add(new Defect.Errors(failShare, status == 0 ? 500 : status));

@@ -277,7 +277,9 @@ final class RolloutFaults {
   }
 
   private static List<Fault> asFaults(Release release) {
-    Fault slow = new ServiceFault.Slow(release.service(), release.flaws().slowdown());
+    Fault slow =
+        new ServiceFault.Slow(
+            release.service(), release.flaws().slowdown(), release.flaws().isWaiting());
     double share = release.flaws().failShare();
     return share == 0
         ? List.of(slow)

@@ -1,5 +1,6 @@
 package dev.skew.system.service;
 
+import dev.skew.world.application.Defect;
 import dev.skew.world.application.Kind;
 import dev.skew.world.application.Pool;
 import dev.skew.world.fault.Fault;
@@ -14,8 +15,11 @@ import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceSettings;
 import dev.skew.world.service.Status;
 import dev.skew.world.service.Trouble;
+import dev.skew.world.topology.NodeId;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -51,6 +55,16 @@ record ServiceControl(ServiceGraph graph) implements ServiceFault.Handler<Servic
     return onServices(name, service -> service.withTrouble(change.apply(service.trouble())));
   }
 
+  private ServiceGraph withWaiting(ServiceFault.Slow fault) {
+    Set<NodeId> instances =
+        ServiceSetting.Scope.SERVICE.targets(graph, fault.service()).stream()
+            .flatMap(service -> graph.instancesOf(service).stream())
+            .collect(Collectors.toSet());
+    Defect defect = new Defect(instances, "", new Defect.Waiting(fault.factor()));
+    return graph.withApplication(
+        application -> application.withConditions(conditions -> conditions.withDefect(defect)));
+  }
+
   private ServiceGraph onEdges(String name, UnaryOperator<EdgeSettings> change) {
     ServiceGraph changed = graph;
     List<String> selected = ServiceSetting.Scope.EDGE.targets(graph, name);
@@ -64,6 +78,9 @@ record ServiceControl(ServiceGraph graph) implements ServiceFault.Handler<Servic
 
   @Override
   public ServiceGraph onSlow(ServiceFault.Slow fault) {
+    if (fault.isWaiting()) {
+      return withWaiting(fault);
+    }
     return onDegradation(
         fault.service(),
         old ->

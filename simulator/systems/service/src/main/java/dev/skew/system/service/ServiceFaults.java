@@ -108,9 +108,14 @@ final class ServiceFaults {
                   verb("slow", Slow.class)
                       .with(SERVICE, Slow::service)
                       .with(FACTOR, Slow::factor)
+                      .with(ServiceFlags.WAITING, Slow::isWaiting)
                       .make(
                           "slow down a service",
-                          args -> new Slow(args.get(SERVICE), args.get(FACTOR)))
+                          args ->
+                              new Slow(
+                                  args.get(SERVICE),
+                                  args.get(FACTOR),
+                                  args.get(ServiceFlags.WAITING)))
                       .phrase("make {service} {factor} times slower"))
               .search(
                   SearchEntry.at(

@@ -31,6 +31,9 @@ final class ServiceFlags {
           0,
           "HTTP status of the failed requests, from 400 to 599 (default: 500)");
 
+  static final Flag<Boolean> WAITING =
+      Flag.toggle("waiting", "spend the added time waiting; without it, a pod spends CPU time");
+
   private ServiceFlags() {}
 
   private static int status(String text) {

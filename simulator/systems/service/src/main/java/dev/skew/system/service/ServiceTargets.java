@@ -178,7 +178,7 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
             Map.of(
                 "service", service, "object", objectOf(service), "version", nextVersion(service)));
     values.put("work", millis(Math.min(MAX_WORK_MILLIS, workOf(service).sampleNanos(0.5) / 1e6)));
-    values.put("ofCpu", isPlaced(service) ? " of CPU time" : "");
+    values.put("waiting", isPlaced(service) ? " --waiting" : "");
     if (!isOnlyConsumer(service)) {
       values.put("requests", service);
     }
@@ -234,7 +234,7 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
             .allMatch(edge -> feeds.test(services.kindOf(edge.name().from())));
   }
 
-  /** In a pod, the work of a request is CPU time, so slow requests also starve each other. */
+  /** In a pod, the work of a request is CPU time, unless a slowdown says that it waits. */
   private boolean isPlaced(String service) {
     return Placed.ofRole(ServiceSystem.ROLE, scope).stream()
         .anyMatch(each -> each.program().equals(service));

@@ -24,6 +24,15 @@ record Defects(List<Defect> all) {
     return factor;
   }
 
+  /** The multiplier of the processing time that uses no CPU. */
+  double waiting(String handler) {
+    double factor = 1;
+    for (Defect.Waiting each : find(Defect.Waiting.class, handler)) {
+      factor *= each.factor();
+    }
+    return factor;
+  }
+
   /** The fraction of requests that fail, given the fraction that fails without a defect. */
   double errorShare(String handler, double background) {
     double succeeding = 1 - background;

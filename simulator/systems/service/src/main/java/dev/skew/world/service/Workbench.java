@@ -51,7 +51,10 @@ final class Workbench {
     if (blockNanos > 0) {
       loop.block(blockNanos, count);
     }
-    context.after(blockNanos + elapsedNanos, () -> onDone(job, count, workNanos, passed, failed));
+    long waitNanos = Math.round(workNanos * (context.defects().waiting(job.handler) - 1));
+    context.after(
+        blockNanos + elapsedNanos + waitNanos,
+        () -> onDone(job, count, workNanos + waitNanos, passed, failed));
   }
 
   private long useCpu(long workNanos, int count) {

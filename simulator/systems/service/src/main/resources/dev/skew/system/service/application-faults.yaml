@@ -91,8 +91,8 @@
   at: web
   mapped: requests
   description: a release takes ${time} for each request
-  headline: Answers from ${place} take ${time}${ofCpu}
-  command: chaos service release --service ${service} --version ${version} --slow ${factor}
+  headline: Answers from ${place} take ${time}
+  command: chaos service release --service ${service} --version ${version} --slow ${factor}${waiting}
   settles: true
   hurtsUsers: true
   sizes:
@@ -123,7 +123,7 @@
   on: service
   at: web
   description: a release takes 200s, and requests wait for a worker
-  command: chaos service release --service ${service} --version ${version} --slow ${200000/work}
+  command: chaos service release --service ${service} --version ${version} --slow ${200000/work}${waiting}
   hurtsUsers: true
   aims: [{ signal: worker_busy|request_queued|request_in_flight }]
 
@@ -324,7 +324,7 @@
   at: orders
   description: a dependency takes 1.5s to answer
   headline: The dependency ${place} takes 1.5s to answer
-  command: chaos service slow --service ${service} --factor ${1500/work}
+  command: chaos service slow --service ${service} --factor ${1500/work}${waiting}
   settles: true
   hurtsUsers: true
   aims:
@@ -345,7 +345,7 @@
   mapped: external
   description: a dependency takes 30s to answer
   headline: The dependency ${place} takes 30s to answer
-  command: chaos service slow --service ${service} --factor ${30000/work}
+  command: chaos service slow --service ${service} --factor ${30000/work}${waiting}
   settles: true
   hurtsUsers: true
   aims:
@@ -567,14 +567,14 @@
   on: consumer
   risk: messages are not processed
   description: the consumer takes a minute for each message
-  command: chaos service slow --service ${service} --factor ${60000/work}
+  command: chaos service slow --service ${service} --factor ${60000/work}${waiting}
   aims: [*depth, *age]
 - name: app-consumer-slow
   on: consumer
   at: mailer
   risk: messages are delayed
   description: the consumer takes 10s for each message
-  command: chaos service release --service ${service} --version ${version} --slow ${10000/work}
+  command: chaos service release --service ${service} --version ${version} --slow ${10000/work}${waiting}
   aims:
     - { signal: message_duration, part: duration }
     - { signal: message_duration, part: count, when: falls, fallback: true }
