@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune;
 
 import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.DraftFacts;
 import dev.skew.rehearse.scenario.MonitoringServers;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
@@ -16,7 +17,8 @@ import java.util.stream.Collectors;
 
 /**
  * The zones of a system, which are the regions of its own machines. Users, probers and external
- * services are in none.
+ * services are in none. No fault of a zone hits a component that a draft has added, because the
+ * real system may lack it.
  */
 final class ZoneTargets {
 
@@ -40,19 +42,21 @@ final class ZoneTargets {
     }
     MonitoringServers servers = MonitoringServers.of(system);
     List<IncidentTarget> all = new ArrayList<>();
-    for (String zone : zones) {
+    List<Topology.Node> real = machines.stream().filter(node -> !isAdded(node)).toList();
+    List<String> used = zonesOf(real);
+    for (String zone : used) {
       all.add(
-          target("system-zone", zone, machines)
+          target("system-zone", zone, real)
               .withDefaults(ZoneMonitoring.ofLoss(servers, zone).variables()));
     }
     // Two zones have only one border.
-    for (String zone : zones.size() == 2 ? zones.subList(1, 2) : zones) {
+    for (String zone : used.size() <= 2 ? used.stream().skip(1).toList() : used) {
       all.add(
-          target("system-border", zone, machines)
+          target("system-border", zone, real)
               .withDefaults(ZoneMonitoring.ofPartition(servers, zone).variables()));
-      all.add(target("system-link", zone, machines));
+      all.add(target("system-link", zone, real));
     }
-    List<Topology.Node> stores = machines.stream().filter(ZoneTargets::isDataStore).toList();
+    List<Topology.Node> stores = real.stream().filter(ZoneTargets::isDataStore).toList();
     zonesOf(stores).forEach(zone -> all.add(target("system-storage", zone, stores)));
     // No scenario says whether its probes pass through the uplink, which would decide the page.
     if (system.topology().nodes().stream().noneMatch(this::isProber)) {
@@ -68,6 +72,10 @@ final class ZoneTargets {
         .toList();
   }
 
+  private boolean isAdded(Topology.Node node) {
+    return DraftFacts.of(system).added().contains(node.id().kind());
+  }
+
   private boolean isProber(Topology.Node node) {
     return system.machinery().services().application().kindOf(node.id().kind())
         instanceof Kind.Prober;
@@ -78,8 +86,14 @@ final class ZoneTargets {
     return !schema.runsServices() && !(schema instanceof Placed.Host);
   }
 
-  private static IncidentTarget target(String kind, String zone, List<Topology.Node> nodes) {
+  /**
+   * An added service reaches both sides of a border, as users do. An added store coordinates a
+   * failover, so it stays with the other zones.
+   */
+  private IncidentTarget target(String kind, String zone, List<Topology.Node> nodes) {
     Predicate<Topology.Node> isInside = node -> node.region().name().equals(zone);
+    Predicate<Topology.Node> isOutside =
+        node -> isAdded(node) ? isDataStore(node) : !isInside.test(node);
     return new IncidentTarget(
         kind,
         Targets.SYSTEM,
@@ -87,7 +101,7 @@ final class ZoneTargets {
             Map.entry(IncidentTarget.PART, zone),
             Map.entry("zone", zone),
             Map.entry("inside", names(nodes, isInside)),
-            Map.entry("outside", names(nodes, isInside.negate()))));
+            Map.entry("outside", names(machines, isOutside))));
   }
 
   private static String names(List<Topology.Node> nodes, Predicate<Topology.Node> isSelected) {
