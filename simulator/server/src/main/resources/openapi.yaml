@@ -6863,7 +6863,7 @@ components:
             properties:
               name: { type: string }
               component: { type: string }
-              reason: { enum: [equivalent, smaller, rare-job, refused, added, unreached, aborted, sampled, monitoring-place, not-run] }
+              reason: { enum: [equivalent, smaller, rare-job, refused, added, unreached, aborted, sampled, outside-cluster, monitoring-place, not-run] }
               instead: { type: [string, "null"], description: The fault that stands for it. }
         untested: { type: array, description: Alerts that may page but could not be evaluated., items: { type: string } }
         changes:
@@ -6928,10 +6928,10 @@ components:
         component: { type: string }
         standard: { type: boolean, description: Whether it is planned whatever the rules. }
         outcome: { type: string, enum: [gap, conditional, pages, harmless, not-tested, skipped] }
-        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, unreached, aborted, sampled, monitoring-place, no-requests, not-run] }
+        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, unreached, aborted, sampled, outside-cluster, monitoring-place, no-requests, not-run] }
         reasonText: { type: string }
         provisional: { type: boolean, description: "Whether it has yet to run under other values of the assumed settings, which can make it `conditional`." }
-        instead: { type: [string, "null"], description: The fault that ran in its place. }
+        instead: { type: [string, "null"], description: "The fault that ran in its place, or for `outside-cluster` the one that stands for the loss." }
     MapComponent:
       type: object
       required: [name, kind, like, findings]

@@ -13,6 +13,8 @@ import java.util.TreeMap;
  * @param added the components that no input has, whose failures say nothing about the real system
  * @param guessed the components of which no input says how users or jobs depend on them
  * @param unreached the components that no request or job is known to reach
+ * @param clustered the data stores and brokers that run in the cluster, but are simulated outside
+ *     it
  * @param names the components by the other names that the inputs have for them
  * @param incomplete the metrics of which the real system has further series about these components
  * @param assumed the values that the draft wrote without evidence
@@ -22,11 +24,13 @@ public record DraftFacts(
     List<String> added,
     List<String> guessed,
     List<String> unreached,
+    List<String> clustered,
     Map<String, String> names,
     List<String> incomplete,
     List<String> assumed) {
   private static final DraftFacts NONE =
-      new DraftFacts(false, List.of(), List.of(), List.of(), Map.of(), List.of(), List.of());
+      new DraftFacts(
+          false, List.of(), List.of(), List.of(), List.of(), Map.of(), List.of(), List.of());
   private static final String DOC = "What `skew init` could not take from your files.";
 
   static final Section<DraftFacts> SECTION =
@@ -54,6 +58,11 @@ public record DraftFacts(
                   DraftFacts::unreached,
                   "Components that no request or job is known to reach. A map does not test their failures.")
               .field(
+                  "clustered",
+                  Shapes.list(Scalars.name("a component name"), 0, 100),
+                  DraftFacts::clustered,
+                  "Data stores and brokers that run in your cluster, but are simulated outside it. A map calls no failure of a node or zone harmless.")
+              .field(
                   "names",
                   new MapShape<>(
                       Scalars.name("a name in your files"), Scalars.name("a component name")),
@@ -77,6 +86,7 @@ public record DraftFacts(
     added = List.copyOf(added);
     guessed = List.copyOf(guessed);
     unreached = List.copyOf(unreached);
+    clustered = List.copyOf(clustered);
     names = Collections.unmodifiableMap(new TreeMap<>(names));
     incomplete = List.copyOf(incomplete);
     assumed = List.copyOf(assumed);

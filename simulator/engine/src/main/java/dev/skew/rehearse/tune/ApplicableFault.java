@@ -1,5 +1,8 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.rehearse.scenario.Placed;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.plugin.Plugins;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +78,20 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
   /** Whether it stops Prometheus or Alertmanager, so that only a heartbeat can page. */
   public boolean stopsMonitoring() {
     return target.values().containsKey(DistributedTargets.STOPS_MONITORING);
+  }
+
+  /** Whether it can take out any pod, because it hits a node of the cluster or a zone. */
+  public boolean hitsNodeOrZone() {
+    if (Plugins.named(Placed.Host.class, component()).isEmpty()) {
+      return ZoneTargets.OF_MACHINES.contains(target.kind());
+    }
+    return target.kind().equals(component()) || crashesMachines();
+  }
+
+  private boolean crashesMachines() {
+    String line = PlannedFault.lasting(fault.command(), PlanTiming.MIN_FAULT_MILLIS);
+    return RoutineScript.entry("line", 0, line).script().steps().stream()
+        .anyMatch(step -> step.command().fault() instanceof NodeFault.Crash);
   }
 
   /** How far its pages depend on facts about the monitoring that a run does not have. */

@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
  */
 final class ZoneTargets {
 
+  /** The kinds whose faults stop or cut off the machines of a zone. */
+  static final List<String> OF_MACHINES = List.of("system-zone", "system-border", "system-link");
+
   private final Scenario system;
   private final List<Topology.Node> machines;
 

@@ -12,10 +12,12 @@ import dev.skew.world.application.Application;
 import dev.skew.world.application.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -29,8 +31,8 @@ public final class Components {
   private final DraftFacts draft;
   private final Set<String> unreached;
 
-  /** By component, the name of the fault that shows what happens without it. */
-  private final Map<String, String> totalLosses = new LinkedHashMap<>();
+  /** By component, the fault that shows what happens without it. */
+  private final Map<String, ApplicableFault> totalLosses = new LinkedHashMap<>();
 
   /** A call, a route or a delivery from one component to another. */
   public record Edge(String from, String to) {}
@@ -60,12 +62,24 @@ public final class Components {
             .collect(Collectors.toSet());
     ApplicableFault.standardAmong(faults).stream()
         .filter(each -> commands.contains(each.fault().command()))
-        .forEach(each -> totalLosses.putIfAbsent(each.component(), each.name()));
+        .forEach(each -> totalLosses.putIfAbsent(each.component(), each));
   }
 
   /** Whether a fault is the one that shows what happens without its component. */
   public boolean isTotalLoss(ApplicableFault fault) {
-    return fault.name().equals(totalLosses.get(fault.component()));
+    ApplicableFault loss = totalLosses.get(fault.component());
+    return loss != null && loss.name().equals(fault.name());
+  }
+
+  /**
+   * The total loss that a fault might cause in the real system, but cannot in a run: that of a data
+   * store or broker which is simulated outside its cluster. Of several, users need this one most.
+   */
+  Optional<ApplicableFault> lossHiddenFrom(ApplicableFault fault) {
+    return draft.clustered().stream()
+        .flatMap(each -> Stream.ofNullable(totalLosses.get(each)))
+        .max(Comparator.comparingDouble(each -> share(each.component())))
+        .filter(any -> fault.hitsNodeOrZone());
   }
 
   /** Whether no request and no job reaches a component, so that its faults cannot show harm. */

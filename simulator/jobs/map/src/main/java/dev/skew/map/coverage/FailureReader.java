@@ -86,6 +86,11 @@ public record FailureReader(
     if (failure.cases().anyMatch(each -> MonitoringLoss.leavesOpen(each, rules.ruleSet()))) {
       return FaultResult.unmeasured(fault, FaultResult.Reason.MONITORING_PLACE);
     }
+    Optional<ApplicableFault> hidden = components.lossHiddenFrom(fault);
+    if (hidden.isPresent() && !failure.hurts() && !failure.isConditional()) {
+      return new FaultResult(
+          fault, FaultResult.Reason.OUTSIDE_CLUSTER, Optional.empty(), hidden, false);
+    }
     return healthy().total() > 0
         ? FaultResult.measured(failure)
         : new FaultResult(

@@ -74,7 +74,7 @@ public final class FaultAccounting {
       }
       return FaultResult.unmeasured(fault, FaultResult.Reason.NOT_RUN);
     }
-    return larger.reason() == FaultResult.Reason.SAMPLED
+    return mayHideHarm(larger)
         ? larger.standingFor(fault)
         : new FaultResult(
             fault,
@@ -93,8 +93,13 @@ public final class FaultAccounting {
   }
 
   private static boolean showedNoHarm(FaultResult result) {
-    return result.reason() == FaultResult.Reason.SAMPLED
+    return mayHideHarm(result)
         || result.failure().filter(each -> each.harm().level() == Harm.Level.NONE).isPresent();
+  }
+
+  private static boolean mayHideHarm(FaultResult result) {
+    return result.reason() == FaultResult.Reason.SAMPLED
+        || result.reason() == FaultResult.Reason.OUTSIDE_CLUSTER;
   }
 
   private List<ApplicableFault> representedBy(ApplicableFault fault) {

@@ -8,7 +8,7 @@ import java.util.Optional;
  * What became of one planned fault.
  *
  * @param failure what its runs showed, or those of its stand-in
- * @param standIn the fault that ran in its place
+ * @param standIn the fault that ran in its place, or that shows the harm which it could not
  * @param isProvisional whether it has yet to run under the alternatives to assumed settings, which
  *     can make it conditional
  */
@@ -55,6 +55,8 @@ public record FaultResult(
     ABORTED,
     /** It showed no lasting harm, but near a limit that a sample of the requests can hide. */
     SAMPLED,
+    /** It did no harm, but could not hit a component that is simulated outside its cluster. */
+    OUTSIDE_CLUSTER,
     /** It hurts users, and its page depends on where the monitoring runs. */
     MONITORING_PLACE,
     /** It ran, but there were no requests that it could harm. */
@@ -106,7 +108,14 @@ public record FaultResult(
     return switch (reason) {
       case MEASURED, EQUIVALENT -> outcomeOf(failure.orElseThrow());
       case SMALLER, REFUSED, ADDED -> Outcome.SKIPPED;
-      case RARE_JOB, UNREACHED, ABORTED, SAMPLED, MONITORING_PLACE, NO_REQUESTS, NOT_RUN ->
+      case RARE_JOB,
+          UNREACHED,
+          ABORTED,
+          SAMPLED,
+          OUTSIDE_CLUSTER,
+          MONITORING_PLACE,
+          NO_REQUESTS,
+          NOT_RUN ->
           Outcome.NOT_TESTED;
     };
   }

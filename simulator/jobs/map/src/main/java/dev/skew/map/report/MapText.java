@@ -13,6 +13,7 @@ import dev.skew.observe.pager.DefaultRouting;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.MonitoringDoubt;
 import dev.skew.runs.document.Text;
 import java.util.ArrayList;
@@ -194,10 +195,16 @@ public final class MapText {
           result.fault().monitoringDoubt() == MonitoringDoubt.OTHER_REPLICA
               ? "it hurts users, and only the Prometheus on the other side of the partition might page"
               : "it hurts users, and its page depends on where the monitoring runs; set monitoringServers";
+      case OUTSIDE_CLUSTER -> outsideCluster(result.standIn().orElseThrow());
       case SAMPLED -> "only a sample ran near a limit, which can hide harm";
       case NOT_RUN -> "the tuning stopped before it had a result";
       case NO_REQUESTS -> "no requests to harm; " + response(result.failure().orElseThrow());
     };
+  }
+
+  private static String outsideCluster(ApplicableFault loss) {
+    return "it could hit %s, which runs in your cluster but is simulated outside it; %s stands for that loss"
+        .formatted(loss.component(), loss.name());
   }
 
   /** Announces a gap while other faults still run. */

@@ -262,6 +262,13 @@ final class Node {
         && role != Role.EXTERNAL;
   }
 
+  /** Whether the real one runs on a platform, while the draft gives it machines of its own. */
+  boolean isMovedOffPlatform() {
+    return component.container().isPresent()
+        && server == this
+        && (role == Role.QUEUE || role == Role.SYSTEM);
+  }
+
   void growTo(int instances) {
     replicas = isSizeStated ? replicas : Math.max(replicas, instances);
   }

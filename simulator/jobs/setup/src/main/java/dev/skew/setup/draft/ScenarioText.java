@@ -105,6 +105,11 @@ final class ScenarioText {
                             .filter(each -> !each.isReached)
                             .map(each -> each.name)
                             .toList(),
+                        "clustered",
+                        order.stream()
+                            .filter(Node::isMovedOffPlatform)
+                            .map(each -> each.name)
+                            .toList(),
                         "names",
                         aliases.isEmpty() ? null : aliases,
                         "incomplete",
