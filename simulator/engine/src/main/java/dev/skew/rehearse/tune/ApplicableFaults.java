@@ -59,10 +59,7 @@ public final class ApplicableFaults {
     }
     List<CatalogEntry> catalog =
         Stream.concat(entriesOfPlans(), DistributedTargets.CATALOG.stream()).toList();
-    return new ApplicableFaults(
-        system.withTimeline(List.of()),
-        catalog,
-        each -> Targets.including(DistributedTargets.of(each), each));
+    return new ApplicableFaults(system.withTimeline(List.of()), catalog, Targets::forMap);
   }
 
   static Stream<CatalogEntry> entriesOfPlans() {

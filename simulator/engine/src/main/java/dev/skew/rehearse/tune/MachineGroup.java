@@ -30,6 +30,15 @@ record MachineGroup(Scenario scenario, SystemSchema system, List<String> names) 
     return all;
   }
 
+  /** The same group with another first machine, if it has that machine. */
+  MachineGroup startingWith(String machine) {
+    List<String> ordered = new ArrayList<>(names);
+    if (ordered.remove(machine)) {
+      ordered.add(0, machine);
+    }
+    return new MachineGroup(scenario, system, ordered);
+  }
+
   /** The name of the service or role: that of a machine without its number. */
   String place() {
     return first().substring(0, first().lastIndexOf('-'));

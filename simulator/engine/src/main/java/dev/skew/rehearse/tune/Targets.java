@@ -71,10 +71,24 @@ public final class Targets {
 
   /** Appends further targets, and gives them the variables of their places. */
   static List<IncidentTarget> including(List<IncidentTarget> further, Scenario scenario) {
+    return including(further, scenario, MachineGroup.allIn(scenario));
+  }
+
+  /** The targets of a map, whose faults of one node hit the {@link WeakestNode}. */
+  static List<IncidentTarget> forMap(Scenario scenario) {
+    Optional<String> weakest = WeakestNode.of(scenario);
+    List<MachineGroup> groups =
+        MachineGroup.allIn(scenario).stream()
+            .map(group -> weakest.map(group::startingWith).orElse(group))
+            .toList();
+    return including(DistributedTargets.of(scenario), scenario, groups);
+  }
+
+  private static List<IncidentTarget> including(
+      List<IncidentTarget> further, Scenario scenario, List<MachineGroup> groups) {
     Names scope = Names.of(scenario);
     List<IncidentTarget> all = new ArrayList<>();
     Plugins.of(TuningSupport.class).forEach(each -> all.addAll(each.incidentTargets(scope)));
-    List<MachineGroup> groups = MachineGroup.allIn(scenario);
     groups.forEach(group -> all.addAll(group.targets()));
     all.add(new IncidentTarget(SYSTEM, SYSTEM, Map.of()));
     all.addAll(further);

@@ -310,6 +310,21 @@ class ServicePodsTest {
   }
 
   @Test
+  void aMapTakesDownTheNodeOfAServiceWithOneReplica() {
+    String objects =
+        "objects: [%s, %s]".formatted(deployment("other", 2, ""), deployment("web", 1, ""));
+    try (PodsRun run = new PodsRun(3, REST, objects)) {
+      String node = run.newest("web").node();
+
+      assertThat(node).isNotEqualTo("kubernetes-0");
+      assertThat(ApplicableFaults.forMap(run.cluster().scenario()).faults())
+          .filteredOn(each -> each.name().equals("node-not-ready-kubernetes"))
+          .extracting(each -> each.fault().command())
+          .containsExactly("chaos node crash --nodes " + node);
+    }
+  }
+
+  @Test
   void oneInstanceAtATimeRunsTheJobsOfAService() {
     try (PodsRun run = web(PROBED)) {
       List<String> runners = new ArrayList<>();
