@@ -209,4 +209,29 @@ class InitProxiesTest {
     assertThat(result.decisions().get(0).prompt()).contains("does not apply", reason);
     assertThat(result.report().firstQuestions().get(0).text()).contains(reason);
   }
+
+  @Test
+  void theCorrectionsOfTwoPartsOfADatabaseOutlastLaterDrafts() throws Exception {
+    repository.write(
+        "compose.yaml",
+        """
+        services:
+          web: { build: ., ports: ["80:80"], environment: { DB_HOST: db-proxy } }
+          db-proxy: { image: example/pool, environment: { DB_HOST: db-ha } }
+          db-ha: { image: example/ha, scale: 3 }
+        """);
+    String atOnce =
+        repository
+            .corrected("db-ha=patroni", "db-proxy=pgbouncer")
+            .writeProject()
+            .draft()
+            .scenario();
+
+    assertThat(atOnce).contains("patroni: { enabled: true }", "pgbouncer: { enabled: true }");
+    assertThat(repository.writeProject().draft().scenario()).isEqualTo(atOnce);
+    assertThat(repository.corrected("db-proxy=pgbouncer").writeProject().draft().scenario())
+        .isEqualTo(atOnce);
+    assertThat(repository.corrected("db-proxy=").writeProject().corrections())
+        .containsExactly("db-ha=patroni");
+  }
 }

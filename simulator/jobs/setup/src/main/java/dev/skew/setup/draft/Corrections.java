@@ -117,7 +117,7 @@ public final class Corrections {
     return parse(lines, ComponentNames.NONE);
   }
 
-  /** The same, where two names that an earlier draft had for one component are one subject. */
+  /** The same, with the names of a draft, by which {@link #keyOf} compares subjects. */
   public static Corrections parse(List<String> lines, ComponentNames names) {
     if (lines.size() > MAX_LINES) {
       throw new InitException(
@@ -140,6 +140,56 @@ public final class Corrections {
     return all;
   }
 
+  /**
+   * Adds later corrections. Each also replaces those so far that have another name for its subject.
+   * The lines that remain mean the same as if they had been given at once.
+   */
+  public Corrections followedBy(List<String> added) {
+    List<String> kept = new ArrayList<>();
+    for (Line earlier : held) {
+      if (added.stream().noneMatch(each -> replacesByAlias(each, earlier))) {
+        kept.add(earlier.stated.text());
+      }
+    }
+    kept.addAll(added);
+    return parse(kept, names);
+  }
+
+  private boolean replacesByAlias(String line, Line earlier) {
+    String key = keyOf(line);
+    if (!key.equals(keyOf(earlier.stated.statement()))) {
+      return false;
+    }
+    String spelled = keyOf(line, ComponentNames.NONE);
+    if (spelled.equals(earlier.key)) {
+      return false; // parsing them in order settles it
+    }
+    Optional<Correction> later = parse(List.of(line)).ofType(Correction.class).findFirst();
+    if (earlier.correction instanceof Name first) {
+      boolean isOfWhole = spelled.equals(key);
+      return later.isEmpty()
+          ? isOfWhole || earlier.key.equals(key)
+          : later.get() instanceof Name second && !concernTwoParts(first, second, isOfWhole);
+    }
+    return later.isEmpty() || !holdTogether(earlier.correction, later.get());
+  }
+
+  /**
+   * One component of a draft can stand for several of the inputs, such as replicas, or a database
+   * and its pooler. Each of these can be left out, or be a product of its own.
+   *
+   * @param isOfWhole whether the second has the name that the draft gives the component
+   */
+  private static boolean concernTwoParts(Name first, Name second, boolean isOfWhole) {
+    Optional<String> system = first.product.map(Product::system);
+    if (first.kind == Kind.NONE
+        || (system.isPresent() && system.equals(second.product.map(Product::system)))) {
+      return true;
+    }
+    return !isOfWhole
+        && (second.kind == Kind.NONE || first.kind == Kind.PRODUCT || second.kind == Kind.PRODUCT);
+  }
+
   private void add(String line) {
     String text = statementOf(line);
     int equals = text.indexOf('=');
@@ -152,7 +202,7 @@ public final class Corrections {
       throw new InitException(
           "expected a name as your files or the draft have it, or two of them with a colon between");
     }
-    String key = keyOf(line);
+    String key = keyOf(line, ComponentNames.NONE);
     if (value.isEmpty()) {
       held.removeIf(each -> each.key.equals(key));
       return;
@@ -167,21 +217,13 @@ public final class Corrections {
     held.add(new Line(key, new Stated(text, citation), correction));
   }
 
-  /**
-   * The share of a call and the need for it are separate facts. So are the removals of two replicas
-   * that the last draft had as one service.
-   */
+  /** The share of a call and the need for it are separate facts. */
   private static boolean holdTogether(Correction earlier, Correction later) {
-    if (earlier instanceof Call first && later instanceof Call second) {
-      return first.use != Use.NONE
-          && second.use != Use.NONE
-          && first.share.isPresent() != second.share.isPresent();
-    }
-    return earlier instanceof Name first
-        && later instanceof Name second
-        && first.kind == Kind.NONE
-        && second.kind == Kind.NONE
-        && !ComponentNames.plain(first.name).equals(ComponentNames.plain(second.name));
+    return earlier instanceof Call first
+        && later instanceof Call second
+        && first.use != Use.NONE
+        && second.use != Use.NONE
+        && first.share.isPresent() != second.share.isPresent();
   }
 
   private static String statementOf(String line) {
@@ -190,6 +232,10 @@ public final class Corrections {
 
   /** The same text for all lines about one subject, however they spell its names. */
   public String keyOf(String line) {
+    return keyOf(line, names);
+  }
+
+  private static String keyOf(String line, ComponentNames names) {
     String subject = statementOf(line).replaceFirst("=.*", "");
     if (MonitoringCorrection.hasPrefix(subject)) {
       return subject;

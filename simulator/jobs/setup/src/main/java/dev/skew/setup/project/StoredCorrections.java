@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The file in which a project keeps its corrections, one on each line, with its source after a #.
@@ -31,9 +30,7 @@ public final class StoredCorrections {
         project.read(Starter.CORRECTIONS_FILE).orElse("").lines().map(String::strip).toList();
     List<String> stored = lines.stream().filter(StoredCorrections::isCorrection).toList();
     requireValid(stored, project.path(Starter.CORRECTIONS_FILE));
-    Corrections all =
-        Corrections.parse(
-            Stream.concat(stored.stream(), added.stream()).toList(), namesOfLastDraft(project));
+    Corrections all = Corrections.parse(stored, namesOfLastDraft(project)).followedBy(added);
     if (!added.isEmpty()) {
       List<String> subjects = added.stream().map(all::keyOf).toList();
       Predicate<String> isChanged =
