@@ -76,7 +76,7 @@ public record Component(
    * What its platform expects of an instance.
    *
    * @param cores the CPUs that it can use before it is throttled or scaled
-   * @param probePaths the paths of its health checks
+   * @param probePaths the paths of its health checks, starting with that of its readiness
    * @param mostReplicas with those that an autoscaler and a rollout can add; 0 if it is unknown
    */
   public record Container(double cores, List<String> probePaths, int mostReplicas) {

@@ -359,4 +359,28 @@ class InitDeploymentsTest {
     assertThat(report.read()).isEqualTo("1 manifest file, 1 rule file");
     assertThat(report.rules()).extracting(SourceText::name).containsExactly(own);
   }
+
+  @Test
+  void theReadinessProbeNamesTheHealthEndpointThatAnAnswerConcerns() throws Exception {
+    repository.write(
+        "app.yaml",
+        """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: web }
+        spec:
+          template:
+            spec:
+              containers:
+                - name: c
+                  image: example/web
+                  env: [{ name: DATABASE_URL, value: "postgres://db:5432/shop" }]
+                  startupProbe: { httpGet: { path: /livez, port: 8080 } }
+                  readinessProbe: { httpGet: { path: "/readyz?full=1", port: 8080 } }
+        """);
+
+    assertThat(repository.read().report().draft().scenario()).contains("health: { path: /readyz }");
+    assertThat(repository.corrected("web.health=databases").read().report().draft().scenario())
+        .contains("health: { path: /readyz, calls: [databases] }");
+  }
 }

@@ -128,8 +128,40 @@ final class ProbeDraft {
     return name;
   }
 
+  /** The path that Prometheus probes, or else the one that the kubelet does. */
   Optional<String> healthPathOf(Node service) {
-    return Optional.ofNullable(healthPaths.get(service));
+    return Optional.ofNullable(healthPaths.get(service)).or(() -> pathOfKubelet(service));
+  }
+
+  /**
+   * A pod's probe calls the databases only if it names the health endpoint. The root path and the
+   * probes of Spring Boot have a meaning of their own, which only an answer replaces.
+   */
+  private static Optional<String> pathOfKubelet(Node service) {
+    if (service.role() != Node.Role.APPLICATION
+        || service.calls().stream()
+            .noneMatch(
+                each ->
+                    each.to.role() == Node.Role.SYSTEM || each.to.role() == Node.Role.STAND_IN)) {
+      return Optional.empty();
+    }
+    List<String> paths =
+        service.component.container().stream()
+            .flatMap(each -> each.probePaths().stream())
+            .map(each -> each.replaceFirst("(?s)[?#;].*", ""))
+            .filter(each -> each.matches("/[\\w./-]{0,80}"))
+            .toList();
+    Optional<String> ofSpring =
+        service
+            .runtime
+            .filter(each -> each.spring().isPresent())
+            .flatMap(each -> each.stack().healthPath());
+    boolean isAnswered =
+        !service.answers.getOrDefault(Aspect.HEALTH, Aspect.NONE).equals(Aspect.NONE);
+    return paths.stream()
+        .findFirst()
+        .filter(path -> isAnswered || (ofSpring.isEmpty() && !path.equals("/")))
+        .filter(path -> ofSpring.filter(paths::contains).isEmpty());
   }
 
   /** The prober's entry in the graph of services. */

@@ -115,7 +115,7 @@ public final class ManifestPlatform implements Platform {
             Optional.of(
                 new Component.Container(
                     Amounts.of(main).usableCores(autoscaler.isPresent()),
-                    PodDraft.PROBES.stream()
+                    Stream.of("readinessProbe", "startupProbe", "livenessProbe")
                         .map(probe -> main.textAt(probe, "httpGet", "path"))
                         .toList(),
                     mostReplicas(workload, autoscaler))));
