@@ -66,7 +66,15 @@ export function failuresOf(
 }
 
 /** Untested faults come first, because no other panel shows them. */
-const OUTCOMES = ["not-tested", "gap", "conditional", "pages", "harmless", "skipped"] as const;
+const OUTCOMES = [
+  "not-tested",
+  "gap",
+  "conditional",
+  "stops-work",
+  "pages",
+  "harmless",
+  "skipped",
+] as const;
 
 /** The planned faults of a component, or of all. A map stored by version 1.0.0 lists none. */
 export function plannedFaults(map: Pick<Schema<"CoverageMap">, "faults">, name?: string) {

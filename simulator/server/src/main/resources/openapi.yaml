@@ -6927,7 +6927,7 @@ components:
         name: { type: string }
         component: { type: string }
         standard: { type: boolean, description: Whether it is planned whatever the rules. }
-        outcome: { type: string, enum: [gap, conditional, pages, harmless, not-tested, skipped] }
+        outcome: { type: string, enum: [gap, conditional, pages, stops-work, harmless, not-tested, skipped] }
         reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, unreached, aborted, sampled, outside-cluster, monitoring-place, no-requests, not-run] }
         reasonText: { type: string }
         provisional: { type: boolean, description: "Whether it has yet to run under other values of the assumed settings, which can make it `conditional`." }

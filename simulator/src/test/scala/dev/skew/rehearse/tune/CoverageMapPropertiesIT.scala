@@ -142,7 +142,8 @@ class CoverageMapPropertiesIT extends SeededProperties {
 
       assert(named.results.size == some.size)
       for (before <- some; after = named.map.result(before.name).get) withClue(before.name) {
-        val expected = if (before.outcome == Outcome.SKIPPED) Outcome.HARMLESS else before.outcome
+        val unharmed = if (after.fault.stopsWork) Outcome.STOPS_WORK else Outcome.HARMLESS
+        val expected = if (before.outcome == Outcome.SKIPPED) unharmed else before.outcome
         assert(after.outcome == expected)
         assert(before.standIn.isPresent || evidence(after) == evidence(before))
       }

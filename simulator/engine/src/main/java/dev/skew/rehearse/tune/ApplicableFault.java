@@ -59,7 +59,16 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
   /** The damage that requests do not show; empty for none. */
   public Optional<String> risk() {
     Optional<String> loss = fault.hurtsUsers() ? target.loss() : Optional.empty();
-    return entry.risk().or(() -> loss);
+    boolean stopsJobs = entry.stopsWork() && fault.hurtsUsers() && target.runsJobs();
+    return entry
+        .risk()
+        .or(() -> loss)
+        .or(() -> stopsJobs ? Optional.of("its jobs do no work") : Optional.empty());
+  }
+
+  /** Whether its risk is that jobs or messages are not done, rather than late or endangered. */
+  public boolean stopsWork() {
+    return entry.stopsWork() && risk().isPresent();
   }
 
   /** Whether it has its effect within a run, unlike the failure of a nightly job. */

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  * @param needs variables that a target must have, besides those in the command
  * @param mapping present if coverage maps run the fault even when it is aimed at no alert
  * @param risk damage that does not show in requests, such as lost redundancy
+ * @param stopsWork whether it also stops or fails the jobs and the messages that depend on its
+ *     target, as every total loss does
  * @param settles whether the fault has a constant or regularly repeating effect once it has built
  *     up, unlike a leak
  * @param added the incidents that were added after model 3, one for each kind of target
@@ -28,6 +30,7 @@ public record CatalogEntry(
     List<String> needs,
     Optional<Mapping> mapping,
     Optional<String> risk,
+    boolean stopsWork,
     boolean settles,
     List<IncidentRecipe> added) {
 
@@ -48,6 +51,7 @@ public record CatalogEntry(
         List.of(),
         Optional.empty(),
         Optional.empty(),
+        false,
         false,
         List.of());
   }

@@ -17,8 +17,8 @@ import java.util.Set;
  *       as in {@link PlannedFault}. The command lasts for the fault period, unless the item has
  *       {@code every} or {@code once: true}.
  *   <li>{@code on} (the kinds of target), {@code at} (the built-in target), {@code needs}, {@code
- *       settles}, {@code risk} and {@code headline}, as in {@link CatalogEntry}. Spaces separate
- *       several kinds or variables.
+ *       settles}, {@code risk}, {@code stopsWork} and {@code headline}, as in {@link CatalogEntry}.
+ *       Spaces separate several kinds or variables.
  *   <li>{@code mapped}: {@code true} if every coverage map has the fault, or a variable that its
  *       target must have for that. With {@code totalLoss: true}, it leaves nothing of its target to
  *       serve requests, and a map runs it first.
@@ -61,6 +61,7 @@ public final class FaultCatalog {
     "once",
     "every",
     "hurtsUsers",
+    "stopsWork",
     "family",
     "variants",
     "sizes",
@@ -144,6 +145,7 @@ public final class FaultCatalog {
         item.words("needs"),
         mapping(item),
         item.optional("risk"),
+        item.isTrue("stopsWork") || item.isTrue("totalLoss"),
         item.isTrue("settles"),
         fault.hurtsUsers() ? incidents.added : List.of());
   }

@@ -30,6 +30,9 @@ public record IncidentTarget(
   /** The variable for what the failure of a component costs besides requests. */
   public static final String LOSS = "loss";
 
+  /** The variable that marks a service with scheduled jobs of its own. */
+  public static final String RUNS_JOBS = "runsJobs";
+
   /** The variable for the fewest milliseconds that a fault of it must last. */
   static final String MIN_MILLIS = "minMillis";
 
@@ -61,6 +64,11 @@ public record IncidentTarget(
   /** What the failure of the component costs besides requests, such as unprocessed messages. */
   Optional<String> loss() {
     return Optional.ofNullable(values.get(LOSS));
+  }
+
+  /** Whether it is a whole component with scheduled jobs. */
+  boolean runsJobs() {
+    return part().isEmpty() && values.containsKey(RUNS_JOBS);
   }
 
   boolean hasAll(List<String> variables) {

@@ -134,6 +134,7 @@ public final class RoutineCatalog {
             Optional.empty(),
             Optional.empty(),
             false,
+            false,
             List.of());
     events.add(
         new CatalogEvent(

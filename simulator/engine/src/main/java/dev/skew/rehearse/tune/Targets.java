@@ -107,10 +107,11 @@ public final class Targets {
     Map<String, Map<String, String>> byPlace = new TreeMap<>();
     groups.forEach(group -> byPlace.put(group.place(), new TreeMap<>(group.variables())));
     for (IncidentTarget target : targets) {
-      if (target.part().isEmpty() && target.loss().isPresent()) {
-        byPlace
-            .computeIfAbsent(target.place(), place -> new TreeMap<>())
-            .put(IncidentTarget.LOSS, target.loss().get());
+      for (String variable : List.of(IncidentTarget.LOSS, IncidentTarget.RUNS_JOBS)) {
+        String value = target.values().get(variable);
+        if (target.part().isEmpty() && value != null) {
+          byPlace.computeIfAbsent(target.place(), place -> new TreeMap<>()).put(variable, value);
+        }
       }
     }
     return byPlace;

@@ -153,7 +153,8 @@ class ApplicableFaultsIT {
     Map<String, ApplicableFault> all = faults(APPLICATION);
     assertThat(named(all, "app-backends-down-mails").risk().orElseThrow())
         .isEqualTo("messages are not published");
-    assertThat(named(all, "app-backends-down-front").risk()).isEmpty();
+    assertThat(named(all, "app-backends-down-front").risk()).contains("its jobs do no work");
+    assertThat(named(all, "app-site-down-edge").risk()).isEmpty();
   }
 
   @Test

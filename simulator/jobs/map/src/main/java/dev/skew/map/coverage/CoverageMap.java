@@ -106,6 +106,11 @@ public record CoverageMap(
     return failuresOf(results.stream().filter(each -> HARMFUL.contains(each.outcome())));
   }
 
+  /** The failures that only stop background work, including those of equivalent components. */
+  public List<Failure> stoppedWork() {
+    return failuresOf(results(Outcome.STOPS_WORK).stream());
+  }
+
   /** The failures of some results, from the most harmful to the least. */
   static List<Failure> failuresOf(Stream<FaultResult> results) {
     return results.flatMap(each -> each.failure().stream()).sorted(WORST_FIRST).toList();
@@ -130,8 +135,12 @@ public record CoverageMap(
    * threshold lies.
    */
   public List<Failure> largest() {
+    return largestAmong(harmful());
+  }
+
+  public static List<Failure> largestAmong(List<Failure> failures) {
     Map<String, Failure> byFamily = new LinkedHashMap<>();
-    for (Failure each : harmful()) {
+    for (Failure each : failures) {
       byFamily.merge(
           each.fault().fault().family(),
           each,

@@ -179,6 +179,16 @@ public record Failure(
     return hurts() ? Optional.empty() : fault.risk();
   }
 
+  /** Whether requests go on, but a job or the consumer of a queue does not do its work. */
+  public boolean stopsWork() {
+    return !hurts() && fault.stopsWork();
+  }
+
+  /** Whether it stops work, and notifies nobody. */
+  public boolean stopsWorkUnnoticed() {
+    return stopsWork() && isUnnoticedRisk();
+  }
+
   /** Whether it hurts users under the assumed settings, and cannot be relied on to page. */
   public boolean isUnpaged() {
     return hurts() && response() != Response.PAGES;

@@ -27,7 +27,9 @@ public record FaultResult(
     CONDITIONAL,
     /** It hurts users, and pages in every run. */
     PAGES,
-    /** It does no lasting harm to the requests of users. */
+    /** It does no lasting harm to requests, but stops or fails jobs or messages. */
+    STOPS_WORK,
+    /** It does no lasting harm to the requests of users, and stops no other work. */
     HARMLESS,
     /** It could be a gap, so no gate can vouch for it. */
     NOT_TESTED,
@@ -125,7 +127,7 @@ public record FaultResult(
       return Outcome.CONDITIONAL;
     }
     if (!failure.hurts()) {
-      return Outcome.HARMLESS;
+      return failure.stopsWork() ? Outcome.STOPS_WORK : Outcome.HARMLESS;
     }
     return failure.isGap() ? Outcome.GAP : Outcome.PAGES;
   }

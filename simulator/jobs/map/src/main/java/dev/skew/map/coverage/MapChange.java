@@ -60,7 +60,7 @@ public record MapChange(Kind kind, Optional<Failure> before, Failure after) {
     if ((after.isUnpaged() && !before.isUnpaged()) || (after.mayBeGap() && !before.mayBeGap())) {
       return Optional.of(paged ? Kind.LOSES_PAGE : Kind.NEW_GAP);
     }
-    if (before.hurts() && !after.hurts()) {
+    if (before.hurts() && !after.hurts() && !after.stopsWork()) {
       return Optional.of(Kind.HARMLESS);
     }
     if (before.pagesWithoutHarm() != after.pagesWithoutHarm() && !after.hurts()) {

@@ -14,6 +14,7 @@ import dev.skew.rehearse.meter.Units;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Checks the requirements on a coverage map.
@@ -22,8 +23,11 @@ import java.util.Optional;
  */
 public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline) {
   public RequirementResult evaluate(Requirement requirement) {
-    List<Failure> judged =
-        requirement.measure() == Requirement.Measure.COVERAGE ? map.largest() : map.harmful();
+    List<Failure> judged = new ArrayList<>(map.harmful());
+    judged.addAll(unnoticedWork(map));
+    if (requirement.measure() == Requirement.Measure.COVERAGE) {
+      judged = CoverageMap.largestAmong(judged);
+    }
     if (judged.isEmpty()) {
       return requirement.notTested("no failure hurt users");
     }
@@ -73,12 +77,37 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
         .orElse(result);
   }
 
-  private List<Failure> newGaps() {
-    return MapChange.between(baseline.orElseThrow(), map).stream()
-        .filter(change -> change.kind().opensGap())
-        .map(MapChange::after)
-        .filter(each -> !each.isConditional() || !isCovered(each))
+  /** They count like gaps. For work in the background, a warning is enough. */
+  private List<Failure> unnoticedWork(CoverageMap of) {
+    return of.stoppedWork().stream()
+        .filter(
+            each ->
+                gate.allowsAssumed()
+                    ? each.stopsWorkUnnoticed()
+                    : each.cases().anyMatch(Failure::stopsWorkUnnoticed))
         .toList();
+  }
+
+  private List<Failure> newGaps() {
+    Stream<Failure> unpaged =
+        MapChange.between(baseline.orElseThrow(), map).stream()
+            .filter(change -> change.kind().opensGap())
+            .map(MapChange::after)
+            .filter(each -> !each.isConditional() || !isCovered(each));
+    Stream<Failure> unnoticed = unnoticedWork(map).stream().filter(this::wasFine);
+    return Stream.concat(unpaged, unnoticed).distinct().toList();
+  }
+
+  /** Whether the baseline lacks the fault, or needs no rule for it. */
+  private boolean wasFine(Failure failure) {
+    return baseline
+        .orElseThrow()
+        .result(failure.name())
+        .filter(
+            old ->
+                old.outcome() == Outcome.NOT_TESTED
+                    || old.failure().filter(Failure::needsRule).isPresent())
+        .isEmpty();
   }
 
   private RequirementResult measure(Requirement requirement, List<Failure> gaps, int judgedCount) {
@@ -93,7 +122,11 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
     return requirement.result("", value, text);
   }
 
+  /** Requests do not measure stopped work, so all of it counts as lost. */
   private double silentShare(Failure gap) {
+    if (gap.stopsWork() && !gap.isConditional()) {
+      return 1;
+    }
     return (gate.allowsAssumed() ? gap.harm() : gap.harmAtStake()).share();
   }
 
@@ -108,7 +141,8 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
 
   /** Why a failure that counts as a gap may be none. */
   private Optional<String> doubtAbout(Failure gap) {
-    if (gap.isConditional() && !gate.allowsAssumed()) {
+    boolean isOpen = gap.isConditional() || (gap.stopsWork() && !gap.flips().isEmpty());
+    if (isOpen && !gate.allowsAssumed()) {
       return ConditionText.of(gap);
     }
     if (map.result(gap.name()).orElseThrow().isProvisional() && !gate.allowsAssumed()) {
@@ -127,13 +161,17 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
           requirement.measure() == Requirement.Measure.SILENT_HARM
               && silentShare(gap) <= requirement.bound();
       if (!isTolerated) {
-        lines.add(gap.name() + " " + doubtAbout(gap).orElse("does not page"));
+        String defect = gap.stopsWork() ? "stops work, and notifies nobody" : "does not page";
+        lines.add(gap.name() + " " + doubtAbout(gap).orElse(defect));
       }
     }
     return lines;
   }
 
   private boolean isCovered(Failure failure) {
+    if (failure.stopsWork() && !failure.isConditional()) {
+      return !unnoticedWork(map).contains(failure);
+    }
     return gate.allowsAssumed()
         ? !failure.isUnpaged()
         : !failure.mayBeGap() && !failure.pages().stream().allMatch(Failure.Alert::isAssumed);

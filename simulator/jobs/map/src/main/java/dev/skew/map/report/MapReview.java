@@ -31,6 +31,7 @@ public record MapReview(CoverageMap map) {
     CONDITIONAL("depends on an assumption", Tone.WARNING),
     NOT_TESTED("not tested", Tone.WARNING),
     UNNOTICED("other damage, unnoticed", Tone.WARNING),
+    STOPS_WORK("stops work, noticed", Tone.PLAIN),
     PAGED("pages", Tone.GOOD),
     HARMLESS("no lasting harm to requests", Tone.PLAIN);
 
@@ -48,15 +49,18 @@ public record MapReview(CoverageMap map) {
         case CONDITIONAL -> CONDITIONAL;
         case NOT_TESTED, SKIPPED -> NOT_TESTED;
         case PAGES -> PAGED;
-        case HARMLESS -> ofHarmless(result.failure().orElseThrow());
+        case STOPS_WORK, HARMLESS -> withoutHarmToRequests(result.failure().orElseThrow());
       };
     }
 
-    private static Loss ofHarmless(Failure failure) {
+    private static Loss withoutHarmToRequests(Failure failure) {
       if (!failure.flips().isEmpty()) {
         return CONDITIONAL;
       }
-      return failure.isUnnoticedRisk() ? UNNOTICED : HARMLESS;
+      if (failure.isUnnoticedRisk()) {
+        return UNNOTICED;
+      }
+      return failure.stopsWork() ? STOPS_WORK : HARMLESS;
     }
   }
 
@@ -84,8 +88,8 @@ public record MapReview(CoverageMap map) {
   private static String component(FaultResult loss) {
     Optional<String> harm =
         loss.failure()
-            .filter(
-                each -> loss.outcome() != Outcome.HARMLESS && loss.outcome() != Outcome.NOT_TESTED)
+            .filter(each -> each.hurts() || each.isConditional())
+            .filter(each -> loss.outcome() != Outcome.NOT_TESTED)
             .map(each -> " (" + MapText.harm(each.harmAtStake()) + ")");
     return loss.fault().component() + harm.orElse("") + MapText.mark(loss);
   }

@@ -56,6 +56,7 @@ public final class MapText {
                       ? "1 failure may be a gap, depending"
                       : "%,d failures may be gaps, depending".formatted(conditional)));
     }
+    unnoticedWork(map).ifPresent(lines::add);
     lines.add(tally(map));
     List<String> guessed =
         map.results(Outcome.GAP).stream()
@@ -86,6 +87,19 @@ public final class MapText {
               .formatted(percent(map.healthy().badShare())));
     }
     return lines;
+  }
+
+  private static Optional<String> unnoticedWork(CoverageMap map) {
+    List<String> names =
+        map.stoppedWork().stream().filter(Failure::stopsWorkUnnoticed).map(Failure::name).toList();
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s background work without notifying anyone: %s."
+            .formatted(
+                Sentences.count(names.size(), "failure") + (names.size() == 1 ? " stops" : " stop"),
+                listing(names)));
   }
 
   private static Optional<String> provisional(CoverageMap map) {
@@ -152,6 +166,7 @@ public final class MapText {
             switch (outcome) {
               case GAP -> Sentences.count(count, "gap");
               case PAGES -> "%,d paged".formatted(count);
+              case STOPS_WORK -> "%,d %s work".formatted(count, count == 1 ? "stops" : "stop");
               case CONDITIONAL, HARMLESS, NOT_TESTED, SKIPPED ->
                   "%,d %s".formatted(count, outcome(outcome));
             });

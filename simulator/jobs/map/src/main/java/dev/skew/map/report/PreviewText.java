@@ -52,7 +52,9 @@ public final class PreviewText {
       return MapText.outcome(result.outcome()) + "; " + MapText.reason(result);
     }
     Failure failure = result.failure().get();
-    String harm = failure.hurts() ? MapText.harm(failure.harm()) : "no lasting harm to requests";
+    String other =
+        failure.stopsWork() ? failure.risk().orElseThrow() : "no lasting harm to requests";
+    String harm = failure.hurts() ? MapText.harm(failure.harm()) : other;
     return "%s; %s%s".formatted(harm, MapText.response(failure), MapText.mark(result));
   }
 }

@@ -10,6 +10,7 @@ import dev.skew.rehearse.tune.PlannedFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -42,6 +43,25 @@ public final class Maps {
             new Failure.Impact(harm, 600_000, 600_000),
             new Failure.Alerting(1, alerts.size(), alerts, 0))
         .with(Stream.of(alike).map(Maps::fault).toList(), List.of());
+  }
+
+  /** A fault that harms no request, and stops a job. */
+  public static Failure stoppedWork(long pagedSeconds) {
+    ApplicableFault plain = fault("worker");
+    CatalogEntry entry =
+        new CatalogEntry(
+            plain.fault(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.of("the job does no work"),
+            true,
+            false,
+            List.of());
+    return failure(NONE, pagedSeconds)
+        .at(new ApplicableFault(plain.fault(), entry, plain.target()));
   }
 
   /** An outage that pages in one of two runs. */

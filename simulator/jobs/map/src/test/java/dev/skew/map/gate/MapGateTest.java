@@ -135,4 +135,21 @@ class MapGateTest {
     assertThat(strict.failure()).contains("down-a pages only on assumed bindings");
     assertThat(result("coverage>=100%", map, map, false, true).status()).isEqualTo(Status.MET);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"coverage>=100%", "silent-harm<=5%", "new-gaps<=0"})
+  void stoppedWorkMustNotifySomeone(String requirement) {
+    FaultResult unnoticed = FaultResult.measured(Maps.stoppedWork(NEVER));
+    CoverageMap silent = map(failure(OUTAGE, 60), unnoticed);
+    CoverageMap noticed = map(failure(OUTAGE, 60), FaultResult.measured(Maps.stoppedWork(60)));
+    CoverageMap without = map(failure(OUTAGE, 60));
+
+    assertThat(unnoticed.outcome()).isEqualTo(FaultResult.Outcome.STOPS_WORK);
+    assertThat(result(requirement, silent, without, true, true).failure())
+        .contains("down-worker stops work, and notifies nobody");
+    assertThat(result(requirement, silent, noticed, false, false).status())
+        .isEqualTo(Status.NOT_MET);
+    assertThat(result(requirement, noticed, without, false, false).status()).isEqualTo(Status.MET);
+    assertThat(status("new-gaps<=0", silent, false)).isEqualTo(Status.MET);
+  }
 }

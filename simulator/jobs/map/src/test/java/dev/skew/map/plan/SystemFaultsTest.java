@@ -60,6 +60,7 @@ class SystemFaultsTest {
             onEveryMap,
             Optional.empty(),
             false,
+            false,
             List.of()),
         target);
   }

@@ -6,6 +6,7 @@
   mapped: true
   description: a release with a wrong image takes down ${what} of a deployment
   headline: A release with a wrong image takes down ${what} of ${place}
+  stopsWork: true
   command: >-
     chaos kube patch --object ${object}${namespace} --patch '{"spec": {"strategy": {"rollingUpdate": {"maxUnavailable": ${pods}}}}}'
     && chaos kube break --object ${object}${namespace} --with wrong-image --duration ${duration}
@@ -33,6 +34,7 @@
   totalLoss: true
   description: a workload is deleted
   headline: The workload ${place} is deleted
+  stopsWork: true
   command: chaos kube break --object ${object}${namespace} --with deletion
   settles: true
   hurtsUsers: true
@@ -262,6 +264,7 @@
   on: workload pods
   at: web
   description: a wrong liveness probe restarts all pods
+  stopsWork: true
   command: chaos kube break --object ${object}${namespace} --with liveness-probe
   hurtsUsers: true
   aims: []
@@ -289,6 +292,7 @@
   mapped: true
   description: the pods hold a revoked credential
   headline: The pods of ${place} hold a revoked credential
+  stopsWork: true
   command: chaos kube break --object ${object}${namespace} --with stale-secret
   settles: true
   hurtsUsers: true
@@ -360,6 +364,7 @@
   risk: the job does no work
   mapped: true
   description: every run of a cron job fails
+  stopsWork: true
   command: chaos kube break --object ${object}${namespace} --with crashing-image
   buildUp: 6m
   aims:
@@ -371,6 +376,7 @@
   at: report
   risk: the job does no work
   description: a run of a cron job never ends, and blocks the next ones
+  stopsWork: true
   command: chaos kube break --object ${object}${namespace} --with hanging-image
   buildUp: 10m
   aims:
@@ -382,6 +388,7 @@
   at: report
   risk: the job does no work
   description: a cron job is suspended, so it never starts
+  stopsWork: true
   command: chaos kube break --object ${object}${namespace} --with suspension
   blindSpotOf: job-failing
   aims:

@@ -401,6 +401,7 @@
   at: postgres
   mapped: true
   description: all statements on the primary queue behind an ALTER TABLE that waits for a lock
+  stopsWork: true
   command: chaos postgres lock-queue
   settles: true
   hurtsUsers: true

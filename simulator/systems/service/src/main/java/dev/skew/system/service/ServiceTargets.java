@@ -130,7 +130,9 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
   private void addCall(String caller, String callee, List<IncidentTarget> all) {
     Map<String, String> call = part(caller, "dependency", callee);
     call.put("prefix", ServiceEnvironment.variableName(callee));
-    addLoss(callee, call);
+    if (isQueue(callee) || callsInBackground(caller, callee)) {
+      addLoss(callee, call);
+    }
     all.add(new IncidentTarget("call", caller, call));
     if (services.hasPool(caller, callee)) {
       Map<String, String> pool = new TreeMap<>(call);
@@ -182,8 +184,29 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
     if (!isOnlyConsumer(service)) {
       values.put("requests", service);
     }
+    if (!jobsOf(service).isEmpty()) {
+      values.put(IncidentTarget.RUNS_JOBS, service);
+    }
     addLoss(service, values);
     return values;
+  }
+
+  private List<ScheduledJob> jobsOf(String service) {
+    Component component = services.graph().application().components().get(service);
+    return component == null ? List.of() : component.jobs();
+  }
+
+  /** Another caller of the same callee may serve only requests. */
+  private boolean callsInBackground(String caller, String callee) {
+    return background.contains(caller)
+        || jobsOf(caller).stream()
+            .anyMatch(job -> services.callees(caller, job.name()).contains(callee));
+  }
+
+  private boolean isQueue(String component) {
+    return Stream.concat(
+            Stream.of(component), services.graph().application().rolesOf(component).stream())
+        .anyMatch(each -> services.kindOf(each) instanceof Kind.MessageQueue);
   }
 
   /** A release of the tag that pods already run would not replace them. */
@@ -196,10 +219,7 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
 
   /** Requests can succeed while the work behind them fails. */
   private void addLoss(String component, Map<String, String> values) {
-    Stream<String> roles =
-        Stream.concat(
-            Stream.of(component), services.graph().application().rolesOf(component).stream());
-    if (roles.anyMatch(each -> services.kindOf(each) instanceof Kind.MessageQueue)) {
+    if (isQueue(component)) {
       values.put(IncidentTarget.LOSS, "messages are not published");
     } else if (background.contains(component)) {
       values.put(IncidentTarget.LOSS, "messages or jobs that need it can fail");

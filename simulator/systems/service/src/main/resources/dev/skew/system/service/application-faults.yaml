@@ -6,6 +6,7 @@
   mapped: requests
   description: a release fails ${what}
   headline: A release of ${place} fails ${what}
+  stopsWork: true
   command: chaos service release --service ${service} --version ${version} --fail ${share}
   settles: true
   hurtsUsers: true
@@ -72,6 +73,7 @@
   on: service
   at: web
   description: a release answers ${what} requests with ${status}
+  stopsWork: true
   command: chaos service release --service ${service} --version ${version} --fail ${share} --status ${status}
   settles: true
   hurtsUsers: true
@@ -200,6 +202,7 @@
   at: web
   mapped: requests
   description: ${what} down
+  stopsWork: true
   command: chaos node crash --nodes ${down}
   settles: true
   sizes:
@@ -281,6 +284,7 @@
   mapped: external
   description: a dependency fails ${what} calls
   headline: The dependency ${place} fails ${what} calls
+  stopsWork: true
   command: chaos service fail --service ${service} --share ${share}
   settles: true
   hurtsUsers: true
@@ -307,6 +311,7 @@
   at: orders
   description: a dependency answers all calls with ${status}
   headline: The dependency ${place} answers all calls with ${status}
+  stopsWork: true
   command: chaos service fail --service ${service} --status ${status}
   settles: true
   hurtsUsers: true
@@ -345,6 +350,7 @@
   mapped: external
   description: a dependency takes 30s to answer
   headline: The dependency ${place} takes 30s to answer
+  stopsWork: true
   command: chaos service slow --service ${service} --factor ${30000/work}${waiting}
   settles: true
   hurtsUsers: true
@@ -363,6 +369,7 @@
   at: orders
   description: a dependency refuses connections
   headline: The dependency ${place} refuses connections
+  stopsWork: true
   command: chaos node crash --kind kill --nodes ${nodes}
   settles: true
   hurtsUsers: true
@@ -403,6 +410,7 @@
   on: call
   at: web:orders
   description: a setting limits the calls to ${dependency} to 1ms
+  stopsWork: true
   command: chaos service configure --service ${service} --set ${prefix}_TIMEOUT=1ms
   settles: true
   hurtsUsers: true
@@ -422,6 +430,7 @@
   at: web:orders
   mapped: true
   description: a setting has the wrong address for ${dependency}
+  stopsWork: true
   command: chaos service configure --service ${service} --set ${prefix}_HOST=${dependency}-old --wrong address --dependency ${dependency}
   settles: true
   hurtsUsers: true
@@ -437,6 +446,7 @@
   at: web
   mapped: true
   description: a release leaks the connections of its pools
+  stopsWork: true
   command: chaos service release --service ${service} --version ${version} --leak-connections 20%
   hurtsUsers: true
   buildUp: 2m
@@ -460,6 +470,7 @@
   at: mysql
   description: the database is down
   headline: The database ${place} is down
+  stopsWork: true
   command: chaos node crash --nodes ${nodes}
   settles: true
   hurtsUsers: true
@@ -474,6 +485,7 @@
   totalLoss: true
   description: the database refuses connections
   headline: The database ${place} refuses connections
+  stopsWork: true
   command: chaos node crash --kind kill --nodes ${nodes}
   settles: true
   hurtsUsers: true
@@ -496,6 +508,7 @@
   mapped: true
   description: the database accepts connections, but does not answer
   headline: The database ${place} accepts connections, but does not answer
+  stopsWork: true
   command: chaos node pause --nodes ${nodes}
   settles: true
   hurtsUsers: true
@@ -511,6 +524,7 @@
   needs: freezable
   mapped: true
   description: the server accepts connections, but does not answer
+  stopsWork: true
   command: chaos node pause --nodes ${nodes}
   settles: true
   hurtsUsers: true
@@ -557,6 +571,7 @@
   totalLoss: true
   risk: messages are not processed
   description: all consumers of the queue are down
+  stopsWork: true
   command: chaos node crash --nodes ${nodes}
   settles: true
   aims:
@@ -567,6 +582,7 @@
   on: consumer
   risk: messages are not processed
   description: the consumer takes a minute for each message
+  stopsWork: true
   command: chaos service slow --service ${service} --factor ${60000/work}${waiting}
   aims: [*depth, *age]
 - name: app-consumer-slow
@@ -584,6 +600,7 @@
   mapped: true
   risk: messages are not processed
   description: the consumer fails ${what} deliveries
+  stopsWork: true
   command: chaos service release --service ${service} --version ${version} --fail ${share}
   sizes:
     # A rare message fails many times in a row, which a short run does not show.
@@ -597,6 +614,7 @@
   mapped: true
   risk: messages are not processed
   description: every minute, a message arrives that no consumer can process
+  stopsWork: true
   command: chaos service poison --service ${service}
   every: 1m
   aims: [*depth, *age, { signal: queue_dead_lettered|queue_redelivered }]
@@ -607,6 +625,7 @@
   at: emails
   risk: messages are not processed
   description: every 5m, a message that no consumer can process blocks the queue
+  stopsWork: true
   command: chaos service poison --service ${service}
   every: 5m
   buildUp: 6m
@@ -630,6 +649,7 @@
   mapped: true
   risk: the job does no work
   description: every run of the job ${job} fails
+  stopsWork: true
   command: chaos service release --service ${service} --version ${version} --fail 100% --endpoint ${job}
   settles: true
   buildUp: 4m
@@ -642,6 +662,7 @@
   at: web
   risk: the job does no work
   description: a single run of the job ${job} fails
+  stopsWork: true
   command: chaos service fail-once --service ${service} --endpoint ${job}
   once: true
   buildUp: 4m
@@ -651,6 +672,7 @@
   at: web
   risk: the job does no work
   description: a run of the job ${job} never ends, so the next ones never start
+  stopsWork: true
   command: chaos service release --service ${service} --version ${version} --slow 100000 --endpoint ${job}
   blindSpotOf: app-job-failing
   buildUp: 4m
