@@ -66,6 +66,7 @@ public final class Dispatch {
     NotificationLog log = new NotificationLog(routing, firings);
     Pager pager = new Pager(routing, downtime, log);
     silences.forEach(pager::silence);
+    inputs.removeIf(each -> routing.whyUnsent(each.transition.labels()).isPresent());
     inputs.sort(Comparator.comparingLong(each -> each.transition.atMillis()));
     for (Input each : inputs) {
       if (each.transition.atMillis() > endMillis) {

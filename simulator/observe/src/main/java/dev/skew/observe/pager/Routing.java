@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -25,13 +26,15 @@ import java.util.stream.Collectors;
  * @param receivers by name, in the order of the file
  * @param notes warnings about the file
  * @param externalLabels those that Prometheus adds to the alerts that lack them
+ * @param unsent by the name of each alert that Prometheus does not load or send, the reason
  */
 public record Routing(
     Route root,
     List<Inhibition> inhibitions,
     Map<String, Receiver> receivers,
     List<Problem> notes,
-    Labels externalLabels) {
+    Labels externalLabels,
+    Map<String, String> unsent) {
 
   /** Pages go to the person on call, all else to the team's queue; a page inhibits its warning. */
   private static final String BUILT_IN =
@@ -61,6 +64,7 @@ public record Routing(
     inhibitions = List.copyOf(inhibitions);
     receivers = Collections.unmodifiableMap(new LinkedHashMap<>(receivers));
     notes = List.copyOf(notes);
+    unsent = Collections.unmodifiableMap(new TreeMap<>(unsent));
   }
 
   /** Without external labels. */
@@ -69,11 +73,20 @@ public record Routing(
       List<Inhibition> inhibitions,
       Map<String, Receiver> receivers,
       List<Problem> notes) {
-    this(root, inhibitions, receivers, notes, Labels.EMPTY);
+    this(root, inhibitions, receivers, notes, Labels.EMPTY, Map.of());
   }
 
   public Routing withExternalLabels(Labels labels) {
-    return new Routing(root, inhibitions, receivers, notes, labels);
+    return new Routing(root, inhibitions, receivers, notes, labels, unsent);
+  }
+
+  public Routing withUnsent(Map<String, String> reasons) {
+    return new Routing(root, inhibitions, receivers, notes, externalLabels, reasons);
+  }
+
+  /** Why an alert never arrives at Alertmanager; empty if it does. */
+  Optional<String> whyUnsent(Labels alert) {
+    return Optional.ofNullable(unsent.get(alert.get(AlertTransition.ALERT_NAME)));
   }
 
   /** The routes that an alert takes. */
@@ -219,6 +232,10 @@ public record Routing(
    * @param firing the alerts that fire at that time
    */
   public List<Undelivered> undelivered(Labels alert, long atMillis, Collection<Labels> firing) {
+    Optional<String> notSent = whyUnsent(alert);
+    if (notSent.isPresent()) {
+      return List.of(new Undelivered(Cause.NOT_SENT, "", notSent.get()));
+    }
     List<Undelivered> reasons = new ArrayList<>();
     for (Route route : routesOf(alert)) {
       Optional<Undelivered> reason =

@@ -232,4 +232,19 @@ class DispatchTest {
         .map(Undelivered::cause)
         .isEqualTo(isFound ? List.of(Undelivered.Cause.INHIBITED) : List.of());
   }
+
+  @Test
+  void anAlertThatPrometheusDoesNotSendReachesNobody() throws BadFileException {
+    Routing routing = routing("receiver: pager").withUnsent(Map.of("A", "no Alertmanager"));
+    Firing unsent = firing("A", 0, 600);
+    Firing sent = firing("B", 0, 600);
+
+    Deliveries deliveries =
+        new Dispatch(routing).add(List.of(unsent, sent), 15 * SECOND).until(900 * SECOND);
+
+    assertThat(deliveries.of(unsent).receipts()).isEmpty();
+    assertThat(deliveries.obstaclesTo(unsent))
+        .containsExactly(new Undelivered(Undelivered.Cause.NOT_SENT, "", "no Alertmanager"));
+    assertThat(deliveries.of(sent).receipts()).isNotEmpty();
+  }
 }

@@ -88,7 +88,8 @@ public record FoundRouting(String file, String text, boolean isCompiled, Optiona
         routing.inhibitions(),
         routing.receivers(),
         Stream.concat(routing.notes().stream(), notes.stream()).toList(),
-        routing.externalLabels());
+        routing.externalLabels(),
+        routing.unsent());
   }
 
   /** All routings, also those of invalid files, in the order of their paths. */

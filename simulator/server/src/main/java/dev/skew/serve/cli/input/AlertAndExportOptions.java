@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.alerts.report.WiringReport;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.monitor.Monitoring;
@@ -18,6 +19,8 @@ import dev.skew.setup.project.Project;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
@@ -51,6 +54,10 @@ public final class AlertAndExportOptions {
   private List<Export> exports = List.of();
 
   private boolean isImplied;
+
+  /** By the name of each alert that the project's Prometheus does not load or send, the reason. */
+  private Map<String, String> unsent = Map.of();
+
   private RuleFiles ruleFiles = RuleFiles.NONE;
   private AlertingConfig config = AlertingConfig.of(List.of());
 
@@ -90,8 +97,17 @@ public final class AlertAndExportOptions {
     return config.routingOutsideDrill(scenario);
   }
 
-  /** Takes the files that no option names from a project. Rules or routing turn alerts on. */
+  /**
+   * Takes the files that no option names from a project. Rules or routing turn alerts on. As on the
+   * coverage map, the project's own alerts notify nobody if its audit finds that they are not sent.
+   */
   public void defaultTo(Project project) {
+    if (!hasRules() && !hasRouting() && !project.rules().isEmpty()) {
+      unsent =
+          WiringReport.of(project.monitoringFiles())
+              .map(WiringReport::unsentAlerts)
+              .orElse(Map.of());
+    }
     options.defaultTo(project);
     alerts |= hasRules() || hasRouting();
   }
@@ -113,6 +129,12 @@ public final class AlertAndExportOptions {
             ruleFiles.merged().skipped(),
             options.routing(console),
             Set.copyOf(ignored));
+    if (!unsent.isEmpty()) {
+      Routing wired = config.routing().orElseGet(() -> routing(scenario)).withUnsent(unsent);
+      config =
+          new AlertingConfig(
+              config.rules(), config.skipped(), Optional.of(wired), config.ignored());
+    }
     return config;
   }
 
