@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param unplanned the number of other faults of the catalogs that apply to the system
  * @param untested the alerts that may page, but that the runs could not evaluate
  * @param healthy the requests of a run without a fault
- * @param presumesPages whether alerts count as pages only because none has an urgent severity
+ * @param paging what decides which alerts page
  * @param isPartial whether its tuning stopped before the last run
  */
 public record CoverageMap(
@@ -31,7 +31,7 @@ public record CoverageMap(
     int unplanned,
     List<String> untested,
     RequestCounts.Count healthy,
-    boolean presumesPages,
+    Paging paging,
     Method method,
     boolean isPartial) {
 
@@ -40,6 +40,15 @@ public record CoverageMap(
     /** Warm-ups and steady states are computed, and a second seed runs only if it is needed. */
     QUICK,
     EXHAUSTIVE
+  }
+
+  /** What decides which alerts page. */
+  public enum Paging {
+    OWN_ROUTING,
+    /** There is no routing, so urgent severities page. */
+    SEVERITY,
+    /** There is neither a routing nor an urgent severity, so all but minor alerts page. */
+    PRESUMPTION
   }
 
   private static final Set<Outcome> HARMFUL =

@@ -8,6 +8,7 @@ import dev.skew.map.coverage.FaultAccounting;
 import dev.skew.map.coverage.MappedRules;
 import dev.skew.map.coverage.SymptomRule;
 import dev.skew.map.plan.SystemPlanner;
+import dev.skew.map.plan.TeamRules;
 import dev.skew.map.plan.TuningPlan;
 import dev.skew.map.response.Judgment;
 import dev.skew.map.trial.RuleRuns;
@@ -73,9 +74,18 @@ public record MapDrawing(
         planner.faults().all().size() - faults.size(),
         untested,
         reader.healthy(),
-        planner.rules().presumesPagesOf(ruleSet),
+        pagingOf(planner.rules(), ruleSet),
         plan.shortcuts().isPresent() ? CoverageMap.Method.QUICK : CoverageMap.Method.EXHAUSTIVE,
         completion.isPartial());
+  }
+
+  private static CoverageMap.Paging pagingOf(TeamRules rules, RuleSet version) {
+    if (!rules.hasDefaultRouting()) {
+      return CoverageMap.Paging.OWN_ROUTING;
+    }
+    return rules.presumesPagesOf(version)
+        ? CoverageMap.Paging.PRESUMPTION
+        : CoverageMap.Paging.SEVERITY;
   }
 
   /** Whether an alert that was not tested, or only in part, might page for an apparent gap. */

@@ -61,7 +61,7 @@ public final class MapText {
     List<String> guessed =
         map.results(Outcome.GAP).stream()
             .map(each -> each.fault().component())
-            .filter(map.components()::isGuessed)
+            .filter(each -> map.components().isGuessed(each))
             .toList();
     if (!guessed.isEmpty()) {
       lines.add(
@@ -78,9 +78,7 @@ public final class MapText {
     if (!untested.isEmpty() && map.hasRequests()) {
       lines.add("Faults that were not tested may be gaps: %s.".formatted(listing(untested)));
     }
-    if (map.presumesPages()) {
-      lines.add(DefaultRouting.PRESUMPTION + ".");
-    }
+    assumedRouting(map).ifPresent(lines::add);
     if (map.healthy().badShare() >= NOTABLE_BAD_SHARE) {
       lines.add(
           "Even without a fault, %s of the requests fail or take over 1 s; harm counts the others."
@@ -100,6 +98,18 @@ public final class MapText {
             .formatted(
                 Sentences.count(names.size(), "failure") + (names.size() == 1 ? " stops" : " stop"),
                 listing(names)));
+  }
+
+  private static Optional<String> assumedRouting(CoverageMap map) {
+    return switch (map.paging()) {
+      case OWN_ROUTING -> Optional.empty();
+      case SEVERITY ->
+          map.failures().stream().flatMap(Failure::cases).anyMatch(each -> each.pagedRuns() > 0)
+              ? Optional.of(
+                  "Without an Alertmanager configuration, Skew assumes that urgent alerts page; pass yours with --routing.")
+              : Optional.empty();
+      case PRESUMPTION -> Optional.of(DefaultRouting.PRESUMPTION + ".");
+    };
   }
 
   private static Optional<String> provisional(CoverageMap map) {

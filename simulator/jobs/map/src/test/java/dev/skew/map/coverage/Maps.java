@@ -104,7 +104,7 @@ public final class Maps {
         0,
         untestedAlerts,
         new RequestCounts.Count(1, 0, 0),
-        false,
+        CoverageMap.Paging.OWN_ROUTING,
         CoverageMap.Method.EXHAUSTIVE,
         false);
   }

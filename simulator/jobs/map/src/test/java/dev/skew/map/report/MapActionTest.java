@@ -7,6 +7,7 @@ import dev.skew.map.coverage.CoverageMap;
 import dev.skew.map.coverage.Failure;
 import dev.skew.map.coverage.FaultResult;
 import dev.skew.map.coverage.Harm;
+import dev.skew.map.coverage.Maps;
 import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
@@ -146,7 +147,7 @@ class MapActionTest {
         0,
         List.of(),
         new RequestCounts.Count(100, 0, 0),
-        false,
+        CoverageMap.Paging.OWN_ROUTING,
         CoverageMap.Method.EXHAUSTIVE,
         false);
   }
@@ -164,5 +165,25 @@ class MapActionTest {
 
   private ApplicableFault fault(String name) {
     return faults.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  @Test
+  void aPageWithoutARoutingIsSaidToBeAssumed() {
+    CoverageMap own = Maps.map(Maps.failure(Maps.OUTAGE, 60));
+    CoverageMap assumed =
+        new CoverageMap(
+            own.system(),
+            own.components(),
+            own.results(),
+            0,
+            List.of(),
+            own.healthy(),
+            CoverageMap.Paging.SEVERITY,
+            own.method(),
+            false);
+
+    assertThat(MapText.summary(assumed))
+        .anyMatch(line -> line.startsWith("Without an Alertmanager configuration"));
+    assertThat(MapText.summary(own)).noneMatch(line -> line.contains("Alertmanager"));
   }
 }

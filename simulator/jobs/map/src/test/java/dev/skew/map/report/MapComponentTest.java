@@ -92,7 +92,7 @@ class MapComponentTest {
         0,
         List.of(),
         healthy,
-        false,
+        CoverageMap.Paging.OWN_ROUTING,
         CoverageMap.Method.EXHAUSTIVE,
         false);
   }
