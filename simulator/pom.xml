@@ -173,7 +173,7 @@
           <include>operations/*.md</include>
           <include>checks/*.md</include>
           <include>verdicts/*.md</include>
-          <include>steps.md</include>
+          <include>incidents/steps.md</include>
         </includes>
       </resource>
     </resources>

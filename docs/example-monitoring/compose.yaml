@@ -1,4 +1,4 @@
-# A small deployment whose monitoring has three defects. See ../audit.md.
+# A small deployment whose monitoring has three defects. See ../alerts/audit.md.
 services:
   orders:
     image: example/orders

@@ -1,4 +1,4 @@
-# The job name and target labels that the Cassandra mixin selects and groups by. See docs/store.md.
+# The job name and target labels that the Cassandra mixin selects and groups by. See docs/systems/store.md.
 jobs:
   store:
     job_name: integrations/apache-cassandra

@@ -1,7 +1,7 @@
 # Job names and target labels of kube-prometheus and its Helm chart.
 #
 # Each etcd member has its own pod label, as in a cluster with static etcd pods. Rules that
-# aggregate over members need `without (instance, pod)`. See docs/profiles.md.
+# aggregate over members need `without (instance, pod)`. See docs/alerts/names.md.
 scrape_interval: 30s
 evaluation_interval: 30s
 static_targets: false

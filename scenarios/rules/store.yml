@@ -1,4 +1,4 @@
-# Alerts for compaction, flushes and replica downtime in the quorum store. See docs/store.md.
+# Alerts for compaction, flushes and replica downtime in the quorum store. See docs/systems/store.md.
 groups:
 - name: store-storage
   interval: 15s

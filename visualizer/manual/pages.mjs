@@ -18,24 +18,28 @@ export const STAGE = join(ROOT, "visualizer/.build/pages");
 
 /** Pages relative to docs/. A folder stands for its pages: `a/*` in line, and `a/` collapsed. */
 const SECTIONS = {
-  Start: "index install concepts running faults",
-  Guides:
-    "guides/validate-alerts guides/train-on-call guides/replay-incident guides/http-control guides/describe-your-system guides/tune-on-faults guides/run-a-game-day own-tools guides/own-monitoring guides/score-automation guides/host-for-a-team",
-  "Your system": "services machines init adoption signals profiles criteria",
+  Start: "index install concepts",
+  Guides: "guides/validate-alerts guides/train-on-call guides/replay-incident guides/http-control",
+  Simulation:
+    "simulation/running simulation/scenarios ../scenarios/README simulation/telemetry simulation/sql simulation/assessments",
+  Systems:
+    "systems/services systems/kubernetes systems/etcd systems/postgres systems/mysql systems/store systems/hosts systems/network systems/time",
   Alerts:
-    "audit thresholds recorded-traffic rule-tests tuning coverage assumptions distributed-failures alerts routing backtest search promql ci checks/ verdicts/",
+    "alerts/rules alerts/audit alerts/history alerts/drafts alerts/names alerts/map alerts/tuning alerts/ci checks/ verdicts/",
   Training:
-    "lessons drills debrief courses readiness generated-incidents agents shell kubectl psql patronictl runbooks page cluster-view follow-a-write assessments",
+    "training/lessons training/drills training/shell training/courses training/readiness training/game-days training/own-tools training/agents",
   Incidents:
-    "steps import action-items timelines incident-metrics incidents ../scenarios/incidents/README",
-  Telemetry: "telemetry dashboards sql",
-  Systems: "hosts network time etcd postgres postgres-monitoring mysql store kubernetes",
-  Server: "hosting people http kubernetes-api cluster sizing upgrading ../CHANGELOG ../SECURITY",
-  Evidence: "fidelity ../benchmarks/README",
-  Reference: "reference/* ../scenarios/README ../scenarios/reference",
+    "incidents/import incidents/metrics incidents/steps incidents/action-items ../scenarios/incidents/README",
+  Server:
+    "server/web-ui server/http server/own-monitoring server/hosting server/people server/sizing ../SECURITY",
+  "Releases and evidence": "upgrading ../CHANGELOG fidelity ../benchmarks/README",
+  Reference: "reference/* ../scenarios/reference",
   "Operations handbook": "operations/*",
-  Development: "../ARCHITECTURE ../CONTRIBUTING extending conformance virtual-time",
+  Development: "../ARCHITECTURE ../CONTRIBUTING development/*",
 };
+
+/** Pages that only lead on to others, because reports of a release link to them. */
+export const FORWARDING_PAGES = ["docs/audit.md"];
 
 /** Code, which stays as it is, or a comment, or a link or image with its text and target. */
 const SYNTAX =
@@ -141,7 +145,7 @@ export function stage() {
   const include = (file, copy) => cpSync(join(ROOT, file), place(copy));
   rmSync(STAGE, { recursive: true, force: true });
   include("visualizer/src/app/icon.svg", "public/icon.svg");
-  for (const page of pages()) {
+  for (const page of [...pages(), ...FORWARDING_PAGES.filter(isFile)]) {
     writeFileSync(place(sitePath(page)), adapt(page, read(page), include));
   }
   return [...files];

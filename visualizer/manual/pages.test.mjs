@@ -1,13 +1,14 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { adapt, anchor, pages, ROOT, sidebar } from "./pages.mjs";
+import { adapt, anchor, FORWARDING_PAGES, pages, ROOT, sidebar } from "./pages.mjs";
 
 const links = (items) => items.flatMap((item) => [item.link ?? [], links(item.items ?? [])].flat());
 
 test("every page is in the sidebar once", () => {
   const written = readdirSync(join(ROOT, "docs"), { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".md") && !/^(example[\w-]*|extending)\//.test(file))
+    .filter((file) => !FORWARDING_PAGES.includes(`docs/${file}`))
     .map((file) => `/${file}`);
   const listed = links(sidebar());
 
@@ -24,7 +25,7 @@ test.each([
 });
 
 test.each([
-  ["[a](../signals.md#signals)", "[a](./../signals.md#signals)", []],
+  ["[a](../alerts/names.md#signals)", "[a](./../alerts/names.md#signals)", []],
   ["[`a[0]`](../../ARCHITECTURE.md)", "[`a[0]`](./../ARCHITECTURE.md)", []],
   ["[a](../checks)", "[a](./../checks/README.md)", []],
   ["![a](../k9s.svg)", "![a](./../k9s.svg)", ["docs/k9s.svg"]],

@@ -13,7 +13,7 @@ const ERROR: Schema<"AuditFinding"> = {
   alerts: [{ name: "<i>WebDown", origin }],
   evidence: [{ text: "<i>no pattern", origin }],
   fix: "<i>list it",
-  page: "docs/audit.md",
+  page: "docs/alerts/audit.md",
 };
 const NOTE: Schema<"AuditFinding"> = { ...ERROR, level: "note", message: "a remark" };
 const AUDIT: Schema<"Audit"> = {

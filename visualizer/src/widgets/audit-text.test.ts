@@ -8,7 +8,7 @@ it("says where a fact comes from", () => {
 });
 
 it("finds the page of a check in the manual", () => {
-  expect(manualPathOf("docs/audit.md#checks")).toBe("/manual/audit.html#checks");
+  expect(manualPathOf("docs/alerts/audit.md#checks")).toBe("/manual/alerts/audit.html#checks");
   expect(manualPathOf("docs/checks/zero-divisor.md")).toBe("/manual/checks/zero-divisor.html");
 });
 

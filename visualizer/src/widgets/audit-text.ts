@@ -8,7 +8,7 @@ export function placeOf({ kind, source, line }: Schema<"FactOrigin">): string {
   return line === undefined ? source : `${source}:${line}`;
 }
 
-/** Where the server has a page of the manual, such as `docs/audit.md#checks`. */
+/** Where the server has a page of the manual, such as `docs/alerts/audit.md#checks`. */
 export function manualPathOf(page: string): string {
   return page.replace(/^docs\/(.*)\.md/, "/manual/$1.html");
 }

@@ -18,7 +18,7 @@ it.each(PROMQL_EXAMPLES)("$about is valid PromQL", ({ query }) => {
 });
 
 it("every SQL example appears in the SQL guide", () => {
-  const guide = readFileSync("../docs/sql.md", "utf8").replace(/ +$/gm, "");
+  const guide = readFileSync("../docs/simulation/sql.md", "utf8").replace(/ +$/gm, "");
   for (const { query } of SQL_EXAMPLES) {
     expect(guide).toContain(query);
   }

@@ -128,7 +128,7 @@ export const PROMQL_EXAMPLES: readonly PromqlExample[] = [
   },
 ];
 
-/** Each also appears in docs/sql.md, whose queries are tested. */
+/** Each also appears in docs/simulation/sql.md, whose queries are tested. */
 export const SQL_EXAMPLES: readonly SqlExample[] = [
   {
     about: "Write conflicts",

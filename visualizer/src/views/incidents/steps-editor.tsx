@@ -150,7 +150,7 @@ function Editor(props: {
           size="xs"
           variant="subtle"
           component="a"
-          href={absoluteUrl("/manual/steps.html")}
+          href={absoluteUrl("/manual/incidents/steps.html")}
           target="_blank"
         >
           How to write a step

@@ -34,7 +34,7 @@ class FidelityPageIT {
 
   @Test
   void theManualNamesTheProgramsOfEveryTranscript() throws IOException {
-    String page = Files.readString(Rig.PROJECT.resolve("docs/conformance.md"));
+    String page = Files.readString(Rig.PROJECT.resolve("docs/development/conformance.md"));
 
     for (Transcript transcript : Transcript.matching("")) {
       assertThat(page)

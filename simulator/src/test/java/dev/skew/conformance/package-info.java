@@ -3,7 +3,8 @@
  *
  * <p>A {@code Transcript} is a list of {@code Step}s, each a shell command whose output is reduced
  * to facts. A {@code Side} runs the commands: {@code Sandbox} is Skew, and {@code Lab} holds the
- * real programs of a {@code Rig}. The format is described in {@code docs/conformance.md}.
+ * real programs of a {@code Rig}. The format is described in {@code
+ * docs/development/conformance.md}.
  */
 @NullMarked
 package dev.skew.conformance;

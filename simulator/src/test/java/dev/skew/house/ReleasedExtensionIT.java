@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * An extension compiled against a release keeps loading and running. {@code lock.jar} is the
- * example of docs/extending.md as of its release, which also gave the expected output.
+ * example of docs/development/extending.md as of its release, which also gave the expected output.
  */
 class ReleasedExtensionIT {
 

@@ -86,6 +86,22 @@ class TidyIT {
     assertThat(violations(file -> file.toString().endsWith(".md"), this::brokenLinks)).isEmpty();
   }
 
+  @Test
+  void theLinksOfReleasedReportsResolve() throws IOException {
+    List<String> links =
+        Files.readAllLines(Checkout.testResource("releases", "2deb4777", "links.txt")).stream()
+            .filter(line -> !line.startsWith("#"))
+            .toList();
+
+    assertThat(links)
+        .isNotEmpty()
+        .allMatch(
+            link -> {
+              String[] pageAndAnchor = (link + "#").split("#", -1);
+              return resolves(Path.of("README.md"), pageAndAnchor[0], pageAndAnchor[1]);
+            });
+  }
+
   private static List<String> tooLong(SourceTree.File file) {
     int length = file.lines().size();
     return length <= FILE_LINES_MAX ? List.of() : List.of(file.path() + ": " + length + " lines");

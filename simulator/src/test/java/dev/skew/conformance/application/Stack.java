@@ -67,7 +67,7 @@ enum Stack {
             .anyMatch(line -> line.matches("\\| `" + this + "` \\| \\d+ of \\d+ pairs.*"));
     assumeTrue(
         hasScore || Files.exists(recorded()),
-        this + " is not compared until it is recorded; see docs/conformance.md");
+        this + " is not compared until it is recorded; see docs/development/conformance.md");
   }
 
   Path firstPredictions() {

@@ -53,7 +53,7 @@ class DocumentedCommandsIT {
 
   @Test
   void thereAreDocumentedCommands() throws IOException {
-    assertThat(commands(root().resolve("docs/running.md"))).hasSizeGreaterThan(5);
+    assertThat(commands(root().resolve("docs/simulation/running.md"))).hasSizeGreaterThan(5);
   }
 
   @Test

@@ -43,7 +43,7 @@ final class BindingTable {
           "signal",
           choice(Signal.values()),
           entry -> Signal.REQUEST_DURATION,
-          "The [signal](../docs/signals.md#signals) that it exports.");
+          "The [signal](../docs/alerts/names.md#signals) that it exports.");
   private static final Field<Entry, Optional<Form>> TYPE =
       Field.of(
           "type",
@@ -90,7 +90,7 @@ final class BindingTable {
           "assumed",
           Scalars.BOOLEAN,
           Entry::isAssumed,
-          "Marks a guess, on which a verdict is [assumed](../docs/adoption.md#basis).");
+          "Marks a guess, on which a verdict is [assumed](../docs/alerts/names.md#basis).");
 
   static final ObjectShape<Entry> BINDING =
       ObjectShape.of(

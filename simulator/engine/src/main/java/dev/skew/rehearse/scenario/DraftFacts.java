@@ -77,7 +77,7 @@ public record DraftFacts(
                   "assumed",
                   Shapes.list(Scalars.text(200), 0, 5_000),
                   DraftFacts::assumed,
-                  "Values that the draft wrote without evidence, whose [alternatives](../docs/assumptions.md) a map tries. Editing a value confirms it.")
+                  "Values that the draft wrote without evidence, whose [alternatives](../docs/alerts/map.md) a map tries. Editing a value confirms it.")
               .makeRecord(),
           NONE,
           DOC);

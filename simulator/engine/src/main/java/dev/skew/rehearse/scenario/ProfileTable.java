@@ -125,7 +125,7 @@ final class ProfileTable {
           "metrics",
           new MetricsShape(),
           MonitoringProfile::metrics,
-          "Presets and bindings that [name the metrics of services](../docs/signals.md).");
+          "Presets and bindings that [name the metrics of services](../docs/alerts/names.md).");
   private static final Shape<List<String>> METRIC_NAMES =
       Shapes.list(
           new ParsedShape<>("a metric name", ProfileTable::leftOutName, name -> name), 0, 1_000);
@@ -134,7 +134,7 @@ final class ProfileTable {
           "absent_metrics",
           METRIC_NAMES,
           profile -> profile.metrics().absent(),
-          "Metrics that [nothing exports](../docs/signals.md#metrics-without-a-signal).");
+          "Metrics that [nothing exports](../docs/alerts/names.md#metrics-without-a-signal).");
   private static final Field<MonitoringProfile, List<String>> UNAFFECTED =
       Field.of(
           "unaffected_metrics",

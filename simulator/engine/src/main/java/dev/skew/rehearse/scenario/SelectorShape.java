@@ -37,7 +37,7 @@ record SelectorShape() implements Shape<NodeSelector> {
 
   @Override
   public String type() {
-    return "[node selector](README.md#node-selectors)";
+    return "[node selector](../docs/simulation/scenarios.md#node-selectors)";
   }
 
   @Override

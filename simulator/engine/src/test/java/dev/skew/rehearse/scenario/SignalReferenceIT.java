@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks docs/signals.md. {@code -Dupdate=true} regenerates docs/reference/signals.md. */
+/** Checks docs/alerts/names.md. {@code -Dupdate=true} regenerates docs/reference/signals.md. */
 class SignalReferenceIT {
 
-  private static final Path DOCUMENT = Checkout.path("docs/signals.md");
+  private static final Path DOCUMENT = Checkout.path("docs/alerts/names.md");
   private static final Path REFERENCE = Checkout.path("docs/reference/signals.md");
   private static final String HEADER =
       """
       # Signals
 
-      A [binding](../signals.md#bindings) exports one of these under your own metric name.
+      A [binding](../alerts/names.md#bindings) exports one of these under your own metric name.
 
       | Signal | Type | Attributes | Description |
       | --- | --- | --- | --- |

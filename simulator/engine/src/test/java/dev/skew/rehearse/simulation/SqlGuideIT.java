@@ -29,13 +29,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Checks the queries of docs/sql.md against their scenarios, and docs/reference/sql-tables.md;
- * {@code -Dupdate=true} regenerates the latter.
+ * Checks the queries of docs/simulation/sql.md against their scenarios, and
+ * docs/reference/sql-tables.md; {@code -Dupdate=true} regenerates the latter.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SqlGuideIT {
 
-  private static final Path GUIDE = Checkout.path("docs/sql.md");
+  private static final Path GUIDE = Checkout.path("docs/simulation/sql.md");
   private static final Path TABLES = Checkout.path("docs/reference/sql-tables.md");
   private static final Pattern SCENARIO_OR_QUERY =
       Pattern.compile("in `([\\w-]+)`:|```sql\\n(.*?)```", Pattern.DOTALL);

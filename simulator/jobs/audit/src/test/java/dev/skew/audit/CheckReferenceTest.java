@@ -30,14 +30,13 @@ class CheckReferenceTest {
     assertThat(Files.readString(PAGE)).as("rewrite it with -Dupdate=true").isEqualTo(expected);
   }
 
-  /** The links of a help text are relative to {@code docs/audit.md}. */
+  /** The links of a help text are relative to {@code docs/checks/wiring.md}. */
   private static String section(CheckInfo check) {
-    String help = check.help().replace("](#", "](audit.md#").replaceAll("]\\((?!https:)", "](../");
     String stages = check.stages().stream().map(Stage::label).collect(Collectors.joining(", "));
     return "\n## "
         + check.name()
         + "\n\n"
-        + help
+        + check.help()
         + "\n\n"
         + (stages.isEmpty() ? "Reports only notes.\n" : "Can break: " + stages + ".\n");
   }

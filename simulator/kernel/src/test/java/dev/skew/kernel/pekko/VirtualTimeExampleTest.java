@@ -13,10 +13,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs the example in docs/virtual-time.md and checks that the document matches it. */
+/** Runs the example in docs/development/virtual-time.md and checks that the document matches it. */
 class VirtualTimeExampleTest {
 
-  private static final Path DOCUMENT = Checkout.path("docs/virtual-time.md");
+  private static final Path DOCUMENT = Checkout.path("docs/development/virtual-time.md");
   private static final Path SOURCE =
       Path.of("src/test/java/dev/skew/kernel/pekko/VirtualTimeExampleTest.java");
 

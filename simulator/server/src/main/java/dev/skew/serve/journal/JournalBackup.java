@@ -25,7 +25,7 @@ public final class JournalBackup {
   public JournalBackup(JournalSettings settings) throws JournalException {
     if (!(settings instanceof FileJournal file)) {
       throw new JournalException(
-          settings + ": use pg_dump and pg_restore for this journal; see docs/hosting.md");
+          settings + ": use pg_dump and pg_restore for this journal; see docs/server/hosting.md");
     }
     this.journal = file;
   }

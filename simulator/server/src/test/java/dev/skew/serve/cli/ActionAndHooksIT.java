@@ -101,7 +101,7 @@ class ActionAndHooksIT {
     Files.writeString(directory.resolve("good"), RULES);
     Files.writeString(
         directory.resolve("bad"), RULES.replace("etcd_server_has_leader == 0", "avg(up) < 80"));
-    String page = Files.readString(installation.home().resolve("docs/ci.md"));
+    String page = Files.readString(installation.home().resolve("docs/alerts/ci.md"));
     Files.writeString(
         directory.resolve("config"),
         page.replaceFirst("(?s).*```yaml\n(repos:.*?)```.*", "$1")

@@ -23,7 +23,7 @@ class CommandReferenceTest {
       # Commands
 
       The `--help` output of every command. For the scenario format, see
-      [scenarios/README.md](../../scenarios/README.md); for fault commands, see
+      [Scenarios](../simulation/scenarios.md); for fault commands, see
       [faults.md](faults.md).
 
       `--model N` selects the version of the simulation model and overrides the scenario's `model`

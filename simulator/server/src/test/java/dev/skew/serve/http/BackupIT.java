@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the backup and restore commands of docs/hosting.md. */
+/** Runs the backup and restore commands of docs/server/hosting.md. */
 class BackupIT {
 
   private static final String ADMIN = "the-token-of-the-server";
@@ -75,7 +75,7 @@ class BackupIT {
   private void runDocumented(String variables, String start) throws Exception {
     String block =
         Pattern.compile("(?s)```sh\n(" + start + ".*?)```")
-            .matcher(Files.readString(Checkout.path("docs/hosting.md")))
+            .matcher(Files.readString(Checkout.path("docs/server/hosting.md")))
             .results()
             .findFirst()
             .orElseThrow()

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The requests in the HTTP guide and docs/http.md work, and every setting is explained; run with
- * {@code -Dupdate=true} to regenerate the table of settings.
+ * The requests in the HTTP guide and docs/server/http.md work, and every setting is explained; run
+ * with {@code -Dupdate=true} to regenerate the table of settings.
  */
 class HttpGuideIT {
 
-  private static final Path REFERENCE = Checkout.path("docs/http.md");
+  private static final Path REFERENCE = Checkout.path("docs/server/http.md");
   private static final Path GUIDE = Checkout.path("docs/guides/http-control.md");
   private static final Path SETTINGS_PAGE = Checkout.path("docs/reference/settings.md");
   private static final Path SETTINGS =

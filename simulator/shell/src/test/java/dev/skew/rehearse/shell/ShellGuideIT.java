@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.Test;
 
-/** The output in docs/shell.md matches the shell's; {@code -Dupdate=true} regenerates it. */
+/**
+ * The output in docs/training/shell.md matches the shell's; {@code -Dupdate=true} regenerates it.
+ */
 class ShellGuideIT {
 
-  private static final Path GUIDE = Checkout.path("docs/shell.md");
+  private static final Path GUIDE = Checkout.path("docs/training/shell.md");
   private static final Path SCENARIO = Checkout.path("scenarios/truth-crisis.yaml");
 
   @Test

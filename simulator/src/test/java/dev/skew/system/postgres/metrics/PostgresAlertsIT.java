@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class PostgresAlertsIT {
   private static final String POSTGRES = "postgres-mixins/postgres-exporter-alerts.yaml";
 
-  /** The other alerts of the mixin are explained in docs/postgres-monitoring.md. */
+  /** The other alerts of the mixin are explained in docs/systems/postgres.md. */
   private static final List<String> POSTGRES_MIXIN =
       List.of(
           "postgres-standby-down PostgreSQLDown PostgresHasExporterErrors",

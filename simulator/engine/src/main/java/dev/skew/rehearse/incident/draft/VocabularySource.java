@@ -23,7 +23,7 @@ public interface VocabularySource extends Plugin {
 
   /**
    * An extension's names, read operation, node selectors and phrases, in the text format that
-   * {@code docs/extending.md} describes.
+   * {@code docs/development/extending.md} describes.
    */
   default String vocabulary() {
     return "";

@@ -222,7 +222,8 @@ public final class CourseReader {
     throwIfAny();
     if (drills.isEmpty()) {
       throw new BadInputException(
-          source + ": no drills; a drill is a scenario with a drill section. See docs/courses.md");
+          source
+              + ": no drills; a drill is a scenario with a drill section. See docs/training/courses.md");
     }
     for (Path path : candidates) {
       String asBase = ScenarioBase.KEY + ": " + CourseLayout.fileName(path);

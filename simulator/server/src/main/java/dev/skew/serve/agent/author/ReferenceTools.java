@@ -28,7 +28,7 @@ final class ReferenceTools implements ToolGroup {
   @Override
   public String call(String tool, JsonNode arguments) {
     return switch (tool) {
-      case "guide" -> BundledText.read(ReferenceTools.class, "/steps.md");
+      case "guide" -> BundledText.read(ReferenceTools.class, "/incidents/steps.md");
       case "find" -> find(arguments.path("query").asText("").strip(), kind(arguments));
       default ->
           arguments.path("name").isTextual()

@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
       "Reads your Prometheus and Alertmanager configuration, and checks for each alert that it is"
           + " loaded, that its series are scraped, that its expression can match, and whom it"
           + " reaches. It needs no set-up and simulates nothing. The exit code is 1 for errors and"
-          + " warnings. See docs/audit.md."
+          + " warnings. See docs/alerts/audit.md."
     })
 @Example(purpose = "Audit the repository in the working directory", line = "skew audit")
 @Example(

@@ -61,15 +61,15 @@ import picocli.CommandLine.TypeConversionException;
       "",
       "With --prometheus or --history, the rules are scored on your recorded metrics and "
           + "incidents. Without a system or --scenario, nothing is then simulated unless you "
-          + "add --simulate. See docs/thresholds.md.",
+          + "add --simulate. See docs/alerts/history.md.",
       "",
       "With --system, or without arguments in a project (a directory that skew init "
           + "wrote), it prints the coverage map: which failures of your system page someone, "
-          + "and how soon. See docs/coverage.md.",
+          + "and how soon. See docs/alerts/map.md.",
       "",
       "With only rules, or with --simulate, Skew plans which systems and faults to simulate "
           + "from the metrics that the rules read. This is the automatic plan. See "
-          + "docs/tuning.md."
+          + "docs/alerts/tuning.md."
     })
 @Example(
     purpose = "Find noisy rules in the last 30 days of your metrics",

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
       "Starts a drill, or joins a sandbox with --sandbox or a link. Writes a separate kubeconfig,"
           + " prints the addresses of Prometheus, Alertmanager and Jaeger, and serves them until"
           + " the drill ends. It needs no server, and never uses your own kubeconfig. Exits with 0"
-          + " if you earn a medal. See docs/own-tools.md."
+          + " if you earn a medal. See docs/training/own-tools.md."
     })
 @Example(
     purpose = "Start a drill, and print how to connect to it",

@@ -51,12 +51,12 @@ import picocli.CommandLine.Parameters;
           + "partition etcd-3,etcd-4' or '3m ssh store-1 sudo systemctl restart ntp'. The drill"
           + " runs until the incident is resolved or it is too late for a bronze medal. "
           + "Detection, resolution, data loss and harm are scored. Exits with 0 if the response"
-          + " earns a medal. See docs/drills.md.",
+          + " earns a medal. See docs/training/drills.md.",
       "",
       "With --server, SCENARIO starts a live drill, in which trainees use --claim and "
           + "--hint. Without SCENARIO, --claim or --hint, the command prints the current score,"
           + " which requires the trainer's token. For --host, see "
-          + "docs/guides/run-a-game-day.md."
+          + "docs/training/game-days.md."
     })
 @Example(
     purpose = "Score a built-in script, and write its debrief",

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
       "",
       "A lesson is a few short steps on a simulated system, in this terminal. It needs no"
           + " server. Exits with 0 if you finish it. After the lessons, continue with skew "
-          + "train. See docs/lessons.md."
+          + "train. See docs/training/lessons.md."
     })
 @Example(purpose = "Take your next lesson", line = "skew learn")
 @Example(purpose = "See all lessons and your progress", line = "skew learn --list")
@@ -77,7 +77,7 @@ public final class LearnCommand extends CliCommand {
     Syllabus course = training.syllabus();
     if (course.lessons().isEmpty()) {
       throw new BadInputException(
-          "this course has no lessons; add them to its directory lessons. See docs/lessons.md");
+          "this course has no lessons; add them to its directory lessons. See docs/training/lessons.md");
     }
     Progress progress = training.progress(trainee.name(training));
     Optional<Outline> chosen =

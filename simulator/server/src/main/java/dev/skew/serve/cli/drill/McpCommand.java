@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
       "",
       "A client of the Model Context Protocol starts this command and talks to it on standard input and output. In a drill, the agent"
           + " has the on-call role, and virtual time passes only in its tool calls. When the client"
-          + " leaves, the results are printed on standard error. See docs/agents.md.",
+          + " leaves, the results are printed on standard error. See docs/training/agents.md.",
       "",
       "With --author and --from, the assistant's calls write what skew init writes, in the"
           + " directory of --project."

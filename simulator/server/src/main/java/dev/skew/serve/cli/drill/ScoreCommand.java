@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
       "Score a responder script on all drills of a course, over several seeds.",
       "",
       "Prints the cause and the medal of each play, the reasons for any result below gold, and"
-          + " the share of gold. Exits with 0 if every play earns a medal. See docs/agents.md."
+          + " the share of gold. Exits with 0 if every play earns a medal. See docs/training/agents.md."
     })
 @Example(purpose = "Score your script", line = "skew score --responder mine.sh")
 @Example(

@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
       "",
       "Runs the scenario up to --at and pauses between commands. Commands are read"
           + " from standard input or -c; nothing is executed on your machine. Type 'help'"
-          + " to list the tools, or see docs/shell.md.",
+          + " to list the tools, or see docs/training/shell.md.",
       "",
       "With --server, the shell connects to a sandbox, whose trainer controls virtual"
           + " time. In a drill, it also accepts 'claim CLASS NODES' and 'hint'."

@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Shows a briefing, pages you, and scores your response. The drill runs in real time with a"
           + " fresh seed and needs no server. Exits with 0 if you earn a medal. See"
-          + " docs/guides/train-on-call.md, and docs/courses.md for your own drills."
+          + " docs/guides/train-on-call.md, and docs/training/courses.md for your own drills."
     })
 @Example(purpose = "Play your next drill", line = "skew train")
 @Example(purpose = "See all drills and your results", line = "skew train --list")

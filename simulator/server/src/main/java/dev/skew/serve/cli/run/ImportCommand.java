@@ -65,7 +65,7 @@ import picocli.CommandLine.Option;
           + "checks which steps of the incident that run reproduces. A scenario that has the steps needs no FILE.",
       "",
       "With --write or --scenario, it can also check your rules, test action items, and "
-          + "show what an earlier response would have changed. See docs/import.md."
+          + "show what an earlier response would have changed. See docs/incidents/import.md."
     })
 @Example(
     purpose = "See the timeline that Skew reads in a postmortem",

@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
           + " no one. These reports do not affect the exit code. In a project, an error in the audit of its monitoring gives 1.",
       "",
       "Only course drills are run: each cause must page, last without a response, and earn its"
-          + " reference responder gold, or the exit code is 1. See docs/courses.md."
+          + " reference responder gold, or the exit code is 1. See docs/training/courses.md."
     })
 @Example(purpose = "Check rules and their routing", line = "skew check rules.yml alertmanager.yml")
 @Example(

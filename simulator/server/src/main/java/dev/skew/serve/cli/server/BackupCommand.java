@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Back up a server's stored data (its journal) to a file.",
       "",
-      "The server can keep running. For PostgreSQL, use pg_dump; see docs/hosting.md."
+      "The server can keep running. For PostgreSQL, use pg_dump; see docs/server/hosting.md."
     })
 @Example(purpose = "Back up ./skew-data", line = "skew backup skew-backup.db")
 public final class BackupCommand extends CliCommand {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
       "Inject or clear a fault in a sandbox on a server.",
       "",
       "A sandbox is a simulation that runs on a server (skew serve). The syntax is the "
-          + "same as in a scenario's timeline. See docs/faults.md."
+          + "same as in a scenario's timeline. See docs/simulation/scenarios.md."
     })
 @Example(
     purpose = "Cut off 40% of the nodes in the server's only sandbox",

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Manage the people of a server, their roles and their personal tokens.",
       "",
-      "A new token is printed once, on standard output. See docs/people.md."
+      "A new token is printed once, on standard output. See docs/server/people.md."
     })
 @Example(purpose = "Add a trainee", line = "skew people set ann@example.org trainee")
 @Example(purpose = "Create a token for her", line = "skew people token ann@example.org")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
       "Print a Prometheus configuration that scrapes a sandbox.",
       "",
       "Your own Prometheus then discovers the simulated targets, and stores their series with the"
-          + " label sandbox. See docs/guides/own-monitoring.md."
+          + " label sandbox. See docs/server/own-monitoring.md."
     })
 @Example(purpose = "Scrape the server's only sandbox", line = "skew scrape-config")
 @Example(

@@ -25,7 +25,8 @@ class AuthorToolsTest {
 
   @Test
   void theGuideIsThePageOfTheManual() throws Refusal, IOException {
-    assertThat(author.call("guide")).isEqualTo(Files.readString(Checkout.path("docs/steps.md")));
+    assertThat(author.call("guide"))
+        .isEqualTo(Files.readString(Checkout.path("docs/incidents/steps.md")));
   }
 
   @Test

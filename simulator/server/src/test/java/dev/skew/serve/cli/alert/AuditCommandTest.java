@@ -24,7 +24,7 @@ class AuditCommandTest {
 
     assertThat(answer.exitCode()).isEqualTo(1);
     // The length of the paths decides where lines break.
-    assertThat(Files.readString(Checkout.path("docs/audit.md")))
+    assertThat(Files.readString(Checkout.path("docs/alerts/audit.md")))
         .containsIgnoringWhitespaces(answer.out().replace(EXAMPLE + "/", ""));
   }
 

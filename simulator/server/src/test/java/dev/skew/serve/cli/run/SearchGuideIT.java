@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the example finding in {@code docs/search.md} with the documented commands. */
+/** Runs the example finding in {@code docs/simulation/running.md} with the documented commands. */
 @Tag("soak")
 class SearchGuideIT {
 
@@ -24,7 +24,7 @@ class SearchGuideIT {
 
   @Test
   void documentedFindingFailsUntilARuleDetectsIt() throws IOException {
-    String guide = Files.readString(Checkout.path("docs/search.md"));
+    String guide = Files.readString(Checkout.path("docs/simulation/running.md"));
     int begin = guide.indexOf(HEREDOC_START) + HEREDOC_START.length();
     Path scenario = directory.resolve("packet-loss.yaml");
     Files.writeString(scenario, guide.substring(begin, guide.indexOf("END\n", begin)));

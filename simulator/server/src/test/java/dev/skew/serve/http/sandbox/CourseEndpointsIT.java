@@ -357,7 +357,7 @@ class CourseEndpointsIT {
   void theDocumentedClientResolvesItsDrill() throws IOException, InterruptedException {
     Matcher client =
         Pattern.compile("```python\\n(.*?)```", Pattern.DOTALL)
-            .matcher(Files.readString(Checkout.path("docs/guides/score-automation.md")));
+            .matcher(Files.readString(Checkout.path("docs/training/agents.md")));
     assertThat(client.find()).isTrue();
     ProcessBuilder builder = new ProcessBuilder("python3", "-c", client.group(1), "1");
     builder.environment().put("SKEW_SERVER", server.uri("").toString());

@@ -64,7 +64,7 @@ class SampledLoadIT {
     compare(fault, servers, POOL, SAMPLED, SAMPLED + ONLY_SAMPLE);
   }
 
-  /** The sample alone cannot show these, as docs/services.md says. */
+  /** The sample alone cannot show these, as docs/systems/services.md says. */
   @ParameterizedTest
   @CsvSource({"3", "20"})
   void andWithSlowStatementsBehindPgBouncer(int servers) {

@@ -78,7 +78,7 @@ final class ServiceTable {
           "runtime",
           Shapes.lazyChoice(ServiceRuntime::all, ServiceRuntime::name),
           Declared::runtime,
-          "The [stack](../docs/services.md#runtimes) whose defaults apply to the settings that the file does not state.");
+          "The [stack](../docs/systems/services.md#runtimes) whose defaults apply to the settings that the file does not state.");
 
   private static final Field<Service, Distribution> WORK =
       Field.of(

@@ -23,8 +23,8 @@ class FaultReferenceIT {
       # Faults and operator actions
 
       `chaos` commands inject faults and perform operator actions. Use them in a
-      [scenario timeline](../../scenarios/README.md), in the [shell](../shell.md) or
-      [over HTTP](../http.md). They affect only the simulation; nothing runs on your machine.
+      [scenario timeline](../simulation/scenarios.md), in the [shell](../training/shell.md) or
+      [over HTTP](../server/http.md). They affect only the simulation; nothing runs on your machine.
 
       ```yaml
       timeline:
