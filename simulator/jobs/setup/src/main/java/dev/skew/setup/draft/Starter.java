@@ -231,18 +231,28 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
       Node named = namedBy(group, order).orElse(main);
       profile.adopt(adoption.orElseThrow().profileText(group), order, named);
     }
-    nodes.with(Node.Role.INGRESS).forEach(profile::nameRoutes);
-    scraped.forEach((node, each) -> profile.nameQueue(node, each, nodes.with(Node.Role.QUEUE)));
+    nameRoutesAndQueues(profile, nodes, scraped);
     new CorrectedMetrics(profile, nodes, adoption, notes).apply(corrections);
     profile.dropMachines(monitoring.withoutNodeExporter());
     Map<String, Object> places =
         new MonitoringPlaces(inventory, inputs.platform(), zones).settings(notes);
     DraftGraph graph = DraftGraph.of(order, nodes, corrections, inputs::relative);
-    nodes.unused().forEach(each -> Decisions.askAboutUnused(each, graph, notes));
-    corrected.askAboutUnused(graph, notes);
+    askAboutUnusedCorrections(nodes, corrected, graph, notes);
     ScenarioText text = new ScenarioText(order, nodes.aliases(), load, monitoring, notes);
     String scenario = text.write(layout, zones, places, inventory.hasDockerRestarts());
     return new Starter(scenario, profile.text(), graph, true);
+  }
+
+  private static void nameRoutesAndQueues(
+      ProfileFile profile, Nodes nodes, Map<Node, Program> scraped) {
+    nodes.with(Node.Role.INGRESS).forEach(profile::nameRoutes);
+    scraped.forEach((node, each) -> profile.nameQueue(node, each, nodes.with(Node.Role.QUEUE)));
+  }
+
+  private static void askAboutUnusedCorrections(
+      Nodes nodes, CorrectedCalls corrected, DraftGraph graph, Notes notes) {
+    nodes.unused().forEach(each -> Decisions.askAboutUnused(each, graph, notes));
+    corrected.askAboutUnused(graph, notes);
   }
 
   /** The first that metrics or rules name; otherwise empty. */

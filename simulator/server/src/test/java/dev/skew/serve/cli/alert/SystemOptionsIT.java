@@ -59,7 +59,7 @@ class SystemOptionsIT {
                 + " --jobs 1 --seeds 1..4 --faults app-stalled-web,app-outage-web,app-backends-down-web");
 
     assertThat(answer.err())
-        .containsOnlyOnce("no page for app-stalled-web (100 % fail)")
+        .containsOnlyOnce("no page for app-outage-web (100 % fail)")
         .doesNotContain("no page for app-backends-down-web");
   }
 
