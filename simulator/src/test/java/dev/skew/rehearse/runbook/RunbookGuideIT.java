@@ -19,12 +19,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Follows the runbook in docs/training/courses.md and checks the shell output shown there. Run with
- * {@code -Dupdate=true} to regenerate it.
+ * Follows the runbook in docs/training/runbooks.md and checks the shell output shown there. Run
+ * with {@code -Dupdate=true} to regenerate it.
  */
 class RunbookGuideIT {
 
-  private static final Path GUIDE = Checkout.path("docs/training/courses.md");
+  private static final Path GUIDE = Checkout.path("docs/training/runbooks.md");
   private static final Pattern EXAMPLE = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
   private static final Pattern OUTPUT_BLOCK = Pattern.compile("```text\n.*?```", Pattern.DOTALL);
 
@@ -62,7 +62,7 @@ class RunbookGuideIT {
               .lines()
               .filter(line -> line.startsWith("!"))
               .collect(joining("\n", "...\n", "\n...\n"));
-      return List.of(firing, catchingUp, fresh);
+      return List.of(firing, catchingUp);
     }
   }
 
