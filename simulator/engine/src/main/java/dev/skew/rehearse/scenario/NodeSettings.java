@@ -84,6 +84,10 @@ public record NodeSettings(
         new Distribution.Spread(
             Distribution.Shape.UNIFORM, Duration.ofMillis(30), Duration.ofMillis(5));
 
+    /**
+     * The fsync times were measured on one virtual machine, except for the 99.9th percentile. The
+     * wake-up times were fitted to the write latency of a three-member etcd cluster on it.
+     */
     public static final Machine DEFAULT =
         new Machine(
             Distributions.micros(20),
