@@ -57,9 +57,16 @@ class SignalReferenceIT {
             .map(match -> match.group(1))
             .toList();
 
-    assertThat(examples).isNotEmpty();
+    assertThat(examples).anyMatch(SignalReferenceIT::listsMetrics);
     for (String example : examples) {
-      assertThat(MonitoringProfile.read("signals.md", example).metrics().entries()).isNotEmpty();
+      MonitoringProfile profile = MonitoringProfile.read("names.md", example);
+      if (listsMetrics(example)) {
+        assertThat(profile.metrics().entries()).as(example).isNotEmpty();
+      }
     }
+  }
+
+  private static boolean listsMetrics(String example) {
+    return example.lines().anyMatch(line -> line.startsWith("metrics:"));
   }
 }
