@@ -233,8 +233,8 @@ class LockSystemIT {
   @Test
   void theGuideQuotesTheExample() throws Exception {
     Matcher block =
-        Pattern.compile("(?s)\\]\\(extending/([^)]+)\\):\n\n```\\w+\n(.*?)```")
-            .matcher(Files.readString(Path.of("../extending.md")));
+        Pattern.compile("(?s)\\]\\(\\.\\./extending/([^)]+)\\):\n\n```\\w+\n(.*?)```")
+            .matcher(Files.readString(Path.of("../development/extending.md")));
     List<MatchResult> quotes = block.results().toList();
 
     assertThat(quotes).hasSizeGreaterThan(4);
