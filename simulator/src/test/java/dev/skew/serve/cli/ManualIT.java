@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Pastes the {@code sh} blocks of each page into a shell, in an empty directory with the packaged
  * program. A {@code text} block right after one must be part of the output. {@code
- * -Dskew.pages=REGEX} selects pages.
+ * -Dskew.pages=REGEX} selects pages. Commands that cannot run here belong in {@code bash} blocks.
  */
 @Tag("soak")
 class ManualIT {
@@ -37,21 +37,12 @@ class ManualIT {
 
   private static final String DEFAULT_PORT = "8321";
 
-  /** These need a second terminal, root, other servers or a checkout, or have a test below. */
-  private static final Set<String> EXCLUDED =
-      Set.of(
-          "cluster.md",
-          "extending.md",
-          "guides/host-for-a-team.md",
-          "guides/http-control.md",
-          "guides/own-monitoring.md",
-          "guides/tune-on-faults.md",
-          "hosting.md",
-          "http.md",
-          "install.md",
-          "own-tools.md",
-          "people.md",
-          "sizing.md");
+  private static final String TUNING = "alerts/tuning.md";
+
+  private static final String HOSTING = "server/hosting.md";
+
+  /** Its commands need a second terminal. */
+  private static final String OWN_TOOLS = "training/own-tools.md";
 
   @SuppressWarnings("NullAway.Init")
   private static Installation installation;
@@ -65,12 +56,26 @@ class ManualIT {
     installation.bash(target, "skew list; ! skew serve --port invalid");
   }
 
-  static List<String> pages() throws IOException {
+  static List<String> pagesWithoutServer() throws IOException {
+    return pages().stream().filter(page -> !startsServer(page)).toList();
+  }
+
+  static List<String> pagesWithServer() throws IOException {
+    return pages().stream().filter(ManualIT::startsServer).toList();
+  }
+
+  private static boolean startsServer(String page) {
+    return blocks(page).stream().anyMatch(block -> block.group(1).contains("skew serve"));
+  }
+
+  /** All pages with commands that can be pasted, except those that have their own test. */
+  private static List<String> pages() throws IOException {
     Path docs = installation.home().resolve("docs");
     try (Stream<Path> files = Files.walk(docs)) {
       return files
           .map(file -> docs.relativize(file).toString())
-          .filter(page -> page.endsWith(".md") && !EXCLUDED.contains(page))
+          .filter(page -> page.endsWith(".md"))
+          .filter(page -> !Set.of(TUNING, HOSTING, OWN_TOOLS).contains(page))
           .filter(Pattern.compile(System.getProperty("skew.pages", "")).asPredicate())
           .filter(page -> !blocks(page).isEmpty())
           .sorted()
@@ -78,8 +83,8 @@ class ManualIT {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("pages")
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("pagesWithoutServer")
   @Execution(ExecutionMode.CONCURRENT)
   void aPageWorksAsPasted(String page) throws Exception {
     paste(page);
@@ -89,32 +94,29 @@ class ManualIT {
   @Test
   @Execution(ExecutionMode.CONCURRENT)
   void theTuningGuideQuotesItsReports() throws Exception {
-    String page = "guides/tune-on-faults.md";
+    String output = paste(TUNING);
 
-    String output = paste(page);
-
-    assertThat(TEXT.matcher(read(page)).results().map(block -> block.group(1)))
+    assertThat(TEXT.matcher(read(TUNING)).results().map(block -> block.group(1)))
         .isNotEmpty()
-        .allSatisfy(excerpt -> assertQuotes(page, excerpt, output));
+        .allSatisfy(excerpt -> assertQuotes(TUNING, excerpt, output));
   }
 
-  @Test
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("pagesWithServer")
   @ResourceLock(DEFAULT_PORT)
-  void theHttpGuideWorksAsPasted() throws Exception {
-    paste("guides/http-control.md");
-  }
-
-  @Test
-  @ResourceLock(DEFAULT_PORT)
-  void theMonitoringGuideFiresAnAlertInARealPrometheus() throws Exception {
-    RealTools.require("prometheus", "promtool");
-    paste("guides/own-monitoring.md");
+  void aPageThatStartsAServerWorksAsPasted(String page) throws Exception {
+    for (String tool : List.of("prometheus", "promtool")) {
+      if (read(page).contains("\n" + tool + " ")) {
+        RealTools.require(tool);
+      }
+    }
+    paste(page);
   }
 
   @Test
   @ResourceLock(DEFAULT_PORT)
   void hostingGuideRestoresPeopleAndConfiguresPrometheus() throws Exception {
-    assertThat(paste("guides/host-for-a-team.md"))
+    assertThat(paste(HOSTING))
         .contains("skew_journal_writable 1")
         .containsPattern("(?s)Restored .*trainee@example.org +trainee +\\w{8}");
     assertThat(directory.resolve("skew.conf")).content().contains("server_name skew.example.org;");

@@ -74,7 +74,7 @@ class BackupIT {
 
   private void runDocumented(String variables, String start) throws Exception {
     String block =
-        Pattern.compile("(?s)```sh\n(" + start + ".*?)```")
+        Pattern.compile("(?s)```(?:ba)?sh\n(" + start + ".*?)```")
             .matcher(Files.readString(Checkout.path("docs/server/hosting.md")))
             .results()
             .findFirst()
