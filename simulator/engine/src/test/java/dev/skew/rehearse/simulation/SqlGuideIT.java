@@ -41,7 +41,45 @@ class SqlGuideIT {
       Pattern.compile("in `([\\w-]+)`:|```sql\\n(.*?)```", Pattern.DOTALL);
   private static final String CONFLICTING_KEY = "carts:key-2";
 
-  /** The scenario that each query of the guide is about. */
+  /** Queries on truth-crisis that the guide does not show. */
+  private static final List<String> FURTHER_QUERIES =
+      List.of(
+          """
+          -- Conflict Detection
+          WITH conflict_pairs AS (
+              SELECT entity_id,
+                     COUNT(DISTINCT value_hash) as versions,
+                     COUNT(DISTINCT node_id) as writers
+              FROM write_log
+              WHERE timestamp > NOW() - INTERVAL '1 hour'
+              GROUP BY entity_id
+              HAVING COUNT(DISTINCT value_hash) > 1
+          )
+          SELECT COUNT(*) as conflicts,
+                 AVG(versions) as avg_versions,
+                 MAX(writers) as max_writers
+          FROM conflict_pairs;
+          """,
+          """
+          SELECT * FROM conflicts
+          WHERE entity_id = ? ORDER BY version;
+          """,
+          """
+          -- Version Skew Detection
+          SELECT
+              app_version,
+              COUNT(DISTINCT node_id) as node_count,
+              MIN(first_seen) as first_deployed,
+              MAX(last_seen) as last_active
+          FROM node_heartbeats
+          WHERE last_seen > NOW() - INTERVAL '10 minutes'
+          GROUP BY app_version
+          HAVING COUNT(DISTINCT app_version) > 1;
+          """);
+
+  private static final String REPLICA_STATUS = "SHOW SLAVE STATUS\\G\n";
+
+  /** The scenario that each query is about. */
   private final Map<String, String> queries = new LinkedHashMap<>();
 
   private final Map<String, SqlDatabase> databases = new LinkedHashMap<>();
@@ -58,6 +96,8 @@ class SqlGuideIT {
         queries.put(found.group(2), scenario);
       }
     }
+    FURTHER_QUERIES.forEach(query -> queries.put(query, "truth-crisis"));
+    queries.put(REPLICA_STATUS, "replica-lag-injection");
   }
 
   /** Three minutes are enough for either. */
@@ -173,7 +213,7 @@ class SqlGuideIT {
     return list.toString();
   }
 
-  /** Runs the guide's query that contains these words. */
+  /** Runs the query that contains these words. */
   private SqlAnswer runQuery(String words) throws SqlQueryException {
     List<String> found = new ArrayList<>(queries.keySet());
     found.removeIf(query -> !query.contains(words));
