@@ -18,12 +18,16 @@ const RULES = `groups:
       - { alert: MemberDown, expr: 'up{job="etcd"} == 0', for: 30s, labels: { severity: page } }
       - { alert: KafkaLag, expr: kafka_consumergroup_lag > 1000 }`;
 
-/** The code blocks that the guide tells its reader to paste, in their order. */
-const [POOL_LEAK = "", ERROR_RULES = "", ITEMS = "", RESPONSE = ""] = [
-  ...readFileSync("../docs/guides/replay-incident.md", "utf8").matchAll(
-    /```(?:text|yaml)\n(.*?)\n```/gs,
-  ),
-].map(([, block]) => block);
+const GUIDE = readFileSync("../docs/guides/replay-incident.md", "utf8");
+
+/** The files that the guide has its reader write, in their order. */
+const [POOL_LEAK = "", ERROR_RULES = ""] = [...GUIDE.matchAll(/<<'END'\n(.*?)\nEND\n/gs)].map(
+  ([, file]) => file,
+);
+
+const ITEMS = [...new Set(GUIDE.match(/(?<=--what-if ')[^']+/g))].join("\n");
+
+const RESPONSE = /^claim .*?^finish$/ms.exec(GUIDE)?.[0] ?? "";
 
 const LOCK_QUEUE = `# A migration locked the table, 2025-03-12
 

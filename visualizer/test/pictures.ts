@@ -82,7 +82,7 @@ test("a lesson", async ({ open }) => {
 });
 
 test("a replay", async ({ open }) => {
-  const postmortem = /```text\n(.*?)\n```/s.exec(doc("guides/replay-incident.md"))?.[1] ?? "";
+  const postmortem = /<<'END'\n(.*?)\nEND\n/s.exec(doc("guides/replay-incident.md"))?.[1] ?? "";
   const page = await open("/incidents");
   await page.getByLabel("Name").fill("Checkout errors");
   await page.getByLabel("Timeline", { exact: true }).fill(postmortem);
