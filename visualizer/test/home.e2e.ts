@@ -29,6 +29,16 @@ test("the home page shows four jobs and the sandboxes, and links to all scenario
   expect(await page.getByRole("button", { name: /^Start / }).count()).toBe(scenarios.length);
 });
 
+test("the home page plays the first run of the README", async ({ open }) => {
+  const page = await open("/");
+
+  await page.getByRole("button", { name: "Watch a partition and a wrong clock" }).click();
+
+  await page.getByRole("complementary", { name: "Steps" }).getByText("A partition cuts").waitFor();
+  await page.getByRole("group", { name: "Picture" }).getByText("Partition").waitFor();
+  expect(await page.title()).toContain("partition-and-skew");
+});
+
 soakTest(
   "the API reference lists every operation, with its tokens and responses",
   async ({ open }) => {

@@ -1,9 +1,13 @@
 // Takes the pictures of the manual from the server at SKEW_SERVER: `npm run pictures`.
-import { readFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
+import { stopwatch } from "../src/base/time";
 import { test, waitForView } from "./browser";
-import { callApi, sandboxAt } from "./server";
+import { callApi, type CreatedSandbox, runTo, sandboxAt } from "./server";
 import { enter, focusTerminal } from "./terminal";
 
 const doc = (path: string) => readFileSync(`../docs/${path}`, "utf8");
@@ -17,6 +21,37 @@ async function save(page: Page, name: string, left = 0, top = 0): Promise<void> 
     clip: { x: left, y: top, width: 1440 - left, height: 800 - top },
   });
 }
+
+/** Joins the numbered PNG files of a directory into a looping GIF. This needs ffmpeg. */
+function saveAnimation(frames: string, name: string): void {
+  const palette = "split[a][b];[a]palettegen=64[p];[b][p]paletteuse=dither=none";
+  const input = ["-framerate", "2.5", "-i", join(frames, "%d.png")];
+  const output = ["-vf", palette, "-final_delay", "300", "-y", `../docs/images/${name}.gif`];
+  execFileSync("ffmpeg", ["-loglevel", "error", ...input, ...output]);
+}
+
+test("the recording of the README", async ({ open }) => {
+  const order = { scenario: "partition-and-skew", seed: 1, speed: 0 };
+  const created = await callApi<CreatedSandbox>("/api/sandboxes", "", order);
+  const path = `/sandboxes/${created.id}`;
+  const page = await open(path, { token: created.tokens.trainer, width: 1440 });
+  const frames = mkdtempSync(join(tmpdir(), "skew-frames-"));
+  for (let frame = 0; frame < 40; frame++) {
+    const seconds = 7 + 5 * frame;
+    await runTo(created, seconds);
+    // A paused sandbox is polled slowly, so its panels would show different moments.
+    await page.reload();
+    await page.getByText(stopwatch(seconds, 1), { exact: true }).first().waitFor();
+    await page.getByRole("group", { name: "Picture" }).getByText("client-0").waitFor();
+    await waitForView(page);
+    await page.screenshot({
+      path: join(frames, `${frame}.png`),
+      clip: { x: 0, y: 0, width: 1440, height: 586 },
+    });
+  }
+  saveAnimation(frames, "partition-and-skew");
+  rmSync(frames, { recursive: true });
+});
 
 test("a drill", async ({ open }) => {
   const order = { drill: "sporadic-errors", seed: 1 };

@@ -8,6 +8,7 @@ import styles from "./home.module.css";
 import { ControlOverHttp, ReplayIncident, TrainOnCall, ValidateAlerts } from "./jobs";
 import { NextLesson } from "./next-lesson";
 import { RunningSandboxes } from "./running-sandboxes";
+import { Tour } from "./tour";
 
 /** The landing page: one card per job, next to the existing sandboxes. */
 export default function HomeView() {
@@ -34,6 +35,7 @@ export default function HomeView() {
             Browse all {data ? plural(scenarios.length, "scenario") : "scenarios"}
           </Link>
         </p>
+        <Tour />
       </header>
       <NextLesson />
       <div className={styles.jobs} aria-busy={!data}>

@@ -1,6 +1,7 @@
 package dev.skew.runs.report;
 
 import dev.skew.kernel.text.Listing;
+import dev.skew.rehearse.simulation.StepResult;
 import dev.skew.runs.document.Paragraph;
 import dev.skew.runs.document.Section;
 import dev.skew.runs.document.Text;
@@ -8,6 +9,7 @@ import dev.skew.runs.document.Tone;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.grammar.FaultGrammar;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -24,10 +26,20 @@ record FaultStory(RunOverview overview) {
 
   private record Timed(long atNanos, StoryRow row) {}
 
-  Section section(RunStory.Room room) {
+  /**
+   * @param steps of which those that the system produced get the rows that commands leave free
+   */
+  Section section(RunStory.Room room, List<StepResult> steps) {
     List<Timed> rows = new ArrayList<>();
     byWords().forEach((words, faults) -> rows.add(row(words, faults)));
     overview.failures().forEach(each -> rows.add(row(each, room.explains())));
+    List<Timed> consequences =
+        steps.stream()
+            .filter(each -> each.status() == StepResult.Status.EMERGED)
+            .limit(Math.max(0, room.faults() - rows.size()))
+            .map(this::row)
+            .toList();
+    rows.addAll(consequences);
     rows.sort(Comparator.comparingLong(Timed::atNanos));
     return Section.of(
         HEADING,
@@ -83,6 +95,12 @@ record FaultStory(RunOverview overview) {
         DisplayText.shortClock(
             faults.stream().mapToLong(InjectedFault::lastNanos).max().orElseThrow());
     return end.equals(start) ? start : start + "-" + end;
+  }
+
+  private Timed row(StepResult step) {
+    long atNanos = Duration.between(overview.start(), step.simulated().orElseThrow()).toNanos();
+    Text text = Text.of(StoryRow.excerpt(step.text()));
+    return new Timed(atNanos, new StoryRow(DisplayText.shortClock(atNanos), text));
   }
 
   private static Timed row(FailedCommand failed, boolean explains) {

@@ -1,5 +1,6 @@
 package dev.skew.runs.report;
 
+import dev.skew.rehearse.simulation.StepResult;
 import dev.skew.runs.document.Block;
 import dev.skew.runs.document.Paragraph;
 import dev.skew.runs.document.Section;
@@ -30,12 +31,14 @@ public final class RunStory {
   }
 
   private final FaultStory faults;
+  private final List<StepResult> steps;
   private final PageStory pages;
   private final UserLosses losses;
   private final VerdictStory verdict;
 
   public RunStory(OverviewSections events) {
     this.faults = new FaultStory(events.overview());
+    this.steps = events.report().steps();
     this.pages = PageStory.of(events);
     this.losses = new UserLosses(events.report(), events.overview());
     this.verdict = new VerdictStory(events.report());
@@ -44,21 +47,21 @@ public final class RunStory {
   /** For a terminal. */
   public List<Block> onScreen(Room room) {
     return List.of(
-        faults.section(room),
+        faults.section(room, steps),
         pages.section(room),
         losses.withBars(room.periods),
         verdict.section(room.reasons));
   }
 
   /**
-   * The start of the full report, which has the verdict and its reasons elsewhere.
+   * The start of the full report, which has the steps, the verdict and its reasons elsewhere.
    *
    * @param hasAlerts whether the user asked for alerts, which slow down a run
    */
   List<Block> inReport(boolean hasAlerts) {
     Room room = Room.CHOICES.get(0);
     return List.of(
-        faults.section(room),
+        faults.section(room, List.of()),
         hasAlerts
             ? pages.section(room)
             : Section.of(PageStory.HEADING, Paragraph.of("Add --alerts to find out.")),

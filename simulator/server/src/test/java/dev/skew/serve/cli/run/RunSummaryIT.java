@@ -108,6 +108,20 @@ class RunSummaryIT {
   }
 
   @Test
+  void stepsThatEmergeAreToldAmongTheFaults() throws IOException {
+    String steps =
+        """
+          - { id: pause, at: 10s, fault: chaos node pause --nodes leader }
+          - { after: pause, when: { event: leader-changed }, text: Another member takes over }
+          - { at: 20s, text: A cable is loose, command: chaos network loss --probability 1% --nodes etcd-1 }
+        """;
+
+    assertThat(onTerminal(SCENARIO + steps, "--until", "25s"))
+        .containsPattern(
+            "0:10 +Pause nodes.*\n +0:1\\d +Another member takes over\n +0:20 +A cable");
+  }
+
+  @Test
   void aRunWithoutFaultsSaysSo() throws IOException {
     assertThat(onTerminal(SCENARIO, "--until", "25s"))
         .containsSubsequence(
