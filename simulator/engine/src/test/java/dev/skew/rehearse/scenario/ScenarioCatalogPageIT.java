@@ -6,13 +6,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks the scenario table against the files. Run with {@code -Dupdate=true} to regenerate it. */
+/**
+ * Checks the list of scenarios against the files. Add the row of a new scenario under its subject;
+ * {@code -Dupdate=true} rewrites the takeaways.
+ */
 class ScenarioCatalogPageIT {
 
-  private static final String BEGIN = "<!-- catalog: written from the files -->\n";
-  private static final String END = "<!-- end of catalog -->";
+  private static final Path PAGE = ScenarioSchemaIT.DIRECTORY.resolve("README.md");
+  private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[[^]]+]\\((\\S+\\.yaml)\\) .*$");
 
   @Test
   void everyBuiltInScenarioHasATakeaway() throws IOException, ScenarioException {
@@ -22,29 +30,29 @@ class ScenarioCatalogPageIT {
   }
 
   @Test
-  void scenarioTableMatchesTheFiles() throws IOException, ScenarioException {
-    Path file = ScenarioSchemaIT.DIRECTORY.resolve("README.md");
-    String page = Files.readString(file);
-    int begin = page.indexOf(BEGIN) + BEGIN.length();
-    assertThat(begin).isBetween(BEGIN.length(), page.indexOf(END));
+  void everyBuiltInScenarioHasOneRowWithItsTakeaway() throws IOException, ScenarioException {
+    Map<String, String> rows = rowsByPath();
     if (Boolean.getBoolean("update")) {
-      page = page.substring(0, begin) + table() + page.substring(page.indexOf(END));
-      Files.writeString(file, page);
+      Files.writeString(
+          PAGE,
+          ROW.matcher(Files.readString(PAGE))
+              .replaceAll(
+                  row -> Matcher.quoteReplacement(rows.getOrDefault(row.group(1), row.group()))));
     }
 
-    assertThat(page.substring(begin, page.indexOf(END))).isEqualTo(table());
+    assertThat(ROW.matcher(Files.readString(PAGE)).results().map(MatchResult::group))
+        .containsExactlyInAnyOrderElementsOf(rows.values());
   }
 
-  private static String table() throws IOException, ScenarioException {
-    StringBuilder table = new StringBuilder("| Scenario | Takeaway |\n| --- | --- |\n");
+  private static Map<String, String> rowsByPath() throws IOException, ScenarioException {
+    Map<String, String> rows = new TreeMap<>();
     for (Path file : listed()) {
       String path = ScenarioSchemaIT.DIRECTORY.relativize(file).toString();
-      Scenario scenario = ScenarioReader.read(file);
       String name = path.substring(0, path.length() - ".yaml".length());
-      table.append("| [%s](%s) ".formatted(name, path));
-      table.append("| %s |\n".formatted(cell(scenario.teaches())));
+      String takeaway = cell(ScenarioReader.read(file).teaches());
+      rows.put(path, "| [%s](%s) | %s |".formatted(name, path, takeaway));
     }
-    return table.toString();
+    return rows;
   }
 
   private static List<Path> listed() throws IOException {
