@@ -27,7 +27,7 @@ const SECTIONS = {
   Alerts:
     "alerts/rules alerts/audit alerts/history alerts/drafts alerts/names alerts/map alerts/tuning alerts/ci checks/ verdicts/",
   Training:
-    "training/lessons training/drills training/shell training/courses training/readiness training/game-days training/own-tools training/agents",
+    "training/lessons training/drills training/shell training/courses training/runbooks training/readiness training/game-days training/own-tools training/agents",
   Incidents:
     "incidents/import incidents/metrics incidents/steps incidents/action-items ../scenarios/incidents/README",
   Server:

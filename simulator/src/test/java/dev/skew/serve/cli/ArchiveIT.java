@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -98,15 +97,16 @@ class ArchiveIT {
   }
 
   @Test
-  @Tag("soak")
+  @Execution(ExecutionMode.CONCURRENT)
   void theFirstCommandOfTheReadmePrintsWhatItShows() throws Exception {
     String readme = Files.readString(installation.home().resolve("README.md"));
     Matcher example =
         Pattern.compile("(?s)```sh\n\\./(.*?)```\\s*```text\n(.*?)```").matcher(readme);
 
     assertThat(example.find()).isTrue();
-    assertThat(
-            installation.bash(directory, "cd '" + installation.home() + "'\n" + example.group(1)))
+    String onTerminal =
+        "NO_COLOR=1 SKEW_JAVA_OPTS='-Dskew.terminal.out=true -Dskew.terminal.columns=120' ";
+    assertThat(installation.bash(directory, onTerminal + example.group(1)))
         .contains(example.group(2));
   }
 

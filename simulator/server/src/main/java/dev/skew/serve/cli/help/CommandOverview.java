@@ -16,6 +16,10 @@ public final class CommandOverview {
   private static final int STEP_WIDTH = 66;
   private static final int NAME_WIDTH = 11;
 
+  private static final Job FIRST_RUN =
+      new Job(
+          "See it run", List.of(new Step("skew run partition-and-skew", "break a small cluster")));
+
   private static final List<Job> JOBS =
       List.of(
           new Job(
@@ -84,12 +88,15 @@ public final class CommandOverview {
   private static HelpPage opening(Help help) {
     HelpPage page = new HelpPage(help.ansi());
     page.prose(CommandHelp.purpose(help.commandSpec()));
-    for (Job job : JOBS) {
-      page.heading(job.title());
-      job.steps().forEach(step -> page.entry(step.line(), STEP_WIDTH, "# " + step.purpose()));
-    }
+    list(FIRST_RUN, page);
+    JOBS.forEach(job -> list(job, page));
     list(EVERYDAY, help, page);
     return page;
+  }
+
+  private static void list(Job job, HelpPage page) {
+    page.heading(job.title());
+    job.steps().forEach(step -> page.entry(step.line(), STEP_WIDTH, "# " + step.purpose()));
   }
 
   private static void list(Section section, Help help, HelpPage page) {
