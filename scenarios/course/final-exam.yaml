@@ -65,9 +65,10 @@ drill:
     page, and none of them heals by itself. To pass, claim and repair all four, without a hint and
     without erasing healthy data.
 
-    From the page, gold, silver and bronze allow 2, 5 and 10 minutes for your first right claim, and
-    10, 20 and 30 minutes for recovery. Gold also needs every acknowledged write to survive. Read
-    the runbook before you type `wait`.
+    From the page, gold, silver and bronze allow 2, 5 and 10 minutes for your first right claim that
+    singles out the faulty nodes, and 10, 20 and 30 minutes for recovery. A claim about a whole
+    cluster does not stop that clock. Gold also needs every acknowledged write to survive. Read the
+    runbook before you type `wait`.
   runbook: several-faults
   pages:
     - MemberWithoutLeader

@@ -7,7 +7,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import java.util.function.UnaryOperator;
 
 /**
- * The rules of an exam. Detection ends with the first right diagnosis, so that a responder may
+ * The rules of an exam. Detection ends with the first diagnosis that locates a fault, so that a responder may
  * repair one fault before looking for the next. A pass still needs every fault diagnosed and
  * repaired, and no hint.
  */

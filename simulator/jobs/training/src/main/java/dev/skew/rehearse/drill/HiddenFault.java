@@ -173,6 +173,16 @@ public record HiddenFault(
         .anyMatch(nodeSet -> matchesNodes(nodeSet, sameClassNodes, claim.nodes()));
   }
 
+  /** Whether a claim detects this fault, and would have been wrong for another place. */
+  boolean isSingledOutBy(Claim claim, Collection<HiddenFault> others) {
+    boolean fitsAnyPlace =
+        acceptedNodeSets.isEmpty()
+            || acceptedNodeSets.contains(Set.<String>of())
+            || FaultClass.VERSIONS.equals(what())
+            || FaultClass.RETRY_STORM.equals(claim.faultClass());
+    return !fitsAnyPlace && isDetectedBy(claim, others) && isLocatedBy(claim, others);
+  }
+
   /** Whether a claim detects this fault and names its cause. */
   boolean isDiagnosedBy(Claim claim, Collection<HiddenFault> others) {
     return isDetectedBy(claim, others)

@@ -148,18 +148,21 @@ final class Scorer {
   }
 
   /**
-   * Detection in an exam: the time of the first right diagnosis of any fault since this one began,
-   * provided that this one is diagnosed at some time. Each wrong claim costs a level.
+   * Detection in an exam: the time of this fault's diagnosis, or of an earlier one that has located
+   * any fault since this one began. Each wrong claim costs a level.
    */
   Grade examDiagnosis(HiddenFault fault, ResponseClock clock) {
     Optional<Claim> own = fault.bestClaim(log.claims(), faults);
     if (own.isEmpty()) {
       return new Grade(Medal.FAIL, Double.POSITIVE_INFINITY, "not detected");
     }
-    Claim first = firstRightClaimSince(fault.startNanos()).orElseThrow();
+    Claim first =
+        firstLocatingClaimSince(fault.startNanos())
+            .filter(each -> each.atNanos() < own.get().atNanos())
+            .orElse(own.get());
     List<String> evidence = new ArrayList<>(List.of(submitted(own.get(), clock)));
     if (!first.equals(own.get())) {
-      evidence.add("timed by the first right diagnosis, " + clock.describe(first.atNanos()));
+      evidence.add("timed by the first diagnosis that located a fault, " + clock.describe(first.atNanos()));
     }
     double seconds = clock.scoredSeconds(first.atNanos());
     Medal medal = Medal.forDetection(seconds);
@@ -174,10 +177,11 @@ final class Scorer {
     return new Grade(medal.loweredBy(wrong), seconds, String.join("; ", evidence));
   }
 
-  private Optional<Claim> firstRightClaimSince(long nanos) {
+  /** A claim that is right wherever the fault is can be made without looking, so it is left out. */
+  private Optional<Claim> firstLocatingClaimSince(long nanos) {
     return log.claims().stream()
         .filter(claim -> claim.atNanos() >= nanos)
-        .filter(claim -> faults.stream().anyMatch(fault -> fault.isDetectedBy(claim, faults)))
+        .filter(claim -> faults.stream().anyMatch(fault -> fault.isSingledOutBy(claim, faults)))
         .findFirst();
   }
 

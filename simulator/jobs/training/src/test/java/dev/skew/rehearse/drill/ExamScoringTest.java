@@ -22,6 +22,8 @@ class ExamScoringTest {
   private static final HiddenFault PAUSE = fault(FaultClass.PAUSE, "etcd-1");
   private static final HiddenFault CRASH = fault(FaultClass.CRASH, "etcd-2");
 
+  private static final HiddenFault VERSIONS = fault(FaultClass.VERSIONS, "etcd-0");
+
   private static HiddenFault fault(FaultClass faultClass, String node) {
     List<FaultClass> classes = List.of(faultClass);
     return new HiddenFault(
@@ -42,7 +44,7 @@ class ExamScoringTest {
   private static Medal detectionOfCrash(String script) throws DrillSyntaxException {
     DrillLog log =
         DrillScript.read("script", script.replace(';', '\n'), scenario(EXAM + ETCD, FAULTS)).log();
-    Scorer scorer = new Scorer(List.of(PAUSE, CRASH), log, Model.DEFAULT, claim -> false);
+    Scorer scorer = new Scorer(List.of(PAUSE, CRASH, VERSIONS), log, Model.DEFAULT, claim -> false);
     return scorer.examDiagnosis(CRASH, ResponseClock.fromFault(0)).medal();
   }
 
@@ -53,6 +55,8 @@ class ExamScoringTest {
     "10m claim crash etcd-2, BRONZE",
     "601s claim pause etcd-1; 602s claim crash etcd-2, FAIL",
     "1m claim pause etcd-1, FAIL",
+    "1s claim mixed-versions etcd-0; 6m claim crash etcd-2, BRONZE",
+    "1s claim mixed-versions etcd-0; 3m claim pause etcd-1; 25m claim crash etcd-2, SILVER",
     "1m claim disk etcd-0; 4m claim crash etcd-2, BRONZE"
   })
   void detectionEndsWithTheFirstRightDiagnosisIfThisFaultIsEverDiagnosed(String script, Medal medal)
