@@ -7512,7 +7512,7 @@ components:
         traceHash: { type: string }
         assumptions: { type: array, items: { type: string }, description: The assumptions of the scenario. Absent if it has none. }
         medal: { $ref: "#/components/schemas/Medal" }
-        assisted: { type: boolean, description: "Whether anybody asked for a hint. Scores stored by version 1.1.0 or earlier lack it." }
+        assisted: { type: boolean, description: "Whether there was a hint, or another person acted in a solo attempt. Scores stored by version 1.1.0 or earlier lack it." }
         falseAllClear: { type: boolean, description: Present if a status update denied an incident that was going on. }
         faults:
           type: array

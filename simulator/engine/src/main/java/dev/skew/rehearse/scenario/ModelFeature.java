@@ -180,7 +180,7 @@ public enum ModelFeature {
 
   /** Without a routing, the same alerts page in a run and its expectations as in a tuning. */
   SHARED_DEFAULT_ROUTING(Model.V6),
-  /** In an exam, detection ends with the first right diagnosis, and a hint rules out the pass. */
+  /** In an exam, detection ends with the first located fault, and any help rules out the pass. */
   EXAM_SCORING(Model.V6),
   /** The ambiguous claim of a script or a program is refused, like that of a person. */
   UNIFORM_CLAIMS(Model.V6),

@@ -109,6 +109,7 @@ class ReadinessIT {
     assertThat(List.of(row("bo"), row("cy")))
         .map(each -> each.at("/skills/0/status").asText())
         .containsOnly("assisted");
+    assertThat(server.get(cy, sandbox + "/drill/score").get("assisted").asBoolean()).isTrue();
     assertThat(row("bo").at("/skills/0/evidence/toldUsers").asBoolean()).isFalse();
   }
 

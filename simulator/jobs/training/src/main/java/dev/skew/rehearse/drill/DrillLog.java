@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param typed the responders' shell lines, with claims and hints; only the debrief reads them
  * @param remarks status updates and refused claims, which no medal depends on
  * @param stoppedNanos when the responders skipped to the end; empty if they did not
+ * @param hadHelper whether another person has acted or written in the attempt of one trainee
  */
 public record DrillLog(
     List<Claim> claims,
@@ -20,7 +21,8 @@ public record DrillLog(
     int hintLevels,
     List<DrillScript.ShellLine> typed,
     List<Remark> remarks,
-    Optional<Long> stoppedNanos) {
+    Optional<Long> stoppedNanos,
+    boolean hadHelper) {
 
   /** The number of hint levels: where to look, the fault class, and the affected nodes. */
   public static final int ALL_HINTS = 3;
@@ -36,6 +38,18 @@ public record DrillLog(
     injections = List.copyOf(injections);
     typed = List.copyOf(typed);
     remarks = List.copyOf(remarks);
+  }
+
+  /** A log of a drill without a helper. */
+  public DrillLog(
+      List<Claim> claims,
+      List<HintRequest> hints,
+      List<Integer> injections,
+      int hintLevels,
+      List<DrillScript.ShellLine> typed,
+      List<Remark> remarks,
+      Optional<Long> stoppedNanos) {
+    this(claims, hints, injections, hintLevels, typed, remarks, stoppedNanos, false);
   }
 
   /** A log without remarks. */
@@ -66,7 +80,13 @@ public record DrillLog(
         hintLevels,
         typed,
         remarks,
-        stoppedNanos);
+        stoppedNanos,
+        hadHelper);
+  }
+
+  /** The same log, of an attempt in which another person has helped. */
+  public DrillLog withHelper() {
+    return new DrillLog(claims, hints, injections, hintLevels, typed, remarks, stoppedNanos, true);
   }
 
   /** The latest moment, up to this one, at which the responders could still answer. */

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 /**
  * The rules of an exam. Detection ends with the first diagnosis that locates a fault, so that a responder may
  * repair one fault before looking for the next. A pass still needs every fault diagnosed and
- * repaired, and no hint.
+ * repaired, and no hint or other help.
  */
 final class ExamScoring extends CourseScoring {
 
@@ -28,11 +28,11 @@ final class ExamScoring extends CourseScoring {
     return score.isAssisted() ? failed(score) : score;
   }
 
-  /** Fails each diagnosis, because a hint for one fault also narrows the search for the others. */
+  /** Fails each diagnosis, because help with one fault also narrows the search for the others. */
   private static Score failed(Score score) {
-    String reason =
-        "assisted by %s, which an exam does not allow"
-            .formatted(Sentences.count(score.hints().size(), "hint"));
+    String help =
+        score.hints().isEmpty() ? "another person" : Sentences.count(score.hints().size(), "hint");
+    String reason = "assisted by %s, which an exam does not allow".formatted(help);
     UnaryOperator<Grade> fail =
         grade -> new Grade(Medal.FAIL, grade.value(), reason + "; " + grade.evidence());
     return new Score(
@@ -46,6 +46,7 @@ final class ExamScoring extends CourseScoring {
         score.dataLoss(),
         score.claims(),
         score.hints(),
+        score.isAssisted(),
         score.outcome(),
         score.communication());
   }

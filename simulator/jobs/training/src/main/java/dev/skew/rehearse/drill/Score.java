@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param dataLoss for the whole run; empty if unknown, as in a stopped run
  * @param claims in time order
  * @param hints in time order
+ * @param isAssisted whether there was a hint, or another person helped in a solo attempt
  * @param outcome empty for drills of model 1
  */
 public record Score(
@@ -23,6 +24,7 @@ public record Score(
     Optional<Grade> dataLoss,
     List<CheckedClaim> claims,
     List<Hints.Hint> hints,
+    boolean isAssisted,
     Optional<DrillOutcome> outcome,
     Communication communication) {
 
@@ -61,14 +63,9 @@ public record Score(
     return all;
   }
 
-  /** Whether anybody has asked for a hint. */
-  public boolean isAssisted() {
-    return !hints.isEmpty();
-  }
-
   /** The medal as reports show it, such as "silver (assisted)". */
   public String result() {
-    return medal.label() + (isAssisted() ? " (assisted)" : "");
+    return medal.label() + (isAssisted ? " (assisted)" : "");
   }
 
   /** The grades for one fault. */
@@ -96,6 +93,6 @@ public record Score(
   }
 
   public Score with(Communication other) {
-    return new Score(medal, faults, noFaultDiagnosis, dataLoss, claims, hints, outcome, other);
+    return new Score(medal, faults, noFaultDiagnosis, dataLoss, claims, hints, isAssisted, outcome, other);
   }
 }

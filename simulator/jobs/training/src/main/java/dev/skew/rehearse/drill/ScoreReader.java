@@ -34,6 +34,7 @@ public final class ScoreReader {
           optionalGrade(score.path("dataLoss")),
           score.path("claims").valueStream().map(ScoreReader::claim).toList(),
           score.path("hints").valueStream().map(ScoreReader::hint).toList(),
+          score.path("assisted").asBoolean() || !score.path("hints").isEmpty(),
           score.has("exercise") ? Optional.of(outcome(score)) : Optional.empty(),
           communication(score));
     } catch (IOException e) {

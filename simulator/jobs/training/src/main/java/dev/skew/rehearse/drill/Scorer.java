@@ -62,6 +62,7 @@ final class Scorer {
         dataLoss,
         log.claims().stream().map(this::check).toList(),
         hints.given(),
+        log.hadHelper() || !log.hints().isEmpty(),
         outcome,
         Communication.NONE);
   }

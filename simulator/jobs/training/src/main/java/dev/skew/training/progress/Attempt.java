@@ -113,26 +113,6 @@ public record Attempt(
         new Conduct(read.isAssisted(), toldUsers));
   }
 
-  /** This result, of an attempt in which another person has helped. That fails an exam. */
-  public Attempt withHelp(Scenario played) {
-    boolean isExam = played.drill().filter(DrillPart::exam).isPresent();
-    Conduct helped = new Conduct(true, conduct != null && conduct.toldUsers());
-    return new Attempt(
-        id,
-        trainee,
-        course,
-        drill,
-        seed,
-        cause,
-        ended,
-        isExam ? "fail" : medal,
-        timeToMitigate,
-        timeToResolve,
-        isAbandoned,
-        isTeam,
-        helped);
-  }
-
   /**
    * This result of a team, for one of its members.
    *

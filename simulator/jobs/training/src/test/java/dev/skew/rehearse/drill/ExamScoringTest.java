@@ -78,4 +78,20 @@ class ExamScoringTest {
 
     assertThat(score.result()).isEqualTo(result);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'drill: { exam: true, noise: false }', fail (assisted), FAIL",
+    "'drill: { level: 1, noise: false }', gold (assisted), GOLD"
+  })
+  void helpFromAnotherPersonMarksTheResultAndFailsOnlyAnExam(
+      String drill, String result, Medal detection) throws DrillSyntaxException {
+    SmallDrill played =
+        play(scenario(drill + "\n" + ETCD, FAULTS), "5s claim pause etcd-1,etcd-2; " + REPAIR, 50);
+
+    Score score = Score.of(played.monitor(), played.report(), played.log().withHelper());
+
+    assertThat(score.result()).isEqualTo(result);
+    assertThat(score.faults()).map(each -> each.detection().medal()).containsOnly(detection);
+  }
 }

@@ -184,15 +184,6 @@ class ReadinessTest {
   }
 
   @Test
-  void helpFromAnotherPersonFailsOnlyAnExam() {
-    Attempt gold = attempt(1, UNAIDED);
-    CourseDrill exam = Course.standard().find("final-exam").orElseThrow();
-
-    assertThat(gold.withHelp(DRILL.scenario()).result()).isEqualTo("gold (assisted)");
-    assertThat(gold.withHelp(exam.scenario()).result()).isEqualTo("fail (assisted)");
-  }
-
-  @Test
   void withoutSkillsEachDrillStandsForOne() {
     Readiness report =
         Readiness.of(course(), List.of(progress(attempt(1, UNAIDED))), Set.of(), NOW);

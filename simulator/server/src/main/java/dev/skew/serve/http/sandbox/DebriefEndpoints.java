@@ -153,6 +153,6 @@ public record DebriefEndpoints(
       throw new HttpProblem(
           StatusCodes.FORBIDDEN, "the score is not available until the drill ends");
     }
-    return SandboxDrill.of(run, call.sandbox().plan(), call.sandbox().activity());
+    return SandboxDrill.of(run, call.sandbox());
   }
 }

@@ -64,17 +64,7 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
     return sandboxes
         .query(id, run -> run.request().scenario())
         .thenApply(
-            drill -> {
-              Attempt result =
-                  Attempt.of(
-                      id,
-                      training.trainee(),
-                      training.course(),
-                      drill,
-                      sandbox.plan().seed(),
-                      json);
-              return wasHelped(sandbox, training) ? result.withHelp(drill) : result;
-            })
+drill -> Attempt.of(id, training.trainee(), training.course(), drill, sandbox.plan().seed(), json))
         .thenCombine(namesInProgress(sandbox.activity().team()), training::credit)
         .thenCompose(
             attempts ->
@@ -82,19 +72,6 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
                     attempts.stream()
                         .map(each -> team.add(each).toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new)));
-  }
-
-  /** Whether anyone but the trainee has acted or written in a solo attempt. */
-  private static boolean wasHelped(Description sandbox, AttemptSettings training) {
-    if (training.isHosted()) {
-      return false;
-    }
-    return sandbox.commands().stream().anyMatch(StoredCommand::byTrainer)
-        || Stream.concat(
-                sandbox.commands().stream().map(StoredCommand::by),
-                sandbox.activity().authors().stream())
-            .filter(who -> !who.isEmpty() && !who.equals(Room.ON_CALL))
-            .anyMatch(who -> !PersonNames.same(who, training.trainee()));
   }
 
   /** A guest adds to their earlier progress, however they have spelled their name this time. */
@@ -143,7 +120,7 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
   private record EndedDrill(DrillRequest request, PlayedDrill played) {
 
     static EndedDrill of(Description sandbox, SandboxRun run, Report report) {
-      SandboxDrill drill = SandboxDrill.of(run, sandbox.plan(), sandbox.activity());
+      SandboxDrill drill = SandboxDrill.of(run, sandbox);
       return new EndedDrill(
           drill.request(),
           new PlayedDrill(run.request(), run.drill(), drill.log(), report, List.of()));

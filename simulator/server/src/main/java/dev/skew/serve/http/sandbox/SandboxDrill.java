@@ -1,5 +1,10 @@
 package dev.skew.serve.http.sandbox;
 
+import java.util.stream.Stream;
+import dev.skew.training.room.PersonNames;
+import dev.skew.training.room.Room;
+import dev.skew.serve.sandbox.AttemptSettings;
+import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.drill.DrillLog.HintRequest;
 import dev.skew.rehearse.drill.DrillScript;
@@ -23,14 +28,29 @@ import java.util.TreeMap;
  */
 record SandboxDrill(DrillRequest request, DrillLog log) {
 
-  static SandboxDrill of(SandboxRun run, SandboxDefinition plan, ResponderActivity activity) {
+  static SandboxDrill of(SandboxRun run, Description sandbox) {
+    DrillLog log = logOf(run, sandbox.plan(), sandbox.activity());
     Optional<Responder> reference =
-        Optional.ofNullable(plan.training())
+        Optional.ofNullable(sandbox.plan().training())
             .flatMap(settings -> Responder.ifPresent(settings.responder()));
     return new SandboxDrill(
         new DrillRequest(
             run.request(), run.setup().alerting(), run.checklists().runbooks(), reference),
-        logOf(run, plan, activity));
+        wasHelped(sandbox) ? log.withHelper() : log);
+  }
+
+  /** Whether anyone but the trainee has acted or written in a solo attempt that is recorded. */
+  private static boolean wasHelped(Description sandbox) {
+    AttemptSettings training = sandbox.plan().training();
+    if (training == null || training.trainee().isEmpty()) {
+      return false;
+    }
+    return sandbox.commands().stream().anyMatch(StoredCommand::byTrainer)
+        || Stream.concat(
+                sandbox.commands().stream().map(StoredCommand::by),
+                sandbox.activity().authors().stream())
+            .filter(who -> !who.isEmpty() && !who.equals(Room.ON_CALL))
+            .anyMatch(who -> !PersonNames.same(who, training.trainee()));
   }
 
   static Team teamOf(ResponderActivity activity, List<StoredCommand> commands) {
