@@ -37,8 +37,13 @@ public final class Drills {
     return policy == ScoringPolicy.COURSE || policy == ScoringPolicy.EXAM;
   }
 
-  /** Whether a hint rules out the pass. */
+  /** Whether it is an exam, by the rules of any model. */
   public static boolean isExam(Scenario scenario) {
+    return ScoringPolicy.isExam(scenario);
+  }
+
+  /** Whether a hint or other help rules out the pass. An exam of model 5 allows them. */
+  public static boolean forbidsHelp(Scenario scenario) {
     return ScoringPolicy.of(scenario) == ScoringPolicy.EXAM;
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.training.readiness;
 
+import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.training.course.Course;
@@ -78,7 +79,7 @@ final class Assessor {
       // The causes of an exam share most of their faults.
       course
           .find(attempt.drill())
-          .filter(drill -> drill.scenario().drill().filter(DrillPart::exam).isPresent())
+          .filter(drill -> Drills.isExam(drill.scenario()))
           .ifPresent(
               exam ->
                   Skill.of(exam)

@@ -32,7 +32,7 @@ final class DrillStatus {
     writeCourse(json, plan, log, run);
     new Communication(OptionalLong.empty(), log.remarks()).writeRemarks(json);
     json.put("scoresJudgment", Drills.scoresJudgment(scenario))
-        .put("exam", Drills.isExam(scenario))
+        .put("exam", Drills.forbidsHelp(scenario))
         .put("workloads", Placed.workloads(Names.of(scenario)))
         .putObjects("claims", log.claims(), DrillStatus::writeClaim)
         .putObjects("hints", run.drill().hints(log).given(), DrillStatus::writeHint);
