@@ -7894,6 +7894,7 @@ components:
         team: { type: boolean, description: Present if it was a hosted drill. Its `id` then continues after that of the sandbox. }
         abandoned: { type: boolean, description: Present if it was given up or deleted before its end. }
         assisted: { type: boolean, description: "Whether there was a hint, or another person acted in a solo attempt. Absent if it was abandoned, or recorded by 1.1.0 or earlier." }
+        practice: { type: boolean, description: "Present if it only records that an incident was started with a chosen seed. Its medal means nothing. Only the export of a person has such entries." }
         toldUsers: { type: boolean, description: Whether users got a complete status update. Present with `assisted`. }
     ReadinessStatus:
       type: string

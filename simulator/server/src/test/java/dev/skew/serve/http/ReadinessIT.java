@@ -114,6 +114,17 @@ class ReadinessIT {
   }
 
   @Test
+  void aPassAfterPracticeWithAChosenSeedIsARepeat() {
+    String di = server.person("di", "trainee");
+    server.call(di, "POST /api/course/attempts", "{'seed': 1}");
+    assertThat(row("di").at("/skills/0/status").asText()).isEqualTo("untried");
+
+    play(di, RESPONSE);
+
+    assertThat(row("di").at("/skills/0/status").asText()).isEqualTo("repeat");
+  }
+
+  @Test
   void anIdleParticipantOfAGameDayHasOnlyATeamResult() {
     JsonNode hosted = server.call(lead, "POST /api/course/attempts", "{'hosted': true}");
     String sandbox = TeamServer.path(hosted);

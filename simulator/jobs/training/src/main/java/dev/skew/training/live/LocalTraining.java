@@ -125,25 +125,33 @@ public final class LocalTraining implements Training {
     }
   }
 
-  /** Chooses the incident of an attempt, and checks that its result can be recorded. */
+  /** Chooses the incident of an attempt, and prepares its record. */
   public Assignment assign(AttemptRequest request) {
     // Repeating a known incident works without a readable progress file.
     boolean isKnownIncident = request.drill() != null && request.seed() != null;
     Progress progress =
         isKnownIncident ? Progress.none(request.trainee()) : progress(request.trainee());
-    requireRecordable(request);
-    return request.assign(course, progress);
+    Assignment assignment = request.assign(course, progress);
+    prepareRecord(request, assignment);
+    return assignment;
   }
 
   /** Starts an incident that was chosen by other means, such as a generated one. */
   public Drill startAssigned(AttemptRequest request, Assignment assignment) {
-    requireRecordable(request);
+    prepareRecord(request, assignment);
     return new Started(request, assignment);
   }
 
-  private void requireRecordable(AttemptRequest request) {
+  /** Checks that a result can be recorded. Practice has none, and is recorded as seen at once. */
+  private void prepareRecord(AttemptRequest request, Assignment assignment) {
     if (request.countsTowardProgress()) {
       requireWritable();
+      return;
+    }
+    try {
+      file.add(Attempt.practice(request.trainee(), course.name(), assignment));
+    } catch (IOException e) {
+      messages.warn(problem(file, "write", e));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.skew.training.progress;
 
+import dev.skew.training.course.Assignment;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeToResolve in seconds; null if the incident was not resolved
  * @param isAbandoned whether it was given up or deleted before its end
  * @param isTeam whether the trainee took part in a hosted drill
+ * @param isPractice whether it only records that an incident was started with a chosen seed
  * @param conduct null if it was abandoned, or recorded by release 1.1.0 or earlier
  */
 public record Attempt(
@@ -47,6 +49,7 @@ public record Attempt(
     @Nullable Double timeToResolve,
     boolean isAbandoned,
     boolean isTeam,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isPractice,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Conduct conduct) {
 
   /**
@@ -110,6 +113,7 @@ public record Attempt(
         seconds(score.path("timeToResolve")),
         false,
         false,
+        false,
         new Conduct(read.isAssisted(), toldUsers));
   }
 
@@ -133,6 +137,7 @@ public record Attempt(
         timeToResolve,
         isAbandoned,
         true,
+        isPractice,
         conduct);
   }
 
@@ -140,7 +145,14 @@ public record Attempt(
   public static Attempt abandoned(
       String id, String trainee, String course, String drill, long seed) {
     return new Attempt(
-        id, trainee, course, drill, seed, "", Instant.now(), "fail", null, null, true, false, null);
+        id, trainee, course, drill, seed, "", Instant.now(), "fail", null, null, true, false, false, null);
+  }
+
+  /** The start of practice with a chosen seed. It has no result, but its variant is no longer new. */
+  public static Attempt practice(String trainee, String course, Assignment played) {
+    String cause = played.drill().scenario().cause(played.seed()).orElse("");
+    return new Attempt(
+        freshId(), trainee, course, played.drill().name(), played.seed(), cause, Instant.now(), "fail", null, null, false, false, true, null);
   }
 
   /** Reads what {@link #writeTo} writes. */
@@ -158,6 +170,7 @@ public record Attempt(
         seconds(json.path("timeToResolve")),
         json.path("abandoned").asBoolean(),
         json.path("team").asBoolean(),
+        json.path("practice").asBoolean(),
         json.path("assisted").isBoolean()
             ? new Conduct(json.path("assisted").asBoolean(), json.path("toldUsers").asBoolean())
             : null);
@@ -269,6 +282,9 @@ public record Attempt(
         .putRounded("timeToResolve", timeToResolve);
     if (isTeam) {
       json.put("team", true);
+    }
+    if (isPractice) {
+      json.put("practice", true);
     }
     if (isAbandoned) {
       json.put("abandoned", true);

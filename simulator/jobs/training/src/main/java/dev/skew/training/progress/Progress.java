@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * A trainee's progress. Select a course with {@link #in} before asking for results.
  *
  * @param results one for each attempted drill, ordered by latest attempt
- * @param history all attempts, oldest first
+ * @param history all attempts, oldest first. Only this list has practice.
  */
 public record Progress(
     String trainee, List<Result> results, List<FinishedLesson> lessons, List<Attempt> history) {
@@ -85,6 +85,14 @@ public record Progress(
   }
 
   public Progress with(Attempt attempt) {
+    return new Progress(
+        trainee,
+        attempt.isPractice() ? results : resultsWith(attempt),
+        lessons,
+        Stream.concat(history.stream(), Stream.of(attempt)).toList());
+  }
+
+  private List<Result> resultsWith(Attempt attempt) {
     Optional<Result> before = in(attempt.course()).of(attempt.drill());
     List<Result> all = new ArrayList<>(results);
     before.ifPresent(all::remove);
@@ -94,8 +102,7 @@ public record Progress(
             .orElse(
                 new Result(
                     1, attempt, attempt, List.of(attempt.cause()), attempt.isTeam() ? 1 : 0)));
-    return new Progress(
-        trainee, all, lessons, Stream.concat(history.stream(), Stream.of(attempt)).toList());
+    return all;
   }
 
   public Progress with(FinishedLesson lesson) {

@@ -74,7 +74,9 @@ final class Assessor {
               .map(drill -> attempt.causeIn(drill.scenario()))
               .orElse(attempt.cause());
       Variant variant = new Variant(attempt.drill(), cause);
-      attempts.add(new Judged(attempt, variant, judge(attempt, variant)));
+      if (!attempt.isPractice()) {
+        attempts.add(new Judged(attempt, variant, judge(attempt, variant)));
+      }
       forgotten.put(variant, attempt.forgotten());
       // The causes of an exam share most of their faults.
       course

@@ -34,6 +34,7 @@ class AttemptRequestTest {
             null,
             false,
             false,
+            false,
             null);
     AttemptRequest request = new AttemptRequest("ada", null, false, null);
 
@@ -65,6 +66,7 @@ class AttemptRequestTest {
                 "fail",
                 null,
                 null,
+                false,
                 false,
                 false,
                 null));

@@ -1,5 +1,6 @@
 package dev.skew.training.readiness;
 
+import dev.skew.training.course.Assignment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.JsonText;
@@ -95,12 +96,24 @@ class ReadinessTest {
             "'assisted': true",
             "'medal': 'fail'",
             "'timeToResolve': 9",
+            "'practice': true, 'medal': 'fail'",
             abandoned + seedOf("stock"))) {
       assertThat(row(attempt(5, earlier), attempt(1, UNAIDED)).skills().get(0).status())
           .as(earlier)
           .isEqualTo(Status.REPEAT);
     }
     assertThat(row(attempt(5, abandoned + seedOf("pricing")), attempt(1, UNAIDED)).shown()).isOne();
+  }
+
+  @Test
+  void practiceIsNoResult() {
+    Attempt practice = Attempt.practice("ada", "", new Assignment(DRILL, seedOf("stock")));
+
+    assertThat(Attempt.read(JsonText.tree(practice::writeTo))).isEqualTo(practice);
+    assertThat(progress(practice).results()).isEmpty();
+    assertThat(progress(practice).latestByCause(DRILL.scenario())).containsOnlyKeys("stock");
+    assertThat(row(practice).attempts()).isEmpty();
+    assertThat(row(practice).skills()).map(Standing::status).containsOnly(Status.UNTRIED);
   }
 
   @Test

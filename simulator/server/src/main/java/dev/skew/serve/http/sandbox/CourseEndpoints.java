@@ -1,5 +1,7 @@
 package dev.skew.serve.http.sandbox;
 
+import java.util.concurrent.CompletableFuture;
+import dev.skew.training.progress.Attempt;
 import com.typesafe.config.ConfigException;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
@@ -152,7 +154,15 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
         // Of several concurrent starts, only the last one continues.
         .thenCompose(
             created -> attempts.abandonEarlier(player, 1).handle((done, failure) -> created))
+        .thenCompose(created -> recordPractice(request, assignment).thenApply(done -> created))
         .thenApply(created -> started(created, training, Briefing.of(drill, request.isSurprise())));
+  }
+
+  /** Practice has no result, but its trainee has seen the incident. */
+  private CompletionStage<?> recordPractice(AttemptRequest request, Assignment assignment) {
+    return request.countsTowardProgress() || request.trainee().isEmpty()
+        ? CompletableFuture.completedStage(request)
+        : archiver.team().add(Attempt.practice(request.trainee(), course.name(), assignment));
   }
 
   /**

@@ -109,6 +109,7 @@ class ConnectCommandIT {
               null,
               false,
               false,
+              false,
               null));
     }
 
