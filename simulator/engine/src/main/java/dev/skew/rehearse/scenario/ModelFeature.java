@@ -186,6 +186,8 @@ public enum ModelFeature {
   UNIFORM_CLAIMS(Model.V6),
   /** Erasing the data of a server is damage, unless a fault can have spoiled that data. */
   NEEDLESS_ERASURE(Model.V6),
+  /** The hints for mixed versions name only commands that show or repair them. */
+  EXACT_VERSION_HINTS(Model.V6),
 
   /** With {@code idleTimeout: 0s}, each call to a database needs a new connection. */
   CONNECTION_PER_CALL(Model.V6);

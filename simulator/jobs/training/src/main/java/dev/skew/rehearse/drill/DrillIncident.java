@@ -207,7 +207,7 @@ final class DrillIncident {
             .toList(),
         causes,
         cause,
-        hint.map(Clue::where).orElse(cause.whereToLook()),
+        hint.map(Clue::where).orElse(locations.whereToLook(cause)),
         hint.map(Clue::what).orElse("fault class: " + causes.get(0).label()),
         key.nodeSets(),
         key.needsPlace(),

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.drill;
 
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.DrillPart.Clue;
 import dev.skew.rehearse.scenario.ModelFeature;
@@ -38,6 +40,7 @@ final class FaultLocations {
 
   private final List<Clue> hints;
 
+  private final Model model;
   private final Names names;
   private final boolean hasNamedPlaces;
   private @Nullable Map<String, List<String>> dependencies;
@@ -48,6 +51,7 @@ final class FaultLocations {
       String name = node.id().name();
       nodesByKind.computeIfAbsent(kindOf(name), kind -> new ArrayList<>()).add(name);
     }
+    this.model = scenario.model();
     this.names = Names.of(scenario);
     this.hasNamedPlaces = ModelFeature.NAMED_PLACES.isIn(scenario.model());
     Placed.in(names).forEach(each -> workloads.put(each.program(), each.workload()));
@@ -166,6 +170,11 @@ final class FaultLocations {
 
   private boolean isSame(String program, String component) {
     return program.equals(component) || component.equals(workloads.get(program));
+  }
+
+  /** The first hint for a fault of a class, if the scenario has none. */
+  String whereToLook(FaultClass faultClass) {
+    return ClassHints.where(faultClass, model);
   }
 
   /** The scenario's hint for a fault; a specific hint takes precedence over the default. */

@@ -28,6 +28,7 @@ public final class Hints {
 
   private final List<HiddenFault> faults;
   private final boolean reachesRepair;
+  private final Model model;
   private final DrillLog log;
   private final Map<HiddenFault, Integer> levelByFault = new LinkedHashMap<>();
   private final Map<HiddenFault, Integer> chargedByFault = new LinkedHashMap<>();
@@ -48,6 +49,7 @@ public final class Hints {
   Hints(List<HiddenFault> faults, DrillLog log, Model model) {
     this.reachesRepair = ModelFeature.REPAIR_SCORING.isIn(model);
     this.faults = List.copyOf(faults);
+    this.model = model;
     this.log = log;
     log.hints().forEach(hint -> given.add(hintFor(hint)));
   }
@@ -92,11 +94,11 @@ public final class Hints {
         : log.hintLevels();
   }
 
-  private static String text(HiddenFault fault, int level) {
+  private String text(HiddenFault fault, int level) {
     return switch (level) {
       case 1 -> fault.where();
       case 2 -> fault.hint();
-      case REPAIR_LEVEL -> "repair: " + RepairHints.of(fault);
+      case REPAIR_LEVEL -> "repair: " + RepairHints.of(fault, model);
       default ->
           fault.nodes().isEmpty()
               ? "the fault is not specific to any node"

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.drill;
 
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.world.fault.spi.FaultTypes;
 import java.util.List;
@@ -11,14 +12,14 @@ final class RepairHints {
 
   private RepairHints() {}
 
-  static String of(HiddenFault fault) {
+  static String of(HiddenFault fault, Model model) {
     List<String> servers =
         fault.nodes().stream()
             .filter(each -> !FaultLocations.kindOf(each).equals(Topology.CLIENT))
             .toList();
     List<String> nodes = servers.isEmpty() ? List.of("NAME") : servers;
     String first = nodes.get(0);
-    String text = FaultTypes.repairOf(fault.repairedAs()).orElse(UNKNOWN);
+    String text = ClassHints.repair(fault.repairedAs(), model).orElse(UNKNOWN);
     if (text.contains("{node}") && nodes.size() > 1) {
       text += ". Do the same for " + String.join(", ", nodes.subList(1, nodes.size()));
     }

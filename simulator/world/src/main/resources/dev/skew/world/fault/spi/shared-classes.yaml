@@ -53,10 +53,8 @@
   description: nodes run different versions
   aliases: [versions, version-skew, deploy]
   alerts: [VersionSkew]
-  hint: compare the deployed versions (dashboard truth-health, kubectl get pods)
-  repair: >-
-    return to one release, for a data store (kubectl rollout undo statefulset/{service}) or for a service
-    (kubectl rollout undo deployment/{service})
+  hint: compare the deployed versions (dashboard truth-health, promql app_info)
+  repair: return to one release (kubectl rollout undo statefulset/{service})
 - label: lying-node
   order: 80
   description: a Byzantine node sends false data
