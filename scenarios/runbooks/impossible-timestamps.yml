@@ -19,17 +19,21 @@ steps:
   run: ssh $NODE 'systemctl is-active ntp; ntpq -p'
   done: { typed: ntpq }
 - do: Restart its NTP daemon
+  why: The daemon corrects even a large offset when it starts, and then keeps the clock right. The lesson clocks teaches this repair.
   run: ssh $NODE sudo systemctl restart ntp
   done: { typed: systemctl restart }
-- do: Step the clock
-  why: The daemon waits for minutes before it steps a clock, and exits if the offset is too large.
+- do: Step the clock, if the offset remains
+  why: The restart is usually enough. A daemon that was started without -g exits if the offset is too large.
   run: ssh $NODE sudo ntpdate -b pool.ntp.org
   done:
     did: chaos time ntp --state sync
     promql: max(abs(node_time_seconds - timestamp(node_time_seconds))) < 0.1
 - do: Restart the store process
   if: last-write-wins
-  why: The process never issues a timestamp lower than its last one until it restarts. Vector clocks need no restart.
+  why: >-
+    If clients send no timestamps, the process stamps their writes, and never issues a timestamp lower than its last one
+    until it restarts. In the lesson clocks, the client stamps them, so it needs no restart. Nor do vector clocks.
+    A restart does not change the timestamps that are already stored.
   run: kubectl delete pod $NODE
   done: { typed: delete pod }
 - do: Return the node to load balancing
