@@ -59,6 +59,11 @@ public final class OpenDrill implements AutoCloseable {
     return new WaitReport(sinceNanos, alerts(), messages).withoutNotice();
   }
 
+  /** One line for each alert that has started or stopped firing since a time. */
+  public String alertChangesSince(long sinceNanos) {
+    return new WaitReport(sinceNanos, alerts(), List.of()).events();
+  }
+
   private List<Notice> takeMessages() {
     List<Notice> unseen =
         session.messages().stream()

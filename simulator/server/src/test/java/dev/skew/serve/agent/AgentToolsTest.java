@@ -63,6 +63,19 @@ class AgentToolsTest {
   }
 
   @Test
+  void waitListsAnAlertThatFiresAgainWithoutAPage() throws Refusal {
+    CourseDrill clocks = Course.standard().find("future-timestamps").orElseThrow();
+    PlaySelection wrongSource = new PlaySelection(List.of(clocks), List.of(945544567L));
+    try (AgentTools tools = new AgentTools(new Exam(wrongSource, List.of(), board -> {}))) {
+      call(tools, "start_drill", Map.of());
+      run(tools, "sleep 44; ssh store-2 sudo systemctl restart ntp", 120);
+
+      assertThat(call(tools, "wait", Map.of("seconds", 120)))
+          .contains("ClockSkewHigh (page) fired again");
+    }
+  }
+
+  @Test
   @Tag("soak")
   void anAgentEarnsTheScoreOfAScriptWithTheSameCommands() throws Refusal {
     try (AgentTools tools = new AgentTools(exam)) {

@@ -71,13 +71,19 @@ public final class SteppedDrill implements AutoCloseable {
     return hasEnded() ? soFar : soFar.then(ShellAnswer.failure(soFar.exitCode(), advice));
   }
 
-  /** Advances to the next notice, but by no more than the limit. */
-  public void waitForNotice(Duration limit) {
+  /**
+   * Advances to the next notice, but by no more than the limit.
+   *
+   * @return the changes of alerts meanwhile, in lines; empty if there were none, or a notice came
+   */
+  public String waitForNotice(Duration limit) {
+    long sinceNanos = session.nowNanos();
     int known = allNotices().size();
     long limitNanos = session.nowNanos() + limit.toNanos();
     while (!hasEnded() && session.nowNanos() < limitNanos && allNotices().size() == known) {
       session.advanceTo(Math.min(limitNanos, session.nowNanos() + DrillTool.WAIT_STEP.toNanos()));
     }
+    return hasEnded() || allNotices().size() > known ? "" : drill.alertChangesSince(sinceNanos);
   }
 
   public List<Notice> allNotices() {

@@ -35,17 +35,23 @@ public record WaitReport(long sinceNanos, AlertHistory alerts, List<StakeholderM
 
   /** The result of a wait that reached its limit. */
   public ShellAnswer withoutNotice() {
+    String events = events();
+    String news =
+        events.isEmpty()
+            ? "wait: nothing new so far\n"
+            : "wait: no new page or reply. Meanwhile:\n" + events;
+    return ShellAnswer.failure(1, news + ENDING);
+  }
+
+  /** One line for each event; empty if there was none. */
+  public String events() {
     List<Event> events = new ArrayList<>();
     periodsByAlert().forEach((name, periods) -> addChanges(name, periods, events));
     messages.forEach(
         each -> events.add(new Event(each.atNanos(), each.from() + " wrote: " + each.text())));
     events.removeIf(each -> each.atNanos() <= sinceNanos);
     events.sort(Comparator.comparingLong(Event::atNanos));
-    String news =
-        events.isEmpty()
-            ? "wait: nothing new so far\n"
-            : "wait: no new page or reply. Meanwhile:\n" + lines(events);
-    return ShellAnswer.failure(1, news + ENDING);
+    return lines(events);
   }
 
   private static String lines(List<Event> events) {
