@@ -24,11 +24,13 @@ public final class SkillReader {
   private static final Pattern NAME = Pattern.compile("[^\\p{Cc}]{1,40}");
 
   private final List<CourseDrill> drills;
+  private final Set<String> unreadable;
   private final List<Variant> all;
   private final Set<String> names = new HashSet<>();
 
-  private SkillReader(List<CourseDrill> drills) {
+  private SkillReader(List<CourseDrill> drills, Set<String> unreadable) {
     this.drills = drills;
+    this.unreadable = unreadable;
     this.all =
         drills.stream()
             .sorted(Comparator.comparing(CourseDrill::level))
@@ -36,10 +38,14 @@ public final class SkillReader {
             .toList();
   }
 
-  /** The skills under the key {@code skills} of a file. */
-  public static List<Skill> read(YamlValue file, List<CourseDrill> drills) {
+  /**
+   * The skills under the key {@code skills} of a file.
+   *
+   * @param unreadable the names of drills with errors, whose causes cannot be checked
+   */
+  public static List<Skill> read(YamlValue file, List<CourseDrill> drills, Set<String> unreadable) {
     YamlValue list = file.at("skills");
-    SkillReader reader = new SkillReader(drills);
+    SkillReader reader = new SkillReader(drills, unreadable);
     return list == null || list.isEmpty()
         ? List.of()
         : list.items().stream().flatMap(each -> reader.skill(each).stream()).toList();
@@ -57,7 +63,7 @@ public final class SkillReader {
             BundledText.read(SkillReader.class, path),
             new YamlTree.Kind("a list of skills", "skills"),
             problems);
-    List<Skill> skills = file == null ? List.of() : read(file, drills);
+    List<Skill> skills = file == null ? List.of() : read(file, drills, Set.of());
     if (problems.count() > 0) {
       throw new IllegalStateException("invalid built-in skills: " + problems.inOrder());
     }
@@ -67,8 +73,7 @@ public final class SkillReader {
   private Optional<Skill> skill(YamlValue entry) {
     if (!entry.isMap()) {
       entry.reject(
-          "must be a map, such as { name: rollback, drills: [%s] }"
-              .formatted(drills.get(0).name()));
+          "must be a map, such as { name: rollback, drills: [%s] }".formatted(example()));
       return Optional.empty();
     }
     Map<String, YamlValue> fields = entry.fields("name", "description", "drills", "statusUpdate");
@@ -79,8 +84,7 @@ public final class SkillReader {
     List<YamlValue> items = listed == null ? List.of() : listed.items();
     if (listed == null ? !needsUpdate : listed.isList() && items.isEmpty()) {
       entry.reject(
-          "no drill can show this skill; list them, such as drills: [%s]"
-              .formatted(drills.get(0).name()));
+          "no drill can show this skill; list them, such as drills: [%s]".formatted(example()));
     }
     List<Variant> chosen = items.stream().flatMap(each -> variants(each).stream()).toList();
     return Optional.of(
@@ -89,6 +93,10 @@ public final class SkillReader {
             description == null ? "" : description.text().strip(),
             listed == null ? all : all.stream().filter(chosen::contains).toList(),
             needsUpdate));
+  }
+
+  private String example() {
+    return drills.isEmpty() ? "DRILL" : drills.get(0).name();
   }
 
   private String name(YamlValue entry, @Nullable YamlValue value) {
@@ -123,7 +131,7 @@ public final class SkillReader {
     int slash = ofDrill(text).isEmpty() ? text.lastIndexOf('/') : -1;
     String drill = slash < 0 ? text : text.substring(0, slash);
     List<Variant> own = ofDrill(drill);
-    if (own.isEmpty() && item.isScalar()) {
+    if (own.isEmpty() && item.isScalar() && !unreadable.contains(drill)) {
       List<String> known = drills.stream().map(CourseDrill::name).toList();
       item.reject("unknown drill '%s'%s".formatted(drill, Suggestions.hint(drill, known)));
     }

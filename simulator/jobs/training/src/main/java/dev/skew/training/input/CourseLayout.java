@@ -1,5 +1,6 @@
 package dev.skew.training.input;
 
+import java.util.regex.Matcher;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
@@ -30,12 +31,13 @@ import java.util.stream.Stream;
  *
  * @param shared the paths for drills that name none of their own; lacks the parts that are not read
  */
-public record CourseLayout(Path root, String name, String title, Map<Part, List<Path>> shared) {
+public record CourseLayout(Path root, String name, String title, Map<Part, List<Path>> shared, List<CourseManifest> manifests) {
 
   static final Pattern MANIFEST = Pattern.compile("course\\.ya?ml");
 
   private static final String DRILLS = "drills";
   private static final Pattern YAML = Pattern.compile("(?i)\\.ya?ml$");
+  private static final Pattern NAME = Pattern.compile("(?m)^name: *[\"']?([^\\s\"']+)");
   private static final YamlTree.Kind KIND = new YamlTree.Kind("a course", "name or title");
   private static final int MAX_NAME_LENGTH = 80;
 
@@ -93,71 +95,68 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
   }
 
   /**
+   * The caller must report its {@link #problems}.
+   *
    * @param parts those to look for
    */
   static CourseLayout of(Path root, Set<Part> parts) {
     Map<Part, List<Path>> shared = new EnumMap<>(Part.class);
     parts.forEach(part -> shared.put(part, usualFiles(root, Set.of(part))));
     Map<String, String> texts = new HashMap<>();
-    for (Path manifest : manifests(root)) {
-      readManifest(manifest, texts, shared);
+    List<CourseManifest> manifests = manifestFiles(root).stream().map(CourseManifest::read).toList();
+    for (CourseManifest manifest : manifests) {
+      manifest.keys().ifPresent(keys -> readManifest(manifest.file(), keys, texts, shared));
     }
+    Path directory = root.toAbsolutePath().normalize().getFileName();
+    String name = texts.getOrDefault("name", Objects.toString(directory, "course"));
+    return new CourseLayout(root, name, texts.getOrDefault("title", name), shared, manifests);
+  }
+
+  private static void readManifest(
+      Path file, YamlValue manifest, Map<String, String> texts, Map<Part, List<Path>> shared) {
+    Map<String, YamlValue> fields =
+        manifest.fields(
+            "name", "title", "rules", "routing", "profile", "runbooks", "dashboards", "skills");
+    for (String key : List.of("name", "title")) {
+      YamlValue value = fields.get(key);
+      if (value != null) {
+        String text = value.text().strip();
+        if (value.isScalar() && !text.matches("\\P{Cc}{1," + MAX_NAME_LENGTH + "}")) {
+          value.reject("must be one line of 1 to " + MAX_NAME_LENGTH + " characters");
+        }
+        texts.put(key, text);
+      }
+    }
+    override(shared, file, manifest);
+  }
+
+  /** The problems of the layout, and of what has been read from its manifests so far. */
+  List<String> problems() {
+    List<String> all = new ArrayList<>();
+    manifests.forEach(each -> all.addAll(each.messages()));
     shared.forEach(
         (part, paths) -> {
           if (part.isSingle() && paths.size() > 1) {
-            throw new BadInputException(
+            all.add(
                 "%s: a course has one %s; remove one, or set %2$s in course.yaml"
                     .formatted(InputFiles.listing(paths), part.label()));
           }
         });
-    Path directory = root.toAbsolutePath().normalize().getFileName();
-    String name = texts.getOrDefault("name", Objects.toString(directory, "course"));
-    return new CourseLayout(root, name, texts.getOrDefault("title", name), shared);
+    return all;
   }
 
-  private static void readManifest(
-      Path file, Map<String, String> texts, Map<Part, List<Path>> shared) {
-    Problems problems = new Problems(file.toString());
-    YamlValue manifest = YamlValue.read(InputFiles.text(file, "a course"), KIND, problems);
-    if (manifest != null) {
-      Map<String, YamlValue> fields =
-          manifest.fields(
-              "name", "title", "rules", "routing", "profile", "runbooks", "dashboards", "skills");
-      for (String key : List.of("name", "title")) {
-        YamlValue value = fields.get(key);
-        if (value != null) {
-          String text = value.text().strip();
-          if (value.isScalar() && !text.matches("\\P{Cc}{1," + MAX_NAME_LENGTH + "}")) {
-            value.reject("must be one line of 1 to " + MAX_NAME_LENGTH + " characters");
-          }
-          texts.put(key, text);
-        }
-      }
-      override(shared, file, manifest);
-    }
-    throwIfAny(problems);
-  }
-
-  /** The skills that the manifest names, given all drills of the course. */
-  List<Skill> skills(List<CourseDrill> drills) {
-    List<Skill> skills = new ArrayList<>();
-    for (Path file : manifests(root)) {
-      Problems problems = new Problems(file.toString());
-      YamlValue manifest = YamlValue.read(InputFiles.text(file, "a course"), KIND, problems);
-      if (manifest != null) {
-        skills.addAll(SkillReader.read(manifest, drills));
-      }
-      throwIfAny(problems);
-    }
-    return skills;
+  /** The name that a drill with errors would have. */
+  static String intendedName(Path drill) {
+    Matcher name = NAME.matcher(InputFiles.anyText(drill));
+    return name.find() ? name.group(1) : YAML.matcher(fileName(drill)).replaceFirst("");
   }
 
   static boolean hasManifest(Path root) {
-    return !manifests(root).isEmpty();
+    return !manifestFiles(root).isEmpty();
   }
 
   /** A scenario with the name of a manifest is none. */
-  private static List<Path> manifests(Path root) {
+  private static List<Path> manifestFiles(Path root) {
     return Stream.of("course.yaml", "course.yml")
         .map(root::resolve)
         .filter(Files::isRegularFile)

@@ -1,5 +1,6 @@
 package dev.skew.training.input;
 
+import java.util.stream.Stream;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.monitoring.files.FileTree;
@@ -67,6 +68,9 @@ public final class CourseReader {
 
   private boolean printsNotes = true;
 
+  /** The names of the drills with errors. A skill or a lesson that names one is not at fault. */
+  private final Set<String> unreadable = new LinkedHashSet<>();
+
   /** Shared files are read once. */
   private final Map<FilesKey, DrillFiles> loaded = new HashMap<>();
 
@@ -78,36 +82,39 @@ public final class CourseReader {
     this.messages = messages;
   }
 
+  /** The drills and lessons of a course by their files, and its skills. */
+  public record Contents(
+      Map<Path, CourseDrill> drills, Map<Path, CourseLesson> lessons, List<Skill> skills) {}
+
   /** The course in a directory, or a course of the one drill in a file. */
   public static Course course(Path path, @Nullable Model model, InputMessages messages) {
     CourseReader reader = at(path, messages);
-    List<CourseDrill> drills = List.copyOf(reader.drills(path, model).values());
-    List<CourseLesson> lessons = List.copyOf(reader.readLessons(path, model, drills).values());
+    Contents read = reader.read(path, model);
     return new Course(
-        reader.layout.name(), reader.layout.title(), drills, lessons, reader.skills(path, drills));
+        reader.layout.name(),
+        reader.layout.title(),
+        List.copyOf(read.drills().values()),
+        List.copyOf(read.lessons().values()),
+        read.skills());
   }
 
-  /** The same drills by their files, without notes on rules and routing. */
-  public static Map<Path, CourseDrill> drills(
-      Path path, @Nullable Model model, InputMessages messages) {
+  /** The contents of the same course, without notes on rules and routing. */
+  public static Contents contents(Path path, @Nullable Model model, InputMessages messages) {
     CourseReader reader = at(path, messages);
     reader.printsNotes = false;
-    Map<Path, CourseDrill> drills = reader.drills(path, model);
-    reader.skills(path, List.copyOf(drills.values())); // reports their problems
-    return drills;
+    return reader.read(path, model);
   }
 
-  /** Skills name other drills too, so a course of one file has none. */
-  private List<Skill> skills(Path source, List<CourseDrill> drills) {
-    return Files.isDirectory(source) ? layout.skills(drills) : List.of();
-  }
-
-  /** The lessons of the course with these drills by their files, without notes. */
-  public static Map<Path, CourseLesson> lessons(
-      Path path, @Nullable Model model, Collection<CourseDrill> drills, InputMessages messages) {
-    CourseReader reader = at(path, messages);
-    reader.printsNotes = false;
-    return reader.readLessons(path, model, drills);
+  private Contents read(Path source, @Nullable Model model) {
+    Map<Path, CourseDrill> drills = drills(source, model);
+    List<CourseDrill> valid = List.copyOf(drills.values());
+    Map<Path, CourseLesson> lessons = readLessons(source, model, valid);
+    List<Skill> skills = new ArrayList<>();
+    if (Files.isDirectory(source)) { // skills name other drills too, so one file has none
+      layout.manifests().forEach(each -> skills.addAll(each.skills(valid, unreadable)));
+    }
+    throwIfAny();
+    return new Contents(drills, lessons, skills);
   }
 
   private static CourseReader at(Path path, InputMessages messages) {
@@ -218,26 +225,34 @@ public final class CourseReader {
               drills.put(path, drill(file, files(file)));
             }
           });
+      if (used.contains(path.normalize()) && !drills.containsKey(path) && CourseLayout.isDrill(path)) {
+        unreadable.add(CourseLayout.intendedName(path));
+      }
     }
-    throwIfAny();
-    if (drills.isEmpty()) {
-      throw new BadInputException(
+    if (drills.isEmpty() && problems.isEmpty()) {
+      problems.add(
           source
               + ": no drills; a drill is a scenario with a drill section. See docs/training/courses.md");
     }
-    for (Path path : candidates) {
-      String asBase = ScenarioBase.KEY + ": " + CourseLayout.fileName(path);
-      if (used.stream().noneMatch(path.normalize()::startsWith)
-          && drills.values().stream().noneMatch(drill -> drill.text().contains(asBase))) {
-        noteUnused(path);
-      }
+    if (problems.isEmpty() && layout.problems().isEmpty()) {
+      noteUnused(candidates, drills.values());
     }
     return drills;
   }
 
+  private void noteUnused(List<Path> candidates, Collection<CourseDrill> drills) {
+    for (Path path : candidates) {
+      String asBase = ScenarioBase.KEY + ": " + CourseLayout.fileName(path);
+      if (used.stream().noneMatch(path.normalize()::startsWith)
+          && drills.stream().noneMatch(drill -> drill.text().contains(asBase))) {
+        noteUnused(path);
+      }
+    }
+  }
+
   private Map<Path, CourseLesson> readLessons(
       Path source, @Nullable Model model, Collection<CourseDrill> drills) {
-    List<String> drillNames = drills.stream().map(CourseDrill::name).toList();
+    List<String> drillNames = Stream.concat(drills.stream().map(CourseDrill::name), unreadable.stream()).toList();
     Map<Path, CourseLesson> lessons = new LinkedHashMap<>();
     for (Path file : LessonFiles.in(source)) {
       attempt(() -> lessons.put(file, LessonFiles.read(file, model, drillNames, this::files)));
@@ -251,7 +266,6 @@ public final class CourseReader {
                     .formatted(file, lesson.name()));
           }
         });
-    throwIfAny();
     return lessons;
   }
 
@@ -458,8 +472,9 @@ public final class CourseReader {
   }
 
   private void throwIfAny() {
-    if (!problems.isEmpty()) {
-      throw new BadInputException(List.copyOf(problems));
+    List<String> all = Stream.concat(layout.problems().stream(), problems.stream()).toList();
+    if (!all.isEmpty()) {
+      throw new BadInputException(all);
     }
   }
 }

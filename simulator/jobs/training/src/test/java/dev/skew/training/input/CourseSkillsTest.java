@@ -48,7 +48,7 @@ class CourseSkillsTest {
               - rollback
             """);
 
-    assertThatThrownBy(() -> CourseReader.drills(directory, null, new MessageLog()))
+    assertThatThrownBy(() -> CourseReader.contents(directory, null, new MessageLog()))
         .hasMessageContainingAll(
             "course.yaml:2:25: skills[0].drills[0]: unknown drill 'orders-fial'",
             "did you mean orders-fail",
@@ -60,5 +60,24 @@ class CourseSkillsTest {
             "skills[3].statusUpdate: must be true or false",
             "did you mean drills",
             "skills[4]: must be a map");
+  }
+
+  @Test
+  void aBadSkillIsReportedWithTheErrorsOfOtherKeysDrillsAndLessons(@TempDir Path directory)
+      throws IOException {
+    ExampleCourse course = ExampleCourse.copyTo(directory);
+    course.write("drills/broken.yaml", "name: half-done\ndrill: { level: high }\n");
+    course.write("lessons/empty.yml", "lesson: empty\n");
+    course.write(
+        "course.yaml",
+        """
+        titel: Orders
+        skills:
+          - { name: a, drills: [orders-fial, half-done, half-done/cause] }
+        """);
+
+    assertThatThrownBy(() -> CourseReader.contents(directory, null, new MessageLog()))
+        .hasMessageContainingAll("titel", "unknown drill 'orders-fial'", "broken.yaml", "empty.yml")
+        .hasMessageNotContaining("unknown drill 'half-done");
   }
 }

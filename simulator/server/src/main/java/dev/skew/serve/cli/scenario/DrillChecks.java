@@ -99,9 +99,9 @@ final class DrillChecks {
       try {
         if (CourseReader.isCourse(argument, model)) {
           directories.add(key(argument.resolve("dashboards")));
-          Map<Path, CourseDrill> own = CourseReader.drills(argument, model, console);
-          own.forEach((file, drill) -> drills.putIfAbsent(key(file), drill));
-          CourseReader.lessons(argument, model, own.values(), console)
+          CourseReader.Contents own = CourseReader.contents(argument, model, console);
+          own.drills().forEach((file, drill) -> drills.putIfAbsent(key(file), drill));
+          own.lessons()
               .forEach((file, lesson) -> lessons.putIfAbsent(key(file), lesson));
         }
       } catch (BadInputException e) {
