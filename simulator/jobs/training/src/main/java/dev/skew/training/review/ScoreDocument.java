@@ -1,5 +1,8 @@
 package dev.skew.training.review;
 
+import java.util.function.LongFunction;
+import java.util.TreeMap;
+import java.util.SortedMap;
 import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.Grade;
@@ -108,20 +111,25 @@ public final class ScoreDocument {
   }
 
   private static Section claimsAndHints(Score score) {
-    List<Table.Row> rows = new ArrayList<>();
-    for (Score.CheckedClaim each : score.claims()) {
-      String result = each.isCorrect() ? "correct" : "incorrect";
-      rows.add(
-          said(each.claim().atNanos(), result, each.claim().who(), each.claim().line())
-              .withNotes(List.of(Text.of(each.explanation()))));
+    // A hint comes first, because a claim of the same moment can follow from it.
+    SortedMap<Long, List<Table.Row>> byTime = new TreeMap<>();
+    LongFunction<List<Table.Row>> at = nanos -> byTime.computeIfAbsent(nanos, key -> new ArrayList<>());
+    for (Hint each : score.hints()) {
+      long nanos = each.request().atNanos();
+      at.apply(nanos).add(said(nanos, "hint", each.request().who(), each.text()));
     }
     for (Remark each : score.communication().refusedClaims()) {
-      rows.add(
-          said(each.atNanos(), "refused", each.who(), each.text() + " (" + each.refusal() + ")"));
+      String text = each.text() + " (" + each.refusal() + ")";
+      at.apply(each.atNanos()).add(said(each.atNanos(), "refused", each.who(), text));
     }
-    for (Hint each : score.hints()) {
-      rows.add(said(each.request().atNanos(), "hint", each.request().who(), each.text()));
+    for (Score.CheckedClaim each : score.claims()) {
+      long nanos = each.claim().atNanos();
+      String result = each.isCorrect() ? "correct" : "incorrect";
+      at.apply(nanos).add(
+          said(nanos, result, each.claim().who(), each.claim().line())
+              .withNotes(List.of(Text.of(each.explanation()))));
     }
+    List<Table.Row> rows = byTime.values().stream().flatMap(List::stream).toList();
     return Section.of("Claims and hints", new Table(List.of(), rows).alignedRight(0));
   }
 

@@ -1,5 +1,8 @@
 package dev.skew.rehearse.drill;
 
+import dev.skew.runs.document.TerminalWriter;
+import dev.skew.training.review.ScoreDocument;
+import org.junit.jupiter.api.Test;
 import static dev.skew.rehearse.drill.SmallDrill.ETCD;
 import static dev.skew.rehearse.drill.SmallDrill.play;
 import static dev.skew.rehearse.drill.SmallDrill.scenario;
@@ -93,5 +96,14 @@ class ExamScoringTest {
 
     assertThat(score.result()).isEqualTo(result);
     assertThat(score.faults()).map(each -> each.detection().medal()).containsOnly(detection);
+  }
+
+  @Test
+  void theScoreListsClaimsAndHintsByTime() throws DrillSyntaxException {
+    String script = "5s claim pause etcd-1; 6s hint; 7s claim pause etcd-2";
+    Score score = play(scenario(EXAM + ETCD, FAULTS), script, 10).score();
+
+    assertThat(TerminalWriter.text(ScoreDocument.of(score)))
+        .containsSubsequence("Claims and hints", "pause etcd-1", "hint", "pause etcd-2");
   }
 }
