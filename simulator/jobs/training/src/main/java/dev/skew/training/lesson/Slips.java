@@ -1,5 +1,6 @@
 package dev.skew.training.lesson;
 
+import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 record Slips(Tutor tutor, Stage stage) {
 
   private static final int MAX_NAMED = 2;
+  private static final String SAME_EFFECT =
+      "In step %d, you did this: %s. The step passes if that has the same effect as this: %s.";
 
   private record Finding(int step, String sentence, boolean derails) {}
 
@@ -24,7 +27,7 @@ record Slips(Tutor tutor, Stage stage) {
     List<Finding> findings =
         Stream.concat(
                 IntStream.rangeClosed(1, current()).boxed().flatMap(this::inStep),
-                otherRoute().stream())
+                Stream.concat(otherRoute().stream(), shortfall().stream()))
             .toList();
     if (findings.isEmpty()) {
       return Optional.empty();
@@ -85,9 +88,7 @@ record Slips(Tutor tutor, Stage stage) {
   }
 
   private static Finding otherRepair(int step, Change made, Change suggested) {
-    String sentence =
-        "In step %d, you did this: %s. The step passes if that has the same effect as this: %s.";
-    return new Finding(step, sentence.formatted(step, made.inWords(), suggested.inWords()), false);
+    return new Finding(step, SAME_EFFECT.formatted(step, made.inWords(), suggested.inWords()), false);
   }
 
   private String sentence(int step, Change change, List<Change> expected) {
@@ -132,6 +133,40 @@ record Slips(Tutor tutor, Stage stage) {
     return isMissed
         ? Optional.of(new Finding(current(), sentence.formatted(current(), goal.typed()), true))
         : Optional.empty();
+  }
+
+  /**
+   * The step's action on the right servers, but with other settings or only in part, while its
+   * effect is missing.
+   */
+  private Optional<Finding> shortfall() {
+    Goal goal = tutor.step().goal();
+    List<Change> made = madeIn(current()).stream().filter(goal::names).toList();
+    if (stage != Stage.WAIT || goal.effect().isEmpty() || made.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Change> expected =
+        expectedIn(current()).map(Reference.Expected::change).filter(goal::names).toList();
+    List<Change> missing =
+        expected.stream()
+            .filter(each -> made.stream().anyMatch(each::hasTargetsOf))
+            .filter(each -> made.stream().noneMatch(change -> change.hasEffectOf(each)))
+            .toList();
+    if (missing.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Change> others =
+        made.stream().filter(each -> expected.stream().noneMatch(each::hasEffectOf)).toList();
+    String sentence =
+        others.isEmpty()
+            ? "You did a part of step %d. It also asks for this: %s."
+                .formatted(current(), inWords(missing))
+            : SAME_EFFECT.formatted(current(), inWords(others), inWords(missing));
+    return Optional.of(new Finding(current(), sentence, false));
+  }
+
+  private static String inWords(List<Change> changes) {
+    return changes.stream().map(Change::inWords).distinct().collect(Collectors.joining("; "));
   }
 
   private Stream<Reference.Expected> expectedIn(int step) {

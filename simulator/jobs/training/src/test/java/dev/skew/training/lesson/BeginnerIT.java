@@ -89,6 +89,20 @@ class BeginnerIT {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Close a port, ssh etcd-2 sudo iptables -A INPUT -p tcp --dport 2379 -j DROP, 2379, 2380",
+    "Close a port, ssh etcd-2 sudo iptables -A INPUT -p tcp --dport 2380 -j DROP, a part, output",
+    "Leave a test behind, ssh etcd-1 sudo tc qdisc add dev eth0 root netem loss 1%, 1%, 100%"
+  })
+  void aFaultThatFallsShortIsNamed(String title, String line, String done, String asked) {
+    try (LocalLesson play = playTo(Course.standard(), "partition", title)) {
+      play.type(line);
+
+      assertThat(slip(play)).containsSubsequence(done, asked);
+    }
+  }
+
   @Test
   void aFailoverReallyLosesTheLastConfirmedWrite() {
     try (LocalLesson play = playTo(Course.standard(), "failover", "Read it back")) {
