@@ -21,7 +21,7 @@ steps:
 
   - title: Predict
     view: cluster
-    text: In a partition, all servers keep running, but some cannot reach the others. You will cut off the leader together with one follower.
+    text: In a partition, all servers keep running, but some cannot reach the others. You will cut off the leader together with one follower. That leaves two members on one side, and three on the other. In the browser, "2 of 5" will mark the side with two of the five members.
     ask: Which side will be able to commit writes?
     choices:
       - { wrong: 'The two, because they have the leader.', why: 'A leader needs three copies to commit, and it can make only two.' }
