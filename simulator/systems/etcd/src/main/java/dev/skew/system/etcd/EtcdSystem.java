@@ -1,5 +1,6 @@
 package dev.skew.system.etcd;
 
+import dev.skew.system.etcd.server.EtcdPorts;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.kernel.TraceEvent;
@@ -83,30 +84,30 @@ public final class EtcdSystem
 
   @Override
   public int metricsPort() {
-    return 2379;
+    return EtcdPorts.CLIENT;
   }
 
   @Override
   public List<Integer> listenPorts() {
-    return List.of(2379, 2380);
+    return List.of(EtcdPorts.CLIENT, EtcdPorts.PEER);
   }
 
   @Override
   public Map<Channel, Integer> channelPorts() {
     return Map.of(
         Channel.CLIENT_REQUEST,
-        2379,
+        EtcdPorts.CLIENT,
         Channel.RAFT_APPEND,
-        2380,
+        EtcdPorts.PEER,
         Channel.RAFT_MESSAGE,
-        2380,
+        EtcdPorts.PEER,
         Channel.RAFT_PIPELINE,
-        2380);
+        EtcdPorts.PEER);
   }
 
   @Override
   public List<Integer> unsupportedPorts() {
-    return List.of(2380);
+    return List.of(EtcdPorts.PEER);
   }
 
   @Override

@@ -104,17 +104,17 @@ public final class MysqlSystem implements SimulatedSystem, CauseSource, MysqlTun
 
   @Override
   public List<Integer> listenPorts() {
-    return List.of(3306);
+    return List.of(ServerConfig.PORT);
   }
 
   @Override
   public Map<Channel, Integer> channelPorts() {
-    return Map.of(Channel.CLIENT_REQUEST, 3306, Channel.REPLICATION, 3306);
+    return Map.of(Channel.CLIENT_REQUEST, ServerConfig.PORT, Channel.REPLICATION, ServerConfig.PORT);
   }
 
   @Override
   public List<Integer> unsupportedPorts() {
-    return List.of(3306);
+    return List.of(ServerConfig.PORT);
   }
 
   @Override

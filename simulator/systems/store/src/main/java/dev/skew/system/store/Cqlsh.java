@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Cassandra's {@code cqlsh}, for single rows of the quorum store. */
 record Cqlsh(ToolSpec.Session shell) implements Tool {
 
-  private static final String PORT = "9042";
+  private static final String PORT = String.valueOf(StorePorts.CLIENT);
 
   static final String USAGE =
       """

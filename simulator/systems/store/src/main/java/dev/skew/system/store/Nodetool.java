@@ -16,7 +16,6 @@ import java.util.Set;
 /** Cassandra's {@code nodetool}, for the quorum store. */
 record Nodetool(Hosts hosts) implements Tool {
 
-  private static final int JMX_PORT = 7199;
 
   private static final String USAGE =
       """
@@ -134,7 +133,7 @@ record Nodetool(Hosts hosts) implements Tool {
     Machine machine =
         isLocal && localNode != null ? hosts.machine(localNode) : hosts.named(host).orElse(null);
     long port = args.number("-p", 7199);
-    Hosts.Reach reach = machine == null ? null : hosts.reach(localNode, machine.id(), JMX_PORT);
+    Hosts.Reach reach = machine == null ? null : hosts.reach(localNode, machine.id(), StorePorts.JMX);
     if (machine != null
         && reach == Hosts.Reach.ANSWERS
         && port == 7199

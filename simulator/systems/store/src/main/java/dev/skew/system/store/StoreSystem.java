@@ -88,17 +88,17 @@ public final class StoreSystem
 
   @Override
   public List<Integer> listenPorts() {
-    return List.of(9042, 7000);
+    return List.of(StorePorts.CLIENT, StorePorts.PEER);
   }
 
   @Override
   public Map<Channel, Integer> channelPorts() {
-    return Map.of(Channel.CLIENT_REQUEST, 9042, Channel.STORE, 7000, Channel.GOSSIP, 7000);
+    return Map.of(Channel.CLIENT_REQUEST, StorePorts.CLIENT, Channel.STORE, StorePorts.PEER, Channel.GOSSIP, StorePorts.PEER);
   }
 
   @Override
   public List<Integer> unsupportedPorts() {
-    return List.of(9042, 7000, 7199);
+    return List.of(StorePorts.CLIENT, StorePorts.PEER, StorePorts.JMX);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.skew.system.etcd.etcdctl;
 
+import dev.skew.system.etcd.server.EtcdPorts;
 import dev.skew.kernel.Seed;
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.shell.Hosts;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** The etcd members, each as seen through its own API. */
 public record EtcdCluster(Hosts hosts) {
 
-  private static final int PEER_PORT = 2380;
 
   /**
    * The minimum time for a gRPC connection, request and response, excluding round trips between
@@ -211,7 +211,7 @@ public record EtcdCluster(Hosts hosts) {
    */
   Optional<EtcdServer> leaderWithQuorum(NodeId member) {
     NodeId leader = server(member).map(etcdServer -> etcdServer.state().leader()).orElse(null);
-    if (leader == null || hosts.reach(member, leader, PEER_PORT) != Reach.ANSWERS) {
+    if (leader == null || hosts.reach(member, leader, EtcdPorts.PEER) != Reach.ANSWERS) {
       return Optional.empty();
     }
     return server(leader).filter(each -> each.state().isLeader() && hasMajority(each));
@@ -225,7 +225,7 @@ public record EtcdCluster(Hosts hosts) {
 
   private boolean follows(NodeId voter, EtcdServer leader) {
     NodeId leaderId = leader.state().self();
-    return hosts.reach(leaderId, voter, PEER_PORT) == Reach.ANSWERS
+    return hosts.reach(leaderId, voter, EtcdPorts.PEER) == Reach.ANSWERS
         && server(voter)
             .filter(
                 each ->
