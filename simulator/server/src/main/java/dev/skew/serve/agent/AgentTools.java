@@ -176,7 +176,8 @@ public final class AgentTools implements ToolSet, AutoCloseable {
 
   private String pause(Duration limit) throws Refusal {
     String changes = running().waitForNotice(limit);
-    return (changes.isEmpty() ? "" : "No new page or reply. Meanwhile:\n" + limited(changes)) + news();
+    return (changes.isEmpty() ? "" : "No new page or reply. Meanwhile:\n" + limited(changes))
+        + news();
   }
 
   /** The new notices and the status. A drill that has ended is scored at once. */

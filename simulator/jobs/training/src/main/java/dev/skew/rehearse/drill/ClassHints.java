@@ -6,7 +6,9 @@ import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
 import java.util.Optional;
 
-/** The hints of a fault class in a model: those of the catalog, or those that it was frozen with. */
+/**
+ * The hints of a fault class in a model: those of the catalog, or those that it was frozen with.
+ */
 final class ClassHints {
 
   private static final String FORMER_WHERE =

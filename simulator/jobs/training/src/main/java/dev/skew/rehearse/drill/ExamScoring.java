@@ -7,9 +7,9 @@ import dev.skew.rehearse.simulation.RunRequest;
 import java.util.function.UnaryOperator;
 
 /**
- * The rules of an exam. Detection ends with the first diagnosis that locates a fault, so that a responder may
- * repair one fault before looking for the next. A pass still needs every fault diagnosed and
- * repaired, and no hint or other help.
+ * The rules of an exam. Detection ends with the first diagnosis that locates a fault, so that a
+ * responder may repair one fault before looking for the next. A pass still needs every fault
+ * diagnosed and repaired, and no hint or other help.
  */
 final class ExamScoring extends CourseScoring {
 

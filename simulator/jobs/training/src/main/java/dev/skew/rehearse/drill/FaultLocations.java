@@ -1,9 +1,8 @@
 package dev.skew.rehearse.drill;
 
-import dev.skew.world.fault.spi.FaultClass;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.DrillPart.Clue;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
@@ -12,6 +11,7 @@ import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.plugin.Plugins;

@@ -2,7 +2,6 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Topology;
-import dev.skew.world.fault.spi.FaultTypes;
 import java.util.List;
 
 /** The last hint for a fault: how its class is repaired. */

@@ -93,6 +93,7 @@ public record Score(
   }
 
   public Score with(Communication other) {
-    return new Score(medal, faults, noFaultDiagnosis, dataLoss, claims, hints, isAssisted, outcome, other);
+    return new Score(
+        medal, faults, noFaultDiagnosis, dataLoss, claims, hints, isAssisted, outcome, other);
   }
 }

@@ -163,7 +163,8 @@ final class Scorer {
             .orElse(own.get());
     List<String> evidence = new ArrayList<>(List.of(submitted(own.get(), clock)));
     if (!first.equals(own.get())) {
-      evidence.add("timed by the first diagnosis that located a fault, " + clock.describe(first.atNanos()));
+      evidence.add(
+          "timed by the first diagnosis that located a fault, " + clock.describe(first.atNanos()));
     }
     double seconds = clock.scoredSeconds(first.atNanos());
     Medal medal = Medal.forDetection(seconds);

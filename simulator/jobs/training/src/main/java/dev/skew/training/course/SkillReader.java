@@ -72,8 +72,7 @@ public final class SkillReader {
 
   private Optional<Skill> skill(YamlValue entry) {
     if (!entry.isMap()) {
-      entry.reject(
-          "must be a map, such as { name: rollback, drills: [%s] }".formatted(example()));
+      entry.reject("must be a map, such as { name: rollback, drills: [%s] }".formatted(example()));
       return Optional.empty();
     }
     Map<String, YamlValue> fields = entry.fields("name", "description", "drills", "statusUpdate");

@@ -1,6 +1,5 @@
 package dev.skew.training.input;
 
-import java.util.regex.Matcher;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
@@ -9,9 +8,6 @@ import dev.skew.monitoring.files.FileTree;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
-import dev.skew.training.course.CourseDrill;
-import dev.skew.training.course.Skill;
-import dev.skew.training.course.SkillReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,7 +28,12 @@ import java.util.stream.Stream;
  *
  * @param shared the paths for drills that name none of their own; lacks the parts that are not read
  */
-public record CourseLayout(Path root, String name, String title, Map<Part, List<Path>> shared, List<CourseManifest> manifests) {
+public record CourseLayout(
+    Path root,
+    String name,
+    String title,
+    Map<Part, List<Path>> shared,
+    List<CourseManifest> manifests) {
 
   static final Pattern MANIFEST = Pattern.compile("course\\.ya?ml");
 
@@ -103,7 +105,8 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
     Map<Part, List<Path>> shared = new EnumMap<>(Part.class);
     parts.forEach(part -> shared.put(part, usualFiles(root, Set.of(part))));
     Map<String, String> texts = new HashMap<>();
-    List<CourseManifest> manifests = manifestFiles(root).stream().map(CourseManifest::read).toList();
+    List<CourseManifest> manifests =
+        manifestFiles(root).stream().map(CourseManifest::read).toList();
     for (CourseManifest manifest : manifests) {
       manifest.keys().ifPresent(keys -> readManifest(manifest.file(), keys, texts, shared));
     }

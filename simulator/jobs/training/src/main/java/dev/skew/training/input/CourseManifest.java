@@ -1,9 +1,9 @@
 package dev.skew.training.input;
 
-import dev.skew.runs.input.InputFiles;
+import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
-import dev.skew.kernel.text.Problems;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.Skill;
 import dev.skew.training.course.SkillReader;

@@ -1,6 +1,5 @@
 package dev.skew.training.input;
 
-import java.util.stream.Stream;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.monitoring.files.FileTree;
@@ -50,6 +49,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a team's drills with their files, and reports the problems of all files at once. */
@@ -225,7 +225,9 @@ public final class CourseReader {
               drills.put(path, drill(file, files(file)));
             }
           });
-      if (used.contains(path.normalize()) && !drills.containsKey(path) && CourseLayout.isDrill(path)) {
+      if (used.contains(path.normalize())
+          && !drills.containsKey(path)
+          && CourseLayout.isDrill(path)) {
         unreadable.add(CourseLayout.intendedName(path));
       }
     }
@@ -252,7 +254,8 @@ public final class CourseReader {
 
   private Map<Path, CourseLesson> readLessons(
       Path source, @Nullable Model model, Collection<CourseDrill> drills) {
-    List<String> drillNames = Stream.concat(drills.stream().map(CourseDrill::name), unreadable.stream()).toList();
+    List<String> drillNames =
+        Stream.concat(drills.stream().map(CourseDrill::name), unreadable.stream()).toList();
     Map<Path, CourseLesson> lessons = new LinkedHashMap<>();
     for (Path file : LessonFiles.in(source)) {
       attempt(() -> lessons.put(file, LessonFiles.read(file, model, drillNames, this::files)));

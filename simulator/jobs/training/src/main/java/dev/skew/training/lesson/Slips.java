@@ -1,10 +1,10 @@
 package dev.skew.training.lesson;
 
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -88,7 +88,8 @@ record Slips(Tutor tutor, Stage stage) {
   }
 
   private static Finding otherRepair(int step, Change made, Change suggested) {
-    return new Finding(step, SAME_EFFECT.formatted(step, made.inWords(), suggested.inWords()), false);
+    return new Finding(
+        step, SAME_EFFECT.formatted(step, made.inWords(), suggested.inWords()), false);
   }
 
   private String sentence(int step, Change change, List<Change> expected) {

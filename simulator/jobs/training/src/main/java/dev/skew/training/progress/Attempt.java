@@ -1,13 +1,12 @@
 package dev.skew.training.progress;
 
-import dev.skew.training.course.Assignment;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreReader;
-import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.training.course.Assignment;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.text.Normalizer;
@@ -145,14 +144,42 @@ public record Attempt(
   public static Attempt abandoned(
       String id, String trainee, String course, String drill, long seed) {
     return new Attempt(
-        id, trainee, course, drill, seed, "", Instant.now(), "fail", null, null, true, false, false, null);
+        id,
+        trainee,
+        course,
+        drill,
+        seed,
+        "",
+        Instant.now(),
+        "fail",
+        null,
+        null,
+        true,
+        false,
+        false,
+        null);
   }
 
-  /** The start of practice with a chosen seed. It has no result, but its variant is no longer new. */
+  /**
+   * The start of practice with a chosen seed. It has no result, but its variant is no longer new.
+   */
   public static Attempt practice(String trainee, String course, Assignment played) {
     String cause = played.drill().scenario().cause(played.seed()).orElse("");
     return new Attempt(
-        freshId(), trainee, course, played.drill().name(), played.seed(), cause, Instant.now(), "fail", null, null, false, false, true, null);
+        freshId(),
+        trainee,
+        course,
+        played.drill().name(),
+        played.seed(),
+        cause,
+        Instant.now(),
+        "fail",
+        null,
+        null,
+        false,
+        false,
+        true,
+        null);
   }
 
   /** Reads what {@link #writeTo} writes. */

@@ -2,7 +2,6 @@ package dev.skew.training.readiness;
 
 import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.meter.Sentences;
-import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.Skill;
 import dev.skew.training.course.Skill.Variant;

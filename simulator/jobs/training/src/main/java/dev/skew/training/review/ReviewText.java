@@ -122,7 +122,9 @@ final class ReviewText {
           "An update gave the all-clear during the incident. Check the impact before you post one.");
     }
     if (score.isAssisted() && score.medal() != Medal.FAIL) {
-      opening.step("Play it again without %s. Only an unaided pass shows a skill.".formatted(score.hints().isEmpty() ? "help" : "hints"));
+      opening.step(
+          "Play it again without %s. Only an unaided pass shows a skill."
+              .formatted(score.hints().isEmpty() ? "help" : "hints"));
     }
     if (!opening.hasActions() && score.medal() == Medal.GOLD) {
       opening.step("No grade to improve. Try another seed or another drill.");

@@ -1,8 +1,5 @@
 package dev.skew.training.review;
 
-import java.util.function.LongFunction;
-import java.util.TreeMap;
-import java.util.SortedMap;
 import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.Grade;
@@ -21,6 +18,9 @@ import dev.skew.runs.result.DisplayText;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /** What a trainee reads when a drill ends. Unlike a {@link ReviewDocument}, it needs no replay. */
 public final class ScoreDocument {
@@ -113,7 +113,8 @@ public final class ScoreDocument {
   private static Section claimsAndHints(Score score) {
     // A hint comes first, because a claim of the same moment can follow from it.
     SortedMap<Long, List<Table.Row>> byTime = new TreeMap<>();
-    LongFunction<List<Table.Row>> at = nanos -> byTime.computeIfAbsent(nanos, key -> new ArrayList<>());
+    LongFunction<List<Table.Row>> at =
+        nanos -> byTime.computeIfAbsent(nanos, key -> new ArrayList<>());
     for (Hint each : score.hints()) {
       long nanos = each.request().atNanos();
       at.apply(nanos).add(said(nanos, "hint", each.request().who(), each.text()));
@@ -125,9 +126,10 @@ public final class ScoreDocument {
     for (Score.CheckedClaim each : score.claims()) {
       long nanos = each.claim().atNanos();
       String result = each.isCorrect() ? "correct" : "incorrect";
-      at.apply(nanos).add(
-          said(nanos, result, each.claim().who(), each.claim().line())
-              .withNotes(List.of(Text.of(each.explanation()))));
+      at.apply(nanos)
+          .add(
+              said(nanos, result, each.claim().who(), each.claim().line())
+                  .withNotes(List.of(Text.of(each.explanation()))));
     }
     List<Table.Row> rows = byTime.values().stream().flatMap(List::stream).toList();
     return Section.of("Claims and hints", new Table(List.of(), rows).alignedRight(0));

@@ -12,7 +12,8 @@ class ClassHintsTest {
   private static List<String> hintsForMixedVersions(int model) throws DrillSyntaxException {
     String system = "model: " + model + "\ntopology: { nodes: [{ role: store, count: 3 }] }\n";
     SmallDrill drill =
-        play(scenario(system, "1s deploy --version mixed"), "2s hint; 3s hint; 4s hint; 5s hint", 6);
+        play(
+            scenario(system, "1s deploy --version mixed"), "2s hint; 3s hint; 4s hint; 5s hint", 6);
     return drill.monitor().hints(drill.log()).given().stream().map(Hints.Hint::text).toList();
   }
 

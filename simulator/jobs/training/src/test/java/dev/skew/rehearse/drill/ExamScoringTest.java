@@ -1,17 +1,17 @@
 package dev.skew.rehearse.drill;
 
-import dev.skew.runs.document.TerminalWriter;
-import dev.skew.training.review.ScoreDocument;
-import org.junit.jupiter.api.Test;
 import static dev.skew.rehearse.drill.SmallDrill.ETCD;
 import static dev.skew.rehearse.drill.SmallDrill.play;
 import static dev.skew.rehearse.drill.SmallDrill.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.runs.document.TerminalWriter;
+import dev.skew.training.review.ScoreDocument;
 import dev.skew.world.fault.spi.FaultClass;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -27,7 +27,20 @@ class ProgressFileTest {
 
   private static Attempt attempt(String drill, String medal, @Nullable Double seconds) {
     return new Attempt(
-        "id", "ada", "", drill, 7, "", Instant.EPOCH, medal, null, seconds, false, false, false, null);
+        "id",
+        "ada",
+        "",
+        drill,
+        7,
+        "",
+        Instant.EPOCH,
+        medal,
+        null,
+        seconds,
+        false,
+        false,
+        false,
+        null);
   }
 
   private Progress ada(ProgressFile file) throws IOException {
@@ -57,7 +70,20 @@ class ProgressFileTest {
     file.add(attempt("a", "fail", null));
     file.add(
         new Attempt(
-            "id", "ada", "team", "a", 7, "", Instant.EPOCH, "gold", null, 1.0, false, false, false, null));
+            "id",
+            "ada",
+            "team",
+            "a",
+            7,
+            "",
+            Instant.EPOCH,
+            "gold",
+            null,
+            1.0,
+            false,
+            false,
+            false,
+            null));
 
     assertThat(ada(file).in("").passed()).isEmpty();
     assertThat(ada(file).in("team").of("a").orElseThrow().attempts()).isOne();

@@ -1,9 +1,9 @@
 package dev.skew.training.readiness;
 
-import dev.skew.training.course.Assignment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.JsonText;
+import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.Skill;

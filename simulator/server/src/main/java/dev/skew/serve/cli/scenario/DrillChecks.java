@@ -101,8 +101,7 @@ final class DrillChecks {
           directories.add(key(argument.resolve("dashboards")));
           CourseReader.Contents own = CourseReader.contents(argument, model, console);
           own.drills().forEach((file, drill) -> drills.putIfAbsent(key(file), drill));
-          own.lessons()
-              .forEach((file, lesson) -> lessons.putIfAbsent(key(file), lesson));
+          own.lessons().forEach((file, lesson) -> lessons.putIfAbsent(key(file), lesson));
         }
       } catch (BadInputException e) {
         e.problems().forEach(problem -> problems.putIfAbsent(problem, argument));

@@ -1,7 +1,5 @@
 package dev.skew.serve.http.sandbox;
 
-import java.util.concurrent.CompletableFuture;
-import dev.skew.training.progress.Attempt;
 import com.typesafe.config.ConfigException;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
@@ -25,6 +23,7 @@ import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.CourseLesson;
+import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
@@ -32,6 +31,7 @@ import dev.skew.training.progress.Syllabus;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;

@@ -11,7 +11,6 @@ import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.StoredCommand;
 import dev.skew.serve.sandbox.StoredRoom;
 import dev.skew.serve.team.Team;
 import dev.skew.training.DrillJob;
@@ -19,13 +18,11 @@ import dev.skew.training.DrillReport;
 import dev.skew.training.DrillRequest;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.room.PersonNames;
-import dev.skew.training.room.Room;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.stream.Stream;
 
 /** Scores a finished sandbox once and stores the result, so that no upgrade changes its medals. */
 public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
@@ -64,7 +61,9 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
     return sandboxes
         .query(id, run -> run.request().scenario())
         .thenApply(
-drill -> Attempt.of(id, training.trainee(), training.course(), drill, sandbox.plan().seed(), json))
+            drill ->
+                Attempt.of(
+                    id, training.trainee(), training.course(), drill, sandbox.plan().seed(), json))
         .thenCombine(namesInProgress(sandbox.activity().team()), training::credit)
         .thenCompose(
             attempts ->

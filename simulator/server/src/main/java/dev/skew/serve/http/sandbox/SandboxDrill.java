@@ -1,25 +1,25 @@
 package dev.skew.serve.http.sandbox;
 
-import java.util.stream.Stream;
-import dev.skew.training.room.PersonNames;
-import dev.skew.training.room.Room;
-import dev.skew.serve.sandbox.AttemptSettings;
-import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.drill.DrillLog.HintRequest;
 import dev.skew.rehearse.drill.DrillScript;
+import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxDefinition;
+import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.StoredCommand;
 import dev.skew.training.DrillRequest;
 import dev.skew.training.course.Responder;
 import dev.skew.training.review.Team;
+import dev.skew.training.room.PersonNames;
+import dev.skew.training.room.Room;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The drill of a sandbox so far, as the training job takes it. It reveals the faults.

@@ -1,6 +1,5 @@
 package dev.skew.system.etcd;
 
-import dev.skew.system.etcd.server.EtcdPorts;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.kernel.TraceEvent;
@@ -36,6 +35,7 @@ import dev.skew.system.etcd.etcdctl.EtcdTools;
 import dev.skew.system.etcd.incident.EtcdAnalysis;
 import dev.skew.system.etcd.server.EtcdExporter;
 import dev.skew.system.etcd.server.EtcdLogged;
+import dev.skew.system.etcd.server.EtcdPorts;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.GrpcMetrics;
 import dev.skew.system.etcd.server.ServerEvent;

@@ -109,7 +109,8 @@ public final class MysqlSystem implements SimulatedSystem, CauseSource, MysqlTun
 
   @Override
   public Map<Channel, Integer> channelPorts() {
-    return Map.of(Channel.CLIENT_REQUEST, ServerConfig.PORT, Channel.REPLICATION, ServerConfig.PORT);
+    return Map.of(
+        Channel.CLIENT_REQUEST, ServerConfig.PORT, Channel.REPLICATION, ServerConfig.PORT);
   }
 
   @Override

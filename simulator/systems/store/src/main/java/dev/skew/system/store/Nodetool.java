@@ -16,7 +16,6 @@ import java.util.Set;
 /** Cassandra's {@code nodetool}, for the quorum store. */
 record Nodetool(Hosts hosts) implements Tool {
 
-
   private static final String USAGE =
       """
       nodetool [-h NODE] status|ring [-r] [KEYSPACE]
@@ -133,7 +132,8 @@ record Nodetool(Hosts hosts) implements Tool {
     Machine machine =
         isLocal && localNode != null ? hosts.machine(localNode) : hosts.named(host).orElse(null);
     long port = args.number("-p", 7199);
-    Hosts.Reach reach = machine == null ? null : hosts.reach(localNode, machine.id(), StorePorts.JMX);
+    Hosts.Reach reach =
+        machine == null ? null : hosts.reach(localNode, machine.id(), StorePorts.JMX);
     if (machine != null
         && reach == Hosts.Reach.ANSWERS
         && port == 7199

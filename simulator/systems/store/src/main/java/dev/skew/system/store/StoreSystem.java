@@ -93,7 +93,13 @@ public final class StoreSystem
 
   @Override
   public Map<Channel, Integer> channelPorts() {
-    return Map.of(Channel.CLIENT_REQUEST, StorePorts.CLIENT, Channel.STORE, StorePorts.PEER, Channel.GOSSIP, StorePorts.PEER);
+    return Map.of(
+        Channel.CLIENT_REQUEST,
+        StorePorts.CLIENT,
+        Channel.STORE,
+        StorePorts.PEER,
+        Channel.GOSSIP,
+        StorePorts.PEER);
   }
 
   @Override

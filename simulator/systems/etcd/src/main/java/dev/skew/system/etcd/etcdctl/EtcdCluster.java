@@ -1,11 +1,11 @@
 package dev.skew.system.etcd.etcdctl;
 
-import dev.skew.system.etcd.server.EtcdPorts;
 import dev.skew.kernel.Seed;
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Hosts.Reach;
 import dev.skew.system.etcd.server.EtcdCounters;
+import dev.skew.system.etcd.server.EtcdPorts;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.MemberId;
 import dev.skew.system.etcd.server.ServerOptions;
@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The etcd members, each as seen through its own API. */
 public record EtcdCluster(Hosts hosts) {
-
 
   /**
    * The minimum time for a gRPC connection, request and response, excluding round trips between
