@@ -17,7 +17,7 @@ eventually() {
 }
 shows() { term capture-pane -p | grep -E "$1" >/dev/null; }
 
-skew connect pages-unavailable --seed 1 --dir drill --format json >events.jsonl </dev/null &
+skew connect pages-unavailable --seed 1 --progress progress.jsonl --dir drill --format json >events.jsonl </dev/null &
 drill=$!
 eventually grep -qs '"connected"' events.jsonl
 

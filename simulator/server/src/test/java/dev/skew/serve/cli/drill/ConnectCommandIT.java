@@ -198,11 +198,14 @@ class ConnectCommandIT {
 
   @Test
   void aShopDrillHasItsNamespaceAndManifests() {
-    Terminal.Answer left = connect("exit\n", "cart-errors", "--seed=1", "--step=15s");
+    Path progress = directory.resolve("progress.jsonl");
+    Terminal.Answer left =
+        connect("exit\n", "cart-errors", "--seed=1", "--step=15s", "--progress=" + progress);
 
     assertThat(kubeconfig).content().contains("namespace: \"shop\"");
     assertThat(kubeconfig.resolveSibling("manifests.yaml")).content().contains("kind: Deployment");
     assertThat(left.err()).contains("abandoned");
+    assertThat(progress).content().contains("\"practice\":true");
     assertThat(left.exitCode()).isEqualTo(1);
   }
 
