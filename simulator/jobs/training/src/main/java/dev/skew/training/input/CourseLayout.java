@@ -5,6 +5,7 @@ import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.monitoring.files.FileTree;
+import dev.skew.observe.pager.PagerComments;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
@@ -24,7 +25,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Where the files of a course are: as its {@code course.yaml} says, or else by their names.
+ * Where the files of a course are: as its {@code course.yaml} says, else as its project says, or
+ * else by their names.
  *
  * @param shared the paths for drills that name none of their own; lacks the parts that are not read
  */
@@ -33,7 +35,8 @@ public record CourseLayout(
     String name,
     String title,
     Map<Part, List<Path>> shared,
-    List<CourseManifest> manifests) {
+    List<CourseManifest> manifests,
+    Optional<CourseProject> project) {
 
   static final Pattern MANIFEST = Pattern.compile("course\\.ya?ml");
 
@@ -55,6 +58,10 @@ public record CourseLayout(
 
     Part(String usualName) {
       this.usualName = Pattern.compile(usualName, Pattern.CASE_INSENSITIVE);
+    }
+
+    public boolean hasUsualName(String fileName) {
+      return usualName.matcher(fileName).matches();
     }
 
     public boolean isSingle() {
@@ -101,9 +108,12 @@ public record CourseLayout(
    *
    * @param parts those to look for
    */
-  static CourseLayout of(Path root, Set<Part> parts) {
+  static CourseLayout of(Path root, Set<Part> parts, Optional<CourseProject> project) {
     Map<Part, List<Path>> shared = new EnumMap<>(Part.class);
-    parts.forEach(part -> shared.put(part, usualFiles(root, Set.of(part))));
+    for (Part part : parts) {
+      List<Path> ofProject = project.map(each -> each.paths(part)).orElse(List.of());
+      shared.put(part, ofProject.isEmpty() ? usualFiles(root, Set.of(part)) : ofProject);
+    }
     Map<String, String> texts = new HashMap<>();
     List<CourseManifest> manifests =
         manifestFiles(root).stream().map(CourseManifest::read).toList();
@@ -112,7 +122,8 @@ public record CourseLayout(
     }
     Path directory = root.toAbsolutePath().normalize().getFileName();
     String name = texts.getOrDefault("name", Objects.toString(directory, "course"));
-    return new CourseLayout(root, name, texts.getOrDefault("title", name), shared, manifests);
+    return new CourseLayout(
+        root, name, texts.getOrDefault("title", name), shared, manifests, project);
   }
 
   private static void readManifest(
@@ -192,12 +203,15 @@ public record CourseLayout(
         : root.at("drill") != null;
   }
 
-  /** The paths for one scenario. Its {@code monitoring} key replaces the shared profile. */
+  /**
+   * The paths for one scenario. Its {@code monitoring} key replaces the shared profile, unless the
+   * project names that.
+   */
   Map<Part, List<Path>> pathsOf(ScenarioFile scenario) {
     Map<Part, List<Path>> paths = new EnumMap<>(shared);
     Problems problems = new Problems(scenario.file().toString());
     YamlValue root = Objects.requireNonNull(YamlValue.read(scenario.text(), KIND, problems));
-    if (root.at("monitoring") != null) {
+    if (root.at("monitoring") != null && !hasProfileOfProject()) {
       paths.replace(Part.PROFILE, List.of());
     }
     YamlValue drill = root.at("drill");
@@ -206,6 +220,19 @@ public record CourseLayout(
     }
     throwIfAny(problems);
     return paths;
+  }
+
+  private boolean hasProfileOfProject() {
+    return project
+        .map(each -> each.manifest().named(Part.PROFILE))
+        .filter(named -> named.equals(shared.get(Part.PROFILE)))
+        .isPresent();
+  }
+
+  /** The text of a routing, with the comments for the project's pagers. */
+  String routingText(Path file) {
+    return PagerComments.addTo(
+        InputFiles.routingText(file), project.map(each -> each.pagersIn(file)).orElse(List.of()));
   }
 
   /** The script that a drill names, or else the one of the same name beside it. */

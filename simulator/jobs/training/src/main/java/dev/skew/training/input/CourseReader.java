@@ -42,6 +42,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -76,8 +77,9 @@ public final class CourseReader {
 
   private record FilesKey(Map<Part, List<Path>> paths, MonitoringProfile profile) {}
 
-  private CourseReader(Path root, FileOverrides overrides, InputMessages messages) {
-    this.layout = CourseLayout.of(root, overrides.partsOfCourse());
+  private CourseReader(
+      Path root, Optional<CourseProject> project, FileOverrides overrides, InputMessages messages) {
+    this.layout = CourseLayout.of(root, overrides.partsOfCourse(), project);
     this.overrides = overrides;
     this.messages = messages;
   }
@@ -121,8 +123,8 @@ public final class CourseReader {
     if (!Files.exists(path)) {
       throw new BadInputException(path + ": no such file or directory");
     }
-    return new CourseReader(
-        Files.isDirectory(path) ? path : CourseLayout.rootOf(path), FileOverrides.NONE, messages);
+    Path root = Files.isDirectory(path) ? path : CourseLayout.rootOf(path);
+    return new CourseReader(root, CourseProject.of(root), FileOverrides.NONE, messages);
   }
 
   /** Whether a path is a valid course drill, or a directory with one or with a course.yaml. */
@@ -199,7 +201,11 @@ public final class CourseReader {
   /** The files that a scenario names or that are beside it. The overrides replace them. */
   public static DrillFiles files(
       ScenarioFile file, FileOverrides overrides, InputMessages messages) {
-    CourseReader reader = new CourseReader(CourseLayout.rootOf(file.file()), overrides, messages);
+    Path root = CourseLayout.rootOf(file.file());
+    // For a scenario that is no drill, the command decides whether its project applies.
+    Optional<CourseProject> project =
+        file.scenario().drill().flatMap(drill -> CourseProject.of(root));
+    CourseReader reader = new CourseReader(root, project, overrides, messages);
     DrillFiles files = reader.files(file);
     reader.throwIfAny();
     return overrides.applyTo(files, file.scenario(), messages);
@@ -372,7 +378,7 @@ public final class CourseReader {
   }
 
   private String routing(Path file) {
-    String text = InputFiles.routingText(file);
+    String text = layout.routingText(file);
     try {
       Routing read = FoundRouting.read(file.toString(), text);
       read.notes().forEach(this::note);

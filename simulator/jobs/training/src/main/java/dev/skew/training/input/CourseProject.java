@@ -1,0 +1,75 @@
+package dev.skew.training.input;
+
+import dev.skew.runs.input.BadInputException;
+import dev.skew.training.input.CourseLayout.Part;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The project whose system is in the directory of a course, and whose alerts page its drills. */
+record CourseProject(Path directory, ProjectManifest<Path> manifest) {
+
+  private static final Set<Part> PARTS = Set.of(Part.RULES, Part.ROUTING, Part.PROFILE);
+
+  /** The project in the directory of a course, or one above it whose system is there. */
+  static Optional<CourseProject> of(Path root) {
+    if (hasManifest(root)) {
+      return Optional.of(read(root));
+    }
+    Path directory = root;
+    for (int depth = absolute(root).getNameCount(); depth > 0; depth--) {
+      directory = directory.resolve("..").normalize();
+      if (hasManifest(directory)) {
+        return ifValid(directory).filter(project -> project.hasSystemIn(root));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean hasManifest(Path directory) {
+    return Files.isRegularFile(directory.resolve(ProjectManifest.NAME));
+  }
+
+  private static CourseProject read(Path directory) {
+    return new CourseProject(
+        directory, ProjectManifest.read(directory.resolve(ProjectManifest.NAME)));
+  }
+
+  /** A manifest in another directory may have nothing to do with the course. */
+  private static Optional<CourseProject> ifValid(Path directory) {
+    try {
+      return Optional.of(read(directory));
+    } catch (BadInputException invalid) {
+      return Optional.empty();
+    }
+  }
+
+  private boolean hasSystemIn(Path root) {
+    return manifest.system().filter(each -> isSame(CourseLayout.rootOf(each), root)).isPresent();
+  }
+
+  /** The paths that the manifest names, or else those beside it that have the usual names. */
+  List<Path> paths(Part part) {
+    List<Path> named = manifest.named(part);
+    return named.isEmpty() && PARTS.contains(part)
+        ? CourseLayout.usualFiles(directory, Set.of(part))
+        : named;
+  }
+
+  /** The receivers that count as pagers; none for a routing that is not the project's. */
+  List<String> pagersIn(Path routing) {
+    return paths(Part.ROUTING).stream().anyMatch(each -> isSame(each, routing))
+        ? manifest.pagers()
+        : List.of();
+  }
+
+  private static boolean isSame(Path one, Path other) {
+    return absolute(one).equals(absolute(other));
+  }
+
+  private static Path absolute(Path path) {
+    return path.toAbsolutePath().normalize();
+  }
+}
