@@ -43,6 +43,7 @@ public final class StandardTools {
                               RUNBOOK,
                               ToolSpec.BASTION,
                               session -> new RunbookTool(checklists(session))::run)
+                          .withHelp()
                           .completing(
                               (session, before) ->
                                   before.isEmpty()

@@ -122,6 +122,19 @@ public record ToolSpec(
     return new ToolSpec(name, about, usage, EVERYWHERE, factory).completing(options);
   }
 
+  /** The same tool, which answers a lone {@code --help} with its manual page and does not run. */
+  public ToolSpec withHelp() {
+    Function<Session, Tool> helping =
+        session -> {
+          Tool tool = factory.apply(session);
+          return call ->
+              call.words().equals(List.of("--help"))
+                  ? Turn.print(StandardTools.page(name, about, usage))
+                  : tool.run(call);
+        };
+    return new ToolSpec(name, about, usage, role, helping, completer);
+  }
+
   /** The same tool with more completions. */
   public ToolSpec completing(Completer more) {
     return new ToolSpec(

@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** A drill in this process. Each participant has a shell with {@code claim} and {@code hint}. */
 public final class DrillSession implements AutoCloseable {
@@ -169,22 +168,12 @@ public final class DrillSession implements AutoCloseable {
   public Shell shellOf(String who) {
     Shell shell = bastion.shellOf(who);
     if (participants.add(who)) {
-      install(shell, "claim", "submit a diagnosis", ClaimReader.usage(), call -> claim(who, call));
-      install(shell, "hint", Hints.DESCRIPTION, "hint", call -> hint(who, call));
-      install(shell, Remark.COMMAND, Remark.DESCRIPTION, Remark.USAGE, call -> post(who, call));
+      shell.install("claim", "submit a diagnosis", ClaimReader.usage(), call -> claim(who, call));
+      shell.install("hint", Hints.DESCRIPTION, "hint", call -> hint(who, call));
+      shell.install(Remark.COMMAND, Remark.DESCRIPTION, Remark.USAGE, call -> post(who, call));
       shell.markAsMessage(Remark.COMMAND);
     }
     return shell;
-  }
-
-  /** Adds a command that answers {@code --help} with its usage, without submitting anything. */
-  private static void install(
-      Shell shell, String name, String summary, String usage, Function<Call, Turn> submit) {
-    shell.install(
-        name,
-        summary,
-        usage,
-        call -> call.words().equals(List.of("--help")) ? Turn.print(usage) : submit.apply(call));
   }
 
   private Turn claim(String who, Call call) {

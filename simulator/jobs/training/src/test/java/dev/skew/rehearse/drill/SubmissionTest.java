@@ -85,6 +85,21 @@ class SubmissionTest {
   }
 
   @Test
+  void skewsOwnCommandsAnswerHelpWithTheirManualPage() {
+    try (DrillSession session =
+        new DrillSession(
+            RunRequest.of(scenario, 1), AlertingConfig.of(List.of()), RunListener.NONE)) {
+      session.shellOf("ann").delegate("wait", "skip ahead", "wait");
+
+      for (String tool : "runbook alerts dashboard promql sql claim hint wait".split(" ", -1)) {
+        assertThat(session.type("ann", tool + " --help").out())
+            .startsWith(tool + " - ")
+            .isEqualTo(session.type("ann", "man " + tool).out());
+      }
+    }
+  }
+
+  @Test
   void askingForHelpSubmitsNothing() {
     try (DrillSession session =
         new DrillSession(

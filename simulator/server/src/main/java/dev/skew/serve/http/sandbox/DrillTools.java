@@ -155,9 +155,7 @@ record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String w
     DrillTool command = DrillTool.named(tool).orElse(null);
     List<String> words = request.call().words();
     CompletionStage<ShellAnswer> result;
-    if (command != null && words.equals(List.of("--help"))) {
-      result = completed(ShellAnswer.of(command.usage()));
-    } else if (command == DrillTool.STATUS_UPDATE) {
+    if (command == DrillTool.STATUS_UPDATE) {
       result =
           drill.postUpdate(call, who, words).thenApply(posted -> ShellAnswer.of(posted.receipt()));
     } else if (command == DrillTool.CLAIM && ClaimReader.isQuestion(words)) {

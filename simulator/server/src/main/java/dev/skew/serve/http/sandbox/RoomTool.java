@@ -48,9 +48,6 @@ enum RoomTool implements Keyword {
 
   CompletionStage<ShellAnswer> run(
       List<String> words, RoomActions actions, ResponderActivity activity) {
-    if (words.equals(List.of("--help"))) {
-      return CompletableFuture.completedStage(ShellAnswer.of(usage));
-    }
     return switch (this) {
       case CHANNEL ->
           words.isEmpty() ? actions.channel(activity).thenApply(RoomTool::print) : misuse();

@@ -87,10 +87,13 @@ public final class Shell {
     commands.tools.put(spec.name(), new Commands.Installed(spec, spec.factory().apply(session)));
   }
 
-  /** Adds a command to this session, on all hosts and at the prompt of a program. */
+  /**
+   * Adds a command to this session, on all hosts and at the prompt of a program. The shell answers
+   * its {@code --help}.
+   */
   public void install(String name, String summary, String usage, Tool tool) {
     added.add(name);
-    install(new ToolSpec(name, summary, usage, ToolSpec.EVERYWHERE, ignored -> tool));
+    install(new ToolSpec(name, summary, usage, ToolSpec.EVERYWHERE, ignored -> tool).withHelp());
   }
 
   /** Adds a command that the caller of {@link #type} answers, as a {@link Turn.Request}. */

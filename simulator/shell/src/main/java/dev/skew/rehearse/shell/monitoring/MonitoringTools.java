@@ -61,36 +61,40 @@ promtool query labels http://prometheus:9090 LABEL
         PROMTOOL,
         Traces.SPEC,
         new ToolSpec(
-            "alerts",
-            "list active alerts and sent notifications",
-            "alerts\n",
-            ToolSpec.BASTION,
-            session -> call -> session.queries().alerts(call, session.alerts())),
+                "alerts",
+                "list active alerts and sent notifications",
+                "alerts\n",
+                ToolSpec.BASTION,
+                session -> call -> session.queries().alerts(call, session.alerts()))
+            .withHelp(),
         new ToolSpec(
-            "dashboard",
-            "show the current values of a dashboard",
-            "dashboard [NAME]\n",
-            ToolSpec.BASTION,
-            session -> session.queries()::dashboard),
+                "dashboard",
+                "show the current values of a dashboard",
+                "dashboard [NAME]\n",
+                ToolSpec.BASTION,
+                session -> session.queries()::dashboard)
+            .withHelp(),
         new ToolSpec(
-            "promql",
-            "run an instant PromQL query",
-            """
+                "promql",
+                "run an instant PromQL query",
+                """
         promql 'max by (instance) (node_ntp_offset_seconds)'
         max by (instance) (...)                 the promql prefix is optional
         """,
-            ToolSpec.BASTION,
-            session -> session.queries()::promql),
+                ToolSpec.BASTION,
+                session -> session.queries()::promql)
+            .withHelp(),
         new ToolSpec(
-            "sql",
-            "query logs and operational tables",
-            """
+                "sql",
+                "query logs and operational tables",
+                """
         sql 'SHOW TABLES'
         SELECT ... ;                            the sql prefix is optional
         SHOW SLAVE STATUS\\G
         """,
-            ToolSpec.BASTION,
-            session -> session.queries()::sql));
+                ToolSpec.BASTION,
+                session -> session.queries()::sql)
+            .withHelp());
   }
 
   @Override
