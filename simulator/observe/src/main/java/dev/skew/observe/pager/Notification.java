@@ -36,6 +36,15 @@ public record Notification(
     return !paging.isEmpty();
   }
 
+  /** The annotations that it carried for a subject, whose own are those of its latest change. */
+  public Map<String, String> annotationsOf(Firing subject) {
+    return message.alerts().stream()
+        .filter(each -> each.labels().equals(subject.labels()))
+        .map(Page.Alert::annotations)
+        .findFirst()
+        .orElse(Map.of());
+  }
+
   /** The indexes of the notifications that count as pages: of several copies, the first. */
   public static List<Integer> indexesOfPages(List<Notification> sent) {
     Map<Integer, Integer> firstCopies = new LinkedHashMap<>();

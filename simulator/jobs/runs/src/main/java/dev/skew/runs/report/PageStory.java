@@ -72,7 +72,7 @@ record PageStory(Optional<RoutedAlerts> routed, boolean isEvaluated) {
       page.paging().forEach(each -> firstInstances.putIfAbsent(each.alertName(), each));
       firstInstances.forEach(
           (name, firing) -> {
-            String summary = firing.annotations().getOrDefault("summary", "");
+            String summary = page.annotationsOf(firing).getOrDefault("summary", "");
             byAlert.merge(name, new Paged(name, atNanos, summary, 1), Paged::plus);
           });
     }

@@ -59,6 +59,7 @@ class RunPagesIT {
       """;
 
   @TempDir private Path directory = Path.of("");
+  private String rules = RULES;
 
   @Test
   void jsonMarksAndCountsThePagesAndExplainsUndeliveredAlerts() throws IOException {
@@ -86,6 +87,27 @@ class RunPagesIT {
     assertThat(screen.lines()).hasSizeLessThanOrEqualTo(RunSummary.MAX_LINES);
     assertThat(screen)
         .containsPattern("0:\\d+  Down, 4 times\n  2 other alerts fired without a page");
+  }
+
+  @Test
+  void theScreenShowsTheSummaryThatThePageCarried() throws IOException {
+    rules =
+        """
+        groups:
+          - name: web
+            interval: 15s
+            rules:
+              - alert: Down
+                expr: count_over_time(up[1h]) and up == 0
+                labels: { severity: critical }
+                annotations: { summary: 'after {{ $value }} scrapes' }
+        """;
+    JsonNode run = new ObjectMapper().readTree(run("10s", "--format", "json"));
+    String latest = run.at("/alerts/0/annotations/summary").asText();
+
+    assertThat(run(new Terminal(new Simulation()).interactive(), "10s"))
+        .contains("Down, 4 times: after 3 scrapes")
+        .doesNotContain(latest);
   }
 
   @Test
@@ -123,7 +145,7 @@ class RunPagesIT {
   private String run(Terminal terminal, String groupInterval, String... options)
       throws IOException {
     List<String> arguments = new ArrayList<>(List.of("run", write("app.yaml", SCENARIO)));
-    arguments.addAll(List.of("--rules", write("rules.yml", RULES)));
+    arguments.addAll(List.of("--rules", write("rules.yml", rules)));
     arguments.addAll(List.of("--routing", write("routing.yml", ROUTING.formatted(groupInterval))));
     arguments.addAll(List.of(options));
     return terminal.type(arguments.toArray(String[]::new)).out().replaceAll("\\e\\[[0-9;]*m", "");
