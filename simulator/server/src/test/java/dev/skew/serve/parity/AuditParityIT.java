@@ -10,6 +10,7 @@ import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.http.RunningServer;
 import dev.skew.testkit.Checkout;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,36 @@ class AuditParityIT {
     assertThat(served).isEqualTo(RunningServer.json(printed.out().replace(EXAMPLE + "/", "")));
     assertThat(served.findValuesAsText("check"))
         .containsExactly("not-scraped", "not-loaded", "unused-route");
+  }
+
+  @Test
+  void aProjectGivesBothItsPagers(@TempDir Path root) throws IOException {
+    List<SourceText> files =
+        List.of(
+            new SourceText(
+                "alertmanager.yml",
+                """
+                route: { receiver: chat }
+                receivers: [{ name: chat, slack_configs: [{ api_url_file: /run/slack }] }]
+                """),
+            new SourceText(
+                "rules.yml",
+                """
+                groups:
+                  - name: own
+                    rules: [{ alert: Down, expr: up == 0, labels: { severity: critical } }]
+                """),
+            new SourceText("scenario.yaml", "name: shop"),
+            new SourceText("skew-project.yaml", "pagers: [chat]"));
+    for (SourceText file : files) {
+      Files.writeString(root.resolve(file.name()), file.text());
+    }
+
+    Terminal.Answer printed = Terminal.real().type("audit", root.toString(), "--format=json");
+    JsonNode served = server.post("/api/audits", JsonText.of(Map.of("files", files)));
+
+    assertThat(served).isEqualTo(RunningServer.json(printed.out().replace(root + "/", "")));
+    assertThat(served.findValuesAsText("check")).doesNotContain("no-pager");
   }
 
   @Test

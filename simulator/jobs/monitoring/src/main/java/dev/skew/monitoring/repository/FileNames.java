@@ -57,7 +57,7 @@ public final class FileNames {
   }
 
   /** The rest of a path that equals another or lies below it: empty, or starting with a slash. */
-  static Optional<String> below(String parent, String path) {
+  public static Optional<String> below(String parent, String path) {
     if (parent.isEmpty()) {
       return Optional.of("/" + path);
     }

@@ -1,9 +1,6 @@
 package dev.skew.setup.project;
 
-import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlText;
-import dev.skew.kernel.text.YamlTree;
-import dev.skew.kernel.text.YamlValue;
 import dev.skew.monitoring.input.FileKind;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.pager.PagerComments;
@@ -13,16 +10,13 @@ import dev.skew.runs.input.InputFiles;
 import dev.skew.setup.draft.Starter;
 import dev.skew.training.input.CourseLayout;
 import dev.skew.training.input.CourseLayout.Part;
+import dev.skew.training.input.ProjectManifest;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a directory that {@code skew init} wrote: as its manifest says, or else by the names
@@ -40,9 +34,7 @@ public record Project(
     Optional<Path> routing,
     List<Path> monitoring,
     List<String> pagers) {
-  public static final String MANIFEST = "skew-project.yaml";
-
-  private static final YamlTree.Kind KIND = new YamlTree.Kind("a project", "system or rules");
+  public static final String MANIFEST = ProjectManifest.NAME;
 
   /**
    * Empty if the directory is no project.
@@ -78,23 +70,8 @@ public record Project(
 
   /** Reads a manifest, and reports all of its problems. */
   public static Project read(Path manifest) {
-    Problems problems = new Problems(manifest.toString());
-    YamlValue root = YamlValue.read(InputFiles.text(manifest, "a project"), KIND, problems);
-    Map<String, YamlValue> fields =
-        root == null
-            ? Map.of()
-            : root.fields("system", "profile", "rules", "routing", "monitoring", "pagers");
-    List<Path> system = paths(manifest, fields.get("system"), false);
-    List<Path> profile = paths(manifest, fields.get("profile"), false);
-    List<Path> rules = paths(manifest, fields.get("rules"), true);
-    List<Path> routing = paths(manifest, fields.get("routing"), false);
-    List<Path> monitoring = paths(manifest, fields.get("monitoring"), true);
-    List<String> pagers = names(fields.get("pagers"));
-    if (problems.count() > 0) {
-      throw new BadInputException(problems.inOrder());
-    }
-    Path scenario =
-        system.isEmpty() ? manifest.resolveSibling(Starter.SCENARIO_FILE) : system.get(0);
+    ProjectManifest<Path> named = ProjectManifest.read(manifest);
+    Path scenario = named.system().orElse(manifest.resolveSibling(Starter.SCENARIO_FILE));
     if (!Files.exists(scenario)) {
       throw new BadInputException(
           "%s: there is no %s beside it; set system to the path of your scenario"
@@ -104,46 +81,15 @@ public record Project(
             manifest.resolveSibling(""),
             scenario,
             FileKind.keysOf(scenario),
-            profile,
-            rules,
-            routing,
-            monitoring)
-        .withPagers(pagers);
+            named.named(Part.PROFILE),
+            named.rules(),
+            named.named(Part.ROUTING),
+            named.monitoring())
+        .withPagers(named.pagers());
   }
 
   private Project withPagers(List<String> names) {
     return new Project(system, profile, rules, routing, monitoring, names);
-  }
-
-  private static List<String> names(@Nullable YamlValue value) {
-    List<YamlValue> items =
-        value == null ? List.of() : value.isList() ? value.items() : List.of(value);
-    List<String> names = new ArrayList<>();
-    for (YamlValue item : items) {
-      if (item.isScalar() && item.text().matches("[^\\p{Cc}\\v]{1,200}")) {
-        names.add(item.text());
-      } else {
-        item.reject("must be the name of a receiver");
-      }
-    }
-    return List.copyOf(names);
-  }
-
-  private static List<Path> paths(Path manifest, @Nullable YamlValue value, boolean allowsMany) {
-    if (value == null) {
-      return List.of();
-    }
-    if (value.isList() && value.items().isEmpty()) {
-      value.reject("is empty; give a path relative to this file, or remove the key");
-      return List.of();
-    }
-    List<Path> paths =
-        (allowsMany && value.isList() ? value.items() : List.of(value))
-            .stream().flatMap(each -> CourseLayout.resolve(manifest, each).stream()).toList();
-    if (!allowsMany && paths.stream().anyMatch(Files::isDirectory)) {
-      value.reject("is a directory; name one file");
-    }
-    return paths;
   }
 
   /** Finds the files that are not named. The scenario's own profile replaces one beside it. */
@@ -208,16 +154,7 @@ public record Project(
   }
 
   RepositoryFile withPagersIn(RepositoryFile file) {
-    Supplier<String> content =
-        () -> {
-          String text = file.content().get();
-          // The project's routing can be a copy, compiled from files that each have some receivers.
-          return PagerComments.addTo(
-              text,
-              pagers.stream().filter(each -> isRouting(file) || defines(text, each)).toList());
-        };
-    return new RepositoryFile(
-        file.name(), file.path(), content, file.otherNames(), file.location());
+    return ProjectPagers.addTo(file, pagers, isRouting(file));
   }
 
   private boolean isRouting(RepositoryFile file) {
@@ -227,12 +164,6 @@ public record Project(
   private static boolean isSame(Path file, Optional<Path> other) {
     Path absolute = file.toAbsolutePath().normalize();
     return other.filter(each -> each.toAbsolutePath().normalize().equals(absolute)).isPresent();
-  }
-
-  /** The operator puts the namespace and the name of a resource before that of a receiver. */
-  private static boolean defines(String text, String receiver) {
-    return text.contains("receivers")
-        && text.contains(receiver.substring(receiver.lastIndexOf('/') + 1));
   }
 
   /** The text of the routing, with the comments for the project's pagers. */

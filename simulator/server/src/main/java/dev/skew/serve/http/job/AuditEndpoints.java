@@ -16,6 +16,7 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Quotas;
 import dev.skew.serve.http.scenario.UploadedFiles;
+import dev.skew.setup.project.ProjectPagers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -50,7 +51,10 @@ public record AuditEndpoints(HistorySources sources, AuditGuard guard, Executor 
                       new AuditRequest.Server(
                           sources.client("source", name), Optional.empty(), Instant.now()));
       AuditRequest request =
-          new AuditRequest(RepositoryFile.uploaded(files), SourceCode.among(files), server);
+          new AuditRequest(
+              ProjectPagers.addToUploads(RepositoryFile.uploaded(files)),
+              SourceCode.among(files),
+              server);
       Audit audit = guard.run(call, request);
       return Bodies.json(json -> AuditJson.write(json, audit));
     } catch (BadInputException e) {
