@@ -42,7 +42,7 @@ public record CheckReport(
     CheckedRules.writeFindings(
         json, rules.map(this::findingsOf).orElse(List.of()), CheckReport::writeFinding);
     rules.ifPresent(file -> coverage.writeCoverage(json, file));
-    routing.ifPresent(each -> coverage.writeDelivery(json, each, now.toEpochMilli()));
+    routing.ifPresent(each -> coverage.delivery(each, now.toEpochMilli()).writeTo(json));
   }
 
   private static void writeFinding(JsonObject json, Finding finding) {

@@ -112,12 +112,51 @@ public final class CheckedRules {
     return alerts.size() - testable + all.skipped().size();
   }
 
-  /** The alerts that would not be delivered at any time in the next year. */
-  public List<String> undelivered(Routing routing, long nowMillis) {
-    return alerts.stream()
-        .filter(each -> deliveryCheck(routing, each).whyNeverDelivered(each, nowMillis).isPresent())
-        .map(CheckedRules::title)
-        .toList();
+  /** An alert that would not be delivered at any time in the next year. */
+  private record Undelivered(Rule.Alerting alert, String reason) {}
+
+  /** What a routing does with the alerts in the next year. */
+  public final class Delivery {
+    private final List<Undelivered> undelivered = new ArrayList<>();
+
+    /** The number of delivered alerts that each time interval limits. */
+    private final Map<String, Integer> limits = new LinkedHashMap<>();
+
+    private Delivery(Routing routing, long nowMillis) {
+      for (Rule.Alerting alert : alerts) {
+        DeliveryCheck check = new DeliveryCheck(routing, adoption.of(alert).analysis());
+        check
+            .whyNeverDelivered(alert, nowMillis)
+            .ifPresentOrElse(
+                reason -> undelivered.add(new Undelivered(alert, reason)),
+                () -> check.timeLimits(alert).forEach(each -> limits.merge(each, 1, Integer::sum)));
+      }
+    }
+
+    public List<String> undeliveredTitles() {
+      return undelivered.stream().map(each -> title(each.alert())).toList();
+    }
+
+    /** The undelivered alerts with the reasons; empty if there are no alerts at all. */
+    public Optional<Section> section(Path file, boolean isVerbose) {
+      if (alerts.isEmpty()) {
+        return Optional.empty();
+      }
+      List<String> lines =
+          undelivered.stream().map(each -> title(each.alert()) + ": " + each.reason()).toList();
+      return Optional.of(
+          new CheckSections(all, alerts.size(), adoption, isVerbose).delivery(file, lines, limits));
+    }
+
+    /** Writes the fields for a routing file. */
+    public void writeTo(JsonObject json) {
+      json.put("undelivered", undelivered.stream().map(each -> alert(each.alert(), each.reason())));
+    }
+  }
+
+  public Delivery delivery(Routing routing, long nowMillis) {
+    return new Delivery(
+        routing.withExternalLabels(adoption.declared().externalLabels()), nowMillis);
   }
 
   /** The coverage of each alert and the proposed profile. */
@@ -140,33 +179,6 @@ public final class CheckedRules {
   /** Without adoption, the rules may be meant for a scenario, which has its own runtimes. */
   private Optional<String> runtimeNote() {
     return adopts && testable > 0 ? adoption.runtimeNote() : Optional.empty();
-  }
-
-  /** The alerts that would not be delivered at any time in the next year, with the reasons. */
-  public Optional<Section> deliverySection(
-      Path file, Routing routing, long nowMillis, boolean isVerbose) {
-    if (alerts.isEmpty()) {
-      return Optional.empty();
-    }
-    List<String> undelivered = new ArrayList<>();
-    Map<String, Integer> limits = new LinkedHashMap<>();
-    for (Rule.Alerting alert : alerts) {
-      DeliveryCheck check = deliveryCheck(routing, alert);
-      check
-          .whyNeverDelivered(alert, nowMillis)
-          .ifPresentOrElse(
-              reason -> undelivered.add(title(alert) + ": " + reason),
-              () -> check.timeLimits(alert).forEach(limit -> limits.merge(limit, 1, Integer::sum)));
-    }
-    return Optional.of(
-        new CheckSections(all, alerts.size(), adoption, isVerbose)
-            .delivery(file, undelivered, limits));
-  }
-
-  private DeliveryCheck deliveryCheck(Routing routing, Rule.Alerting alert) {
-    return new DeliveryCheck(
-        routing.withExternalLabels(adoption.declared().externalLabels()),
-        adoption.of(alert).analysis());
   }
 
   /** Writes the fields for one rule file of the set. */
@@ -216,19 +228,6 @@ public final class CheckedRules {
         .put("cause", gap.cause().label())
         .put("detail", gap.detail())
         .put("via", gap.via());
-  }
-
-  /** Writes the fields for a routing file. */
-  public void writeDelivery(JsonObject json, Routing routing, long nowMillis) {
-    json.put(
-        "undelivered",
-        alerts.stream()
-            .flatMap(
-                alert ->
-                    deliveryCheck(routing, alert)
-                        .whyNeverDelivered(alert, nowMillis)
-                        .map(reason -> alert(alert, reason))
-                        .stream()));
   }
 
   private static JsonObject.Fields alert(Rule.Alerting alert, String reason) {

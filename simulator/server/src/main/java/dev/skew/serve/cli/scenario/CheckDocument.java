@@ -11,8 +11,11 @@ import dev.skew.runs.document.Items;
 import dev.skew.runs.document.Items.Item;
 import dev.skew.runs.document.Text;
 import dev.skew.runs.document.Tone;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The report of {@code skew check}, without the errors, which go to standard error.
@@ -27,14 +30,16 @@ record CheckDocument(
     report.wiring().ifPresent(wiring -> blocks.add(wiring.section(isVerbose)));
     CheckedRules rules = report.coverage();
     blocks.addAll(rules.coverageSections(isVerbose));
+    Map<Path, CheckedRules.Delivery> deliveries = new LinkedHashMap<>();
     for (CheckedFile each : files) {
       each.routing()
-          .flatMap(routing -> rules.deliverySection(each.file(), routing, nowMillis, isVerbose))
-          .ifPresent(blocks::add);
+          .ifPresent(routing -> deliveries.put(each.file(), rules.delivery(routing, nowMillis)));
     }
+    deliveries.forEach(
+        (file, delivery) -> delivery.section(file, isVerbose).ifPresent(blocks::add));
     CheckOpening opening = new CheckOpening(files, report, drills);
     return new Document(
-        "Check", opening.isNeeded() ? opening.at(nowMillis) : new Opening(), blocks);
+        "Check", opening.isNeeded() ? opening.of(deliveries) : new Opening(), blocks);
   }
 
   private Items results() {

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.scenario;
 
 import dev.skew.alerts.CheckReport;
+import dev.skew.alerts.report.CheckedRules;
 import dev.skew.alerts.report.WiringReport;
 import dev.skew.judge.ValidationStep;
 import dev.skew.kernel.text.Listing;
@@ -8,8 +9,11 @@ import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.observe.lint.Finding;
 import dev.skew.rehearse.meter.Sentences;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The result of checking files, and what to do about it. */
 record CheckOpening(List<CheckedFile> files, CheckReport report, DrillChecks drills) {
@@ -29,7 +33,8 @@ record CheckOpening(List<CheckedFile> files, CheckReport report, DrillChecks dri
     return files.stream().anyMatch(each -> each.rules().isPresent());
   }
 
-  Opening at(long nowMillis) {
+  /** The opening, given the delivery of each routing by its file. */
+  Opening of(Map<Path, CheckedRules.Delivery> deliveries) {
     List<Finding> findings =
         files.stream()
             .flatMap(each -> each.findings().stream())
@@ -55,8 +60,8 @@ record CheckOpening(List<CheckedFile> files, CheckReport report, DrillChecks dri
       if (drills.of(each.file()).filter(DrillChecks.Result::fails).isPresent()) {
         opening.fix("Correct " + each.file() + ", which fails when it is played.");
       }
-      each.routing()
-          .map(routing -> report.coverage().undelivered(routing, nowMillis))
+      Optional.ofNullable(deliveries.get(each.file()))
+          .map(CheckedRules.Delivery::undeliveredTitles)
           .filter(names -> !names.isEmpty())
           .ifPresent(
               names ->
