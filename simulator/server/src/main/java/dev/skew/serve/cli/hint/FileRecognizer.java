@@ -108,11 +108,11 @@ public final class FileRecognizer {
       return usesOfYaml(file);
     }
     // Recognizing a timeline means reading all of it, which is wasted where one is accepted.
-    return onlyIf(!accepted.contains(FileUse.TIMELINE) && isTimeline(file), FileUse.TIMELINE);
+    return onlyIf(!accepted.contains(FileUse.TIMELINE) && isTimeline(file, head), FileUse.TIMELINE);
   }
 
-  private static boolean isTimeline(Path file) throws IOException, BadFileException {
-    if (FileKind.isSystem(file) || MetricsSheet.isSheet(head(file, MetricsSheet.HEAD_BYTES))) {
+  private static boolean isTimeline(Path file, byte[] head) throws BadFileException {
+    if (FileKind.isSystem(file) || MetricsSheet.isSheet(head)) {
       return false;
     }
     // skew import asks for a missing zone or date, so any will do here.
