@@ -25,6 +25,7 @@ import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.AdoptOption;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
+import dev.skew.setup.project.AuditedProjects;
 import dev.skew.setup.project.Project;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +131,7 @@ public final class CheckCommand extends CliCommand {
         skipsPlays ? "--no-play is set" : problems > 0 ? "of the errors" : "",
         services.wallNanos());
     List<RepositoryFile> audited =
-        ofProject.isEmpty() && problems == 0 ? inputs.audited() : ofProject;
+        ofProject.isEmpty() && problems == 0 ? audited(inputs, project, paths) : ofProject;
     CheckReport report =
         CheckJob.run(
             system.request(
@@ -159,6 +160,15 @@ public final class CheckCommand extends CliCommand {
       console.err().println(Sentences.count(problems, "problem"));
     }
     return problems > 0 ? ExitCode.BAD_INPUT : hasFindings ? ExitCode.FAILED : ExitCode.MET;
+  }
+
+  /** Named files get the pagers of their projects, as in {@code skew audit}. */
+  private List<RepositoryFile> audited(
+      CheckInputs inputs, Optional<Project> project, List<Path> paths) {
+    return project.isPresent()
+        ? inputs.audited()
+        : AuditedProjects.find(services.directory(), paths, console::warn)
+            .withPagersIn(inputs.audited());
   }
 
   private Optional<Project> project() {

@@ -66,6 +66,15 @@ class AuditCommandTest {
   }
 
   @Test
+  void aCheckOfNamedFilesAlsoUsesThePagersOfTheirProject(@TempDir Path root) throws IOException {
+    Path project = project(chatOnly(root), "pagers: [chat]");
+    String[] check = {"check", root + "/rules.yml", root + "/alertmanager.yml"};
+
+    assertThat(Terminal.real().type(check).out()).contains("no-pager");
+    assertThat(Terminal.real().in(project).type(check).out()).doesNotContain("no-pager");
+  }
+
+  @Test
   void anInvalidProjectDoesNotPreventAnAudit(@TempDir Path root) throws IOException {
     project(chatOnly(root), "pager: [chat]");
 
