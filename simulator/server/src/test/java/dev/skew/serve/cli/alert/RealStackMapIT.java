@@ -40,6 +40,10 @@ class RealStackMapIT {
           "redis-frozen",
           "app-server-frozen-redis");
 
+  /** These recordings stopped the worker or made its jobs fail, which no request noticed. */
+  private static final List<String> WORKER_FAULTS =
+      List.of("app-consumer-down-worker", "app-messages-rejected-worker");
+
   /** What the code of the application does. */
   private static final Map<String, String> TRUTH =
       Map.of(
@@ -62,7 +66,7 @@ class RealStackMapIT {
   private record Recorded(String fault, boolean hurts, boolean pages) {
     String outcome() {
       if (!hurts) {
-        return "harmless";
+        return WORKER_FAULTS.contains(fault) ? "stops-work" : "harmless";
       }
       return pages ? "pages" : "gap";
     }
