@@ -34,7 +34,8 @@ final class Manual {
           "css", "text/css; charset=UTF-8",
           "txt", "text/plain; charset=UTF-8",
           "svg", "image/svg+xml",
-          "png", "image/png");
+          "png", "image/png",
+          "gif", "image/gif");
 
   private static final String RETRY_SECONDS = "5";
 
