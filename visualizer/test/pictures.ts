@@ -130,8 +130,9 @@ test("a replay", async ({ open }) => {
     .getByRole("status")
     .getByText(/recorded cause.* matches the record/)
     .waitFor();
-  await page.getByRole("img", { name: "Chart of Availability of reads" }).evaluate((chart) => {
-    chart.scrollIntoView({ block: "end" });
+  await page.getByRole("img", { name: "Chart of Availability of reads" }).waitFor();
+  await page.getByRole("tablist").evaluate((tabs) => {
+    tabs.scrollIntoView({ block: "start" });
   });
   await save(page, "replay");
 });
