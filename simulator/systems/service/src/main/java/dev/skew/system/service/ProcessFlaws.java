@@ -25,7 +25,7 @@ record ProcessFlaws(Duration exhaustsHeap, Duration block, Duration blockEvery) 
       Flag.duration(
           "exhaust-heap",
           Duration.ZERO,
-          "time in which a leak fills the heap, at any request rate");
+          "time in which a leak fills the heap, if requests keep coming");
   private static final Flag<Duration> BLOCK =
       Flag.duration("block", Duration.ZERO, "time for which each request blocks the event loop");
   private static final Flag<Duration> BLOCK_EVERY =
