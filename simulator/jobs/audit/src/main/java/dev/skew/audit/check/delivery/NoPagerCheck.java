@@ -10,7 +10,10 @@ import java.util.List;
 /** Reports the trees that give urgent alerts only to integrations that wake nobody. */
 public final class NoPagerCheck implements Check {
   public static final CheckInfo INFO =
-      CheckInfo.of("no-pager", List.of(), "A routing that has only chat, email or tickets.");
+      CheckInfo.of(
+          "no-pager",
+          List.of(),
+          "A routing that gets urgent alerts, but has only chat, email or tickets.");
 
   @Override
   public CheckInfo info() {

@@ -32,7 +32,7 @@ public final class NotReadCheck implements Check {
       CheckInfo.of(
           "not-read",
           List.of(),
-          "Something that Skew could not audit: an encrypted file, an unrendered chart, a template that it cannot parse, a rule in another query language, or a query that the server did not answer completely.");
+          "Something that Skew could not audit: an encrypted file, an unrendered chart, a template that it cannot parse, or a rule in another query language.");
 
   private record RuleInFile(String file, String name) {}
 

@@ -21,7 +21,7 @@ public final class SeriesChecks {
               CheckInfo.of(
                   "not-exported",
                   List.of(Stage.SCRAPE),
-                  "A metric that the source code of your application does not name, whose library it does not use, or that its exporter does not have. It is a note if a dependency may define the metric, or if the code may compute the name.")),
+                  "A metric that the source code of your application does not name, whose library it does not use, or that its exporter does not have. It is at most a note if a dependency may define the metric, or if the code may compute the name.")),
           new MissingSeriesCheck(
               Presence.Cause.DROPPED_METRIC,
               CheckInfo.of(
@@ -39,7 +39,7 @@ public final class SeriesChecks {
               CheckInfo.of(
                   "missing-series",
                   List.of(Stage.SCRAPE),
-                  "A metric, label or value that the server lacks. A value such as `code=\"500\"` is a note, because it may not have occurred yet.")),
+                  "A metric, label or value that the server lacks. Without a server, also a misspelled metric of a common exporter, or labels that kube-state-metrics exports only with an allowlist. What may still appear gets the note `no-series-yet` instead.")),
           new MissingSeriesCheck(
               Presence.Cause.VANISHED_SERIES,
               CheckInfo.of(

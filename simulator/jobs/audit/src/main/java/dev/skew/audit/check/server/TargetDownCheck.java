@@ -22,7 +22,7 @@ final class TargetDownCheck implements ServerCheck {
       CheckInfo.of(
           "target-down",
           List.of(Stage.SCRAPE),
-          "A target whose last scrape failed. It is a warning if an alert reads the metrics of a job whose targets are all down.");
+          "A target whose last scrape failed. It is a warning if all targets of a job are down, and an alert selects their metrics by the label `job`.");
   private static final int MAX_ERRORS = 3;
 
   @Override
