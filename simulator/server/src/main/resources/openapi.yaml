@@ -2777,6 +2777,7 @@ paths:
       summary: Get the run report
       description: |
         Replays the run up to the current time, which can take some time. The sandbox keeps running.
+        The sandbox's silences apply to `pages` and `pageCount`, but not to measures or expectations.
       security: [{ trainer: [] }]
       parameters:
         - name: format
@@ -2804,7 +2805,9 @@ paths:
       tags: [History]
       operationId: downloadRecording
       summary: Download a recording
-      description: A recording reproduces the run with `skew replay` or `POST /api/recordings`.
+      description: |
+        A recording reproduces the run with `skew replay` or `POST /api/recordings`. It holds no silences or
+        acknowledgments, so a replay also lists the notifications that a silence prevented.
       security: [{ trainer: [] }]
       responses:
         "200":
@@ -2848,7 +2851,7 @@ paths:
       description: |
         Creates a branch: a sandbox with the same history up to the fork time, paused there by default. If
         the branch adds or omits commands, the server runs it and the baseline to the end and compares them,
-        unless `compare` is false.
+        unless `compare` is false. The branch inherits the silences and acknowledgments up to the fork time.
       security: [{ trainer: [] }]
       requestBody:
         required: true

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.whatif;
 
 import dev.skew.kernel.TraceListener;
+import dev.skew.observe.pager.Silence;
 import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RuleErrors;
@@ -31,6 +32,7 @@ final class BranchRecorder implements RunListener {
   private final RunRequest request;
   private final long firstChangeNanos;
   private final AlertingConfig alerting;
+  private final List<Silence> silences;
   private final @Nullable Monitoring monitoring;
   private final Supplier<Consumer<Checkpoint>> progressFactory;
   private final List<Checkpoint> checkpoints = new ArrayList<>();
@@ -47,11 +49,13 @@ final class BranchRecorder implements RunListener {
       RunRequest request,
       long firstChangeNanos,
       AlertingConfig alerting,
+      List<Silence> silences,
       Supplier<Consumer<Checkpoint>> progressFactory) {
     this.request = request;
     this.firstChangeNanos = firstChangeNanos;
     this.monitoring = alerting.rules().isEmpty() ? null : new Monitoring(request, alerting.rules());
     this.alerting = alerting;
+    this.silences = silences;
     this.progressFactory = progressFactory;
   }
 
@@ -69,7 +73,7 @@ final class BranchRecorder implements RunListener {
     branch =
         new Branch(
             report,
-            monitoring.alerts(alerting, endNanos),
+            monitoring.alerts(alerting.routingFor(request.scenario()), silences, endNanos),
             Optional.of(new AlertAudit(monitoring, alerting, errors, endNanos)));
   }
 

@@ -6,6 +6,7 @@ import dev.skew.kernel.Divergence;
 import dev.skew.kernel.HistoryComparison;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.Silence;
 import dev.skew.rehearse.recording.ReplayComparison;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
@@ -33,6 +34,12 @@ public record ForkRunner(
     rules = List.copyOf(rules);
   }
 
+  /** The silences that mute the notifications of each branch. */
+  public record Silences(List<Silence> base, List<Silence> forked) {
+
+    static final Silences NONE = new Silences(List.of(), List.of());
+  }
+
   /**
    * Runs and compares both branches.
    *
@@ -41,11 +48,19 @@ public record ForkRunner(
    */
   public RunComparison compare(Fork fork, Supplier<Consumer<Checkpoint>> progress)
       throws ForkException {
+    return compare(fork, Silences.NONE, progress);
+  }
+
+  /** The same with silences applied. */
+  public RunComparison compare(
+      Fork fork, Silences silences, Supplier<Consumer<Checkpoint>> progress) throws ForkException {
     AlertingConfig alerting = new AlertingConfig(rules, List.of(), routing);
     BranchRecorder base =
-        new BranchRecorder(fork.base(), fork.firstChangeNanos(), alerting, progress);
+        new BranchRecorder(
+            fork.base(), fork.firstChangeNanos(), alerting, silences.base(), progress);
     BranchRecorder forked =
-        new BranchRecorder(fork.request(), fork.firstChangeNanos(), alerting, progress);
+        new BranchRecorder(
+            fork.request(), fork.firstChangeNanos(), alerting, silences.forked(), progress);
 
     HistoryComparison comparison = new HistoryComparison();
     FutureTask<?> other = new FutureTask<>(() -> base.run(runner, comparison.first()), null);

@@ -1,6 +1,7 @@
 package dev.skew.serve.sandbox;
 
 import dev.skew.serve.sandbox.SandboxException.Kind;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -41,8 +42,14 @@ final class SandboxEffects {
    */
   EffectBuilder<SandboxEvent, SandboxState> store(
       SandboxEvent event, ActorRef<? extends StatusReply<?>> replyTo) {
+    return storeAll(List.of(event), replyTo);
+  }
+
+  /** The same for several events, of which either all or none are stored. */
+  EffectBuilder<SandboxEvent, SandboxState> storeAll(
+      List<SandboxEvent> events, ActorRef<? extends StatusReply<?>> replyTo) {
     writer = replyTo;
-    return factories.persist(event).thenRun(waiters::settle);
+    return factories.persist(events).thenRun(waiters::settle);
   }
 
   void onPersistFailed() {

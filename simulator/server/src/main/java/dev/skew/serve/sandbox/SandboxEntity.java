@@ -28,6 +28,8 @@ import dev.skew.serve.sandbox.SandboxProtocol.SetPace;
 import dev.skew.serve.sandbox.SandboxProtocol.Silence;
 import dev.skew.serve.sandbox.SandboxProtocol.TickStep;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -181,9 +183,11 @@ public final class SandboxEntity
     if (state.exists()) {
       return effects.reject(command.replyTo(), Kind.CONFLICT, "sandbox " + id + " already exists");
     }
-    SandboxEvent created = new SandboxEvent.Created(command.plan(), command.pace(), command.past());
+    List<SandboxEvent> events = new ArrayList<>();
+    events.add(new SandboxEvent.Created(command.plan(), command.pace(), command.past()));
+    events.addAll(command.handling().toEvents());
     return effects
-        .store(created, command.replyTo())
+        .storeAll(events, command.replyTo())
         .thenRun(loader::loadIfAdvancing)
         .thenReply(command.replyTo(), stored -> StatusReply.success(command.plan()));
   }

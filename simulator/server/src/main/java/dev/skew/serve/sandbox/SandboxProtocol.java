@@ -44,6 +44,7 @@ public final class SandboxProtocol {
       SandboxDefinition plan,
       Pace pace,
       InheritedHistory past,
+      AlertHandling handling,
       ActorRef<StatusReply<SandboxDefinition>> replyTo)
       implements RemoteCommand {}
 

@@ -253,11 +253,8 @@ public final class SandboxRun implements AutoCloseable {
 
   /** The alerts and notifications up to a time, with the silences applied. */
   public AlertHistory alerts(ResponderActivity activity, long untilNanos) {
-    long start = monitoring.millisAt(0);
     return monitoring.alerts(
-        routing,
-        activity.silences().stream().map(each -> each.toSilence(start)).toList(),
-        untilNanos);
+        routing, AlertHandling.of(activity).toSilences(monitoring.millisAt(0)), untilNanos);
   }
 
   public long nowNanos() {

@@ -55,7 +55,12 @@ public final class Sandboxes {
 
   /** Creates a sandbox and returns its ID. */
   public CompletionStage<String> create(
-      SandboxDefinition plan, Pace pace, InheritedHistory past, int maxSandboxes, int maxPerOwner) {
+      SandboxDefinition plan,
+      Pace pace,
+      InheritedHistory past,
+      AlertHandling handling,
+      int maxSandboxes,
+      int maxPerOwner) {
     StringBuilder id = new StringBuilder();
     while (id.length() < ID_LENGTH) {
       id.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
@@ -73,7 +78,8 @@ public final class Sandboxes {
         .thenCompose(
             added ->
                 this.<SandboxDefinition>ask(
-                    added.id(), replyTo -> new SandboxProtocol.Create(plan, pace, past, replyTo)))
+                    added.id(),
+                    replyTo -> new SandboxProtocol.Create(plan, pace, past, handling, replyTo)))
         .thenApply(created -> entry.id());
   }
 

@@ -156,7 +156,11 @@ class SandboxEntityIT {
         sandbox,
         (ActorRef<StatusReply<SandboxDefinition>> replyTo) ->
             new SandboxProtocol.Create(
-                DEFINITION, Pace.running(1).paused(), InheritedHistory.NONE, replyTo));
+                DEFINITION,
+                Pace.running(1).paused(),
+                InheritedHistory.NONE,
+                AlertHandling.NONE,
+                replyTo));
     runTo(sandbox, 20);
     CommandResult crash = execute(sandbox, "one", "chaos node crash --nodes etcd-1 --duration 5s");
     runTo(sandbox, 40);
@@ -203,7 +207,7 @@ class SandboxEntityIT {
         sandbox,
         (ActorRef<StatusReply<SandboxDefinition>> replyTo) ->
             new SandboxProtocol.Create(
-                DEFINITION, Pace.running(100), InheritedHistory.NONE, replyTo));
+                DEFINITION, Pace.running(100), InheritedHistory.NONE, AlertHandling.NONE, replyTo));
     long startNanos = System.nanoTime();
     long first = query(sandbox, SandboxRun::nowNanos);
     Poll.until(() -> query(sandbox, SandboxRun::nowNanos) >= first + 60 * SimTime.SECOND);
@@ -221,14 +225,22 @@ class SandboxEntityIT {
         sandbox,
         (ActorRef<StatusReply<SandboxDefinition>> replyTo) ->
             new SandboxProtocol.Create(
-                DEFINITION, Pace.running(1).paused(), InheritedHistory.NONE, replyTo));
+                DEFINITION,
+                Pace.running(1).paused(),
+                InheritedHistory.NONE,
+                AlertHandling.NONE,
+                replyTo));
     assertThatThrownBy(
             () ->
                 ask(
                     sandbox,
                     (ActorRef<StatusReply<SandboxDefinition>> replyTo) ->
                         new SandboxProtocol.Create(
-                            DEFINITION, Pace.running(1).paused(), InheritedHistory.NONE, replyTo)))
+                            DEFINITION,
+                            Pace.running(1).paused(),
+                            InheritedHistory.NONE,
+                            AlertHandling.NONE,
+                            replyTo)))
         .hasMessageContaining("already");
     execute(sandbox, "one", "chaos network heal");
     assertThatThrownBy(() -> execute(sandbox, "one", "chaos clear"))
@@ -245,7 +257,11 @@ class SandboxEntityIT {
         first,
         replyTo ->
             new SandboxProtocol.Create(
-                DEFINITION, Pace.running(1).paused(), InheritedHistory.NONE, replyTo));
+                DEFINITION,
+                Pace.running(1).paused(),
+                InheritedHistory.NONE,
+                AlertHandling.NONE,
+                replyTo));
     type(first, "kept", "x=kept-value");
     for (int i = 0; i < 200; i++) {
       type(first, "erased", "x=private-" + i);
@@ -272,7 +288,11 @@ class SandboxEntityIT {
         sandbox,
         replyTo ->
             new SandboxProtocol.Create(
-                DEFINITION, Pace.running(1).paused(), InheritedHistory.NONE, replyTo));
+                DEFINITION,
+                Pace.running(1).paused(),
+                InheritedHistory.NONE,
+                AlertHandling.NONE,
+                replyTo));
     Function<SandboxRun, Object> review = run -> run.review().of("inputs", CompletableFuture::new);
     Object first = query(sandbox, review);
     assertThat(query(sandbox, review)).isSameAs(first);

@@ -15,6 +15,7 @@ import dev.skew.serve.http.routing.HttpSettings;
 import dev.skew.serve.http.routing.Identity;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.people.PersonRole;
+import dev.skew.serve.sandbox.AlertHandling;
 import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.MonitoringFiles;
@@ -142,7 +143,8 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
             DrillLog.ALL_HINTS,
             scenario.model(),
             SandboxFactory.builtInRules(scenario),
-            training);
+            training,
+            AlertHandling.NONE);
 
     Attempts attempts = new Attempts(archiver, factory.limits());
     String player = request.trainee().equals(call.name()) ? call.name() : "";

@@ -20,6 +20,7 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Quotas;
 import dev.skew.serve.sandbox.ActionTexts;
+import dev.skew.serve.sandbox.AlertHandling;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.Pace;
@@ -126,7 +127,8 @@ public final class ForkEndpoints {
   }
 
   /** The inputs and current time of the sandbox being forked. */
-  private record Baseline(RunRequest request, long nowNanos, AlertingConfig alerting) {}
+  private record Baseline(
+      RunRequest request, long nowNanos, AlertingConfig alerting, long startMillis) {}
 
   private CompletionStage<HttpResponse> fork(Call call, ForkRequest request) {
     if (call.sandbox().plan().lesson() != null) {
@@ -136,7 +138,12 @@ public final class ForkEndpoints {
     return sandboxes
         .query(
             call.id(),
-            run -> new Baseline(run.plannedRequest(), run.nowNanos(), run.setup().alerting()))
+            run ->
+                new Baseline(
+                    run.plannedRequest(),
+                    run.nowNanos(),
+                    run.setup().alerting(),
+                    run.monitoring().millisAt(0)))
         .thenComposeAsync(base -> createBranch(call, request, base), blocking);
   }
 
@@ -153,20 +160,28 @@ public final class ForkEndpoints {
     long sharedNanos = Math.min(at, base.nowNanos());
     List<Checkpoint> shared =
         call.sandbox().checkpoints().stream().filter(each -> each.atNanos() < sharedNanos).toList();
+    AlertHandling handling = AlertHandling.of(call.sandbox().activity());
+    AlertHandling inherited = handling.inheritedAt(at, base.nowNanos());
     if (with.isEmpty() && without.isEmpty()) {
       List<TimedCommand> past =
           base.request().commands().stream().filter(each -> each.atNanos() <= at).toList();
       return factory.createAndRespond(
-          call, specOf(plan, plan.omission()), pace, new InheritedHistory(past, at, shared));
+          call,
+          specOf(plan, plan.omission(), inherited),
+          pace,
+          new InheritedHistory(past, at, shared));
     }
     try {
       Fork fork = Fork.of(untilEnd(base.request(), plan), at, with, without);
-      SandboxFactory.SandboxSpec spec = specOf(plan, omission(plan.omission(), fork));
+      SandboxFactory.SandboxSpec spec = specOf(plan, omission(plan.omission(), fork), inherited);
       InheritedHistory past = new InheritedHistory(fork.request().commands(), at, shared);
       if (Boolean.FALSE.equals(request.compare())) {
         return factory.createAndRespond(call, spec, pace, past);
       }
-      RunComparison comparison = compare(call.id(), fork, base.alerting());
+      ForkRunner.Silences silences =
+          new ForkRunner.Silences(
+              handling.toSilences(base.startMillis()), inherited.toSilences(base.startMillis()));
+      RunComparison comparison = compare(call.id(), fork, base.alerting(), silences);
       return factory.createAndRespond(
           call,
           spec,
@@ -178,20 +193,21 @@ public final class ForkEndpoints {
     }
   }
 
-  private RunComparison compare(String sandbox, Fork fork, AlertingConfig alerting)
+  private RunComparison compare(
+      String sandbox, Fork fork, AlertingConfig alerting, ForkRunner.Silences silences)
       throws ForkException {
     ComparisonProgress progress = new ComparisonProgress(fork.base().endNanos());
     comparisons.put(sandbox, progress);
     try {
       return new ForkRunner(runner, alerting.rules(), blocking, alerting.routing())
-          .compare(fork, progress::listener);
+          .compare(fork, silences, progress::listener);
     } finally {
       comparisons.remove(sandbox, progress);
     }
   }
 
   static SandboxFactory.SandboxSpec specOf(
-      SandboxDefinition plan, SandboxDefinition.Omission omission) {
+      SandboxDefinition plan, SandboxDefinition.Omission omission, AlertHandling handling) {
     return new SandboxFactory.SandboxSpec(
         plan.scenarioFile(),
         plan.scenarioText(),
@@ -202,7 +218,8 @@ public final class ForkEndpoints {
         plan.hintLevels(),
         Model.of(plan.model()),
         plan.builtInRules(),
-        null);
+        null,
+        handling);
   }
 
   /** Extends a request from the sandbox's current time to the end of the run. */

@@ -2,6 +2,7 @@ package dev.skew.serve.http.sandbox;
 
 import dev.skew.observe.exposition.OpenMetricsDump;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.Silence;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.recording.Recording;
@@ -25,6 +26,7 @@ import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.http.scenario.UploadedRecording;
+import dev.skew.serve.sandbox.AlertHandling;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.CheckpointVerifier;
 import dev.skew.serve.sandbox.InheritedHistory;
@@ -162,7 +164,8 @@ public record HistoryEndpoints(
             DrillLog.ALL_HINTS,
             recording.model(),
             SandboxFactory.builtInRules(scenario),
-            null),
+            null,
+            AlertHandling.NONE),
         pace,
         new InheritedHistory(recording.commands(), 0, recording.checkpoints()),
         json -> {
@@ -208,6 +211,7 @@ public record HistoryEndpoints(
                     sandboxRun.request(),
                     sandboxRun.setup(),
                     sandboxRun.routing(),
+                    AlertHandling.of(call.sandbox().activity()),
                     sandboxRun.commands().refusals()))
         .thenApplyAsync(this::evaluate, blocking)
         .thenCompose(
@@ -252,7 +256,11 @@ public record HistoryEndpoints(
 
   /** The inputs and monitoring configuration of a sandbox's run. */
   private record ReplayInputs(
-      RunRequest request, MonitoringSetup setup, Routing routing, List<RefusedCommand> refusals) {}
+      RunRequest request,
+      MonitoringSetup setup,
+      Routing routing,
+      AlertHandling handling,
+      List<RefusedCommand> refusals) {}
 
   private Evaluation evaluate(ReplayInputs inputs) {
     long startNanos = System.nanoTime();
@@ -262,11 +270,12 @@ public record HistoryEndpoints(
         runner
             .run(inputs.request(), new Listeners(List.of(monitoring, inputs.setup().alerting())))
             .withRefusals(inputs.refusals());
+    List<Silence> silences = inputs.handling().toSilences(monitoring.millisAt(0));
     return new Evaluation(
         new FinishedRun(
             report,
             System.nanoTime() - startNanos,
-            monitoring.alerts(inputs.routing(), report.virtualNanos())),
+            monitoring.alerts(inputs.routing(), silences, report.virtualNanos())),
         monitoring);
   }
 }

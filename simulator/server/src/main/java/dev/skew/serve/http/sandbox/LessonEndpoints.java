@@ -6,6 +6,7 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.sandbox.AlertHandling;
 import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.LessonSettings;
 import dev.skew.serve.sandbox.MonitoringFiles;
@@ -86,7 +87,8 @@ public record LessonEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
             /* hintLevels= */ 0,
             chosen.scenario().model(),
             SandboxFactory.builtInRules(chosen.scenario()),
-            null);
+            null,
+            AlertHandling.NONE);
     return factory
         .create(
             call,

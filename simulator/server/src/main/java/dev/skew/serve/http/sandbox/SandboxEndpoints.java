@@ -22,6 +22,7 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.sandbox.AlertHandling;
 import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.Directory;
 import dev.skew.serve.sandbox.InheritedHistory;
@@ -128,7 +129,8 @@ public record SandboxEndpoints(
             hintLevels(request.hints()),
             scenario.model(),
             SandboxFactory.builtInRules(scenario),
-            training),
+            training,
+            AlertHandling.NONE),
         training == null || training.isHosted() ? pace(request.speed()) : training.initialPace(),
         InheritedHistory.NONE,
         setup.notes().with(pushWarnings(call, setup))::writeTo);

@@ -15,6 +15,7 @@ import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.sandbox.AccessTokens;
+import dev.skew.serve.sandbox.AlertHandling;
 import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.LessonSettings;
@@ -40,6 +41,7 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
    *
    * @param builtInRules the rule files that apply if none are given
    * @param training null unless it is a drill; a drill without it is hosted
+   * @param handling the silences and acknowledgments with which it starts
    */
   record SandboxSpec(
       String scenarioFile,
@@ -51,7 +53,8 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
       int hintLevels,
       Model model,
       List<SandboxDefinition.RuleText> builtInRules,
-      @Nullable AttemptSettings training) {}
+      @Nullable AttemptSettings training,
+      AlertHandling handling) {}
 
   /** A new sandbox and its tokens. */
   record Created(String id, String trainerToken, String onCallToken) {}
@@ -190,7 +193,7 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
             owner(call),
             lesson);
     return sandboxes
-        .create(plan, pace, past, limits.sandboxes(), limits.sandboxesPerPerson())
+        .create(plan, pace, past, spec.handling(), limits.sandboxes(), limits.sandboxesPerPerson())
         .thenApply(id -> new Created(id, trainer, onCall));
   }
 

@@ -13,6 +13,7 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Quotas;
+import dev.skew.serve.sandbox.AlertHandling;
 import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.SandboxDefinition;
@@ -129,10 +130,13 @@ public record StoryEndpoints(Sandboxes sandboxes, SandboxFactory factory, Execut
             run -> new Moment(run.steps(), run.request(), run.nowNanos(), run.endNanos()))
         .thenComposeAsync(
             now -> {
-              Branch branch = branch(call, now, timeOf(name, now));
+              long atNanos = timeOf(name, now);
+              Branch branch = branch(call, now, atNanos);
+              AlertHandling inherited =
+                  AlertHandling.of(call.sandbox().activity()).inheritedAt(atNanos, now.nowNanos());
               SandboxDefinition.Omission omission = plan.omission().andSteps(branch.omitted());
               return factory.createAndRespond(
-                  call, ForkEndpoints.specOf(plan, omission), pace, branch.past());
+                  call, ForkEndpoints.specOf(plan, omission, inherited), pace, branch.past());
             },
             blocking);
   }

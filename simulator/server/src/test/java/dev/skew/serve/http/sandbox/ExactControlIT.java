@@ -388,6 +388,57 @@ class ExactControlIT {
     assertThat(comparison.at("/forked/verdict").asText()).isEqualTo("passed");
   }
 
+  @Test
+  void aReportHasNoPageForASilencedAlert() {
+    Box box = silencedAt50Seconds();
+
+    assertThat(box.get("/alerts").get("pageCount").asInt()).isZero();
+    assertThat(box.get("/report").get("pages")).isEmpty();
+    assertThat(box.replayed().get("/report").get("pages"))
+        .as("a recording holds no silences")
+        .isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"49s, 0, 1", "50s, 1, 0"})
+  void aForkInheritsTheSilencesAndAcknowledgmentsUpToItsTime(
+      String at, int inherited, int notifications) {
+    JsonNode created =
+        silencedAt50Seconds()
+            .post("/forks", "{'at': '%s', 'with': [{'command': '%s'}]}".formatted(at, FAIL));
+    Box fork = Box.of(server, created);
+    fork.runUntil("3m");
+
+    JsonNode alerts = fork.get("/alerts");
+    assertThat(alerts.get("silences")).hasSize(inherited);
+    assertThat(alerts.get("acknowledged")).hasSize(inherited);
+    assertThat(alerts.get("pages")).hasSize(notifications);
+    assertThat(created.at("/comparison/forked/pages")).isEqualTo(alerts.get("pages"));
+    assertThat(created.at("/comparison/base/pages")).isEmpty();
+  }
+
+  @Test
+  void aForkAtTheCurrentTimeInheritsASilenceThatStartsLater() {
+    Box box = create(server, SYSTEM);
+    box.post("/silences", "{'matchers': [{'name': 'alertname', 'value': 'Down'}], 'delay': '1m'}");
+
+    Box fork = Box.of(server, box.post("/forks", "{}"));
+
+    assertThat(fork.get("/silences")).isEqualTo(box.get("/silences"));
+  }
+
+  /** A finished run whose alert was silenced and acknowledged before its notification was due. */
+  private Box silencedAt50Seconds() {
+    Box box = create(server, SYSTEM);
+    box.command("crash", CRASH);
+    box.runUntil("50s");
+    box.post("/silences", "{'matchers': [{'name': 'alertname', 'value': 'Down'}]}");
+    String fingerprint = box.get("/alerts").at("/alerts/0/fingerprint").asText();
+    box.post("/alerts/" + fingerprint + "/acknowledge", "{}");
+    box.runUntil("3m");
+    return box;
+  }
+
   private static Box create(RunningServer server, String scenario) {
     return Box.of(
         server,
