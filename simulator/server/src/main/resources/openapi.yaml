@@ -7379,7 +7379,12 @@ components:
               change: { enum: [better, worse, other] }
               notable: { type: boolean, description: Whether the change is worth highlighting. }
         timeline: { type: array, items: { $ref: "#/components/schemas/Difference" } }
-        alerts: { type: array, items: { $ref: "#/components/schemas/Difference" } }
+        alerts:
+          type: array
+          description: |
+            Alerts that fired in only one run, or that fired or resolved at different times. For a resolution,
+            `what` begins with `resolved:`, and a time is null if the alert was still firing at the end.
+          items: { $ref: "#/components/schemas/Difference" }
         notifications: { type: array, items: { $ref: "#/components/schemas/Difference" } }
         untested:
           type: array

@@ -3,13 +3,17 @@ package dev.skew.rehearse.whatif;
 import dev.skew.kernel.Divergence;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.AlertSummary;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.rehearse.whatif.EventDifference.TimedEvent;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -44,9 +48,10 @@ public record RunComparison(
     return EventDifference.between(events(base.report()), events(forked.report()));
   }
 
-  /** Alerts that fired in one branch only, or at another time. */
+  /** Alerts that fired in one branch only, or that fired or resolved at another time. */
   public List<EventDifference> alerts() {
-    return EventDifference.between(fired(base.alerts()), fired(forked.alerts()));
+    return EventDifference.between(
+        changes(base.alerts(), forked.alerts()), changes(forked.alerts(), base.alerts()));
   }
 
   /** Why neither branch tested a rule, so that equal alerts prove nothing; empty if one did. */
@@ -87,15 +92,28 @@ public record RunComparison(
     return new TimedEvent(entry.atNanos(), entry.text());
   }
 
-  private static List<TimedEvent> fired(AlertHistory alerts) {
-    return alerts.episodes().stream()
-        .filter(episode -> episode.firedAtMillis().isPresent())
-        .map(episode -> event(alerts, episode))
-        .toList();
+  /**
+   * When the alerts of a branch fired and resolved. A firing that the other branch lacks is one
+   * difference, so its resolution is left out.
+   */
+  private static List<TimedEvent> changes(AlertHistory alerts, AlertHistory other) {
+    Map<Labels, Integer> unmatched = new HashMap<>(); // never iterated
+    fired(other).forEach(episode -> unmatched.merge(episode.labels(), 1, Integer::sum));
+    List<TimedEvent> events = new ArrayList<>();
+    for (AlertEpisode episode : fired(alerts)) {
+      String alert = episode.labels().toString();
+      events.add(new TimedEvent(alerts.nanosAt(episode.firedAtMillis().orElseThrow()), alert));
+      boolean isInBoth = unmatched.merge(episode.labels(), -1, Integer::sum) >= 0;
+      if (isInBoth) {
+        episode
+            .endedAtMillis()
+            .ifPresent(at -> events.add(new TimedEvent(alerts.nanosAt(at), "resolved: " + alert)));
+      }
+    }
+    return events;
   }
 
-  private static TimedEvent event(AlertHistory alerts, AlertEpisode episode) {
-    return new TimedEvent(
-        alerts.nanosAt(episode.firedAtMillis().orElseThrow()), episode.labels().toString());
+  private static List<AlertEpisode> fired(AlertHistory alerts) {
+    return alerts.episodes().stream().filter(each -> each.firedAtMillis().isPresent()).toList();
   }
 }

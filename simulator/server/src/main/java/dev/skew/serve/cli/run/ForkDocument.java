@@ -55,7 +55,7 @@ final class ForkDocument {
     if (!comparison.isSame()) {
       blocks.add(headings());
       blocks.add(timeline(comparison));
-      blocks.add(section("Alerts that fired", events(comparison.alerts())));
+      blocks.add(section("Alerts", events(comparison.alerts())));
       blocks.add(section("Notifications", events(comparison.notifications())));
       blocks.add(section("Measurements", measures(comparison.measures())));
       blocks.add(section("Expectations", expectations(base.expectations(), forked.expectations())));

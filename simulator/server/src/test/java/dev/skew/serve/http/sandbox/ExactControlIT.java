@@ -427,6 +427,28 @@ class ExactControlIT {
     assertThat(fork.get("/silences")).isEqualTo(box.get("/silences"));
   }
 
+  @Test
+  void aComparisonListsAnAlertThatResolvesAtAnotherTime() {
+    Box box = create(server, SYSTEM);
+    box.schedule("crash", "1s", CRASH);
+    box.schedule("repair", "2m", "chaos end --id crash");
+
+    JsonNode earlier =
+        box.post("/forks", "{'with': [{'at': '1m', 'command': 'chaos end --id crash'}]}")
+            .at("/comparison/alerts");
+    JsonNode never = box.post("/forks", "{'without': ['repair']}").at("/comparison/alerts");
+    JsonNode unfired = box.post("/forks", "{'without': ['crash']}").at("/comparison/alerts");
+
+    assertThat(earlier).as("one alert for the service and one for its machine").hasSize(2);
+    assertThat(earlier.at("/0/what").asText()).startsWith("resolved: ").contains("Down");
+    assertThat(earlier.at("/0/base").asDouble()).isBetween(120.0, 145.0);
+    assertThat(earlier.at("/0/forked").asDouble()).isBetween(60.0, 85.0);
+    assertThat(never.findValuesAsText("forked")).containsExactly("null", "null");
+    assertThat(unfired.findValuesAsText("what"))
+        .hasSize(2)
+        .noneMatch(what -> what.startsWith("resolved"));
+  }
+
   /** A finished run whose alert was silenced and acknowledged before its notification was due. */
   private Box silencedAt50Seconds() {
     Box box = create(server, SYSTEM);
