@@ -44,7 +44,8 @@ final class RefusalLog {
     return List.copyOf(refusals);
   }
 
-  private void onTrace(long atNanos, TraceEvent event) {
+  private void onTrace(long atNanos, TraceEvent traced) {
+    TraceEvent event = traced instanceof FaultEvent fault ? commands.withChosenId(fault) : traced;
     if (event instanceof FaultEvent.Injected injected) {
       Fault fault = injected.command().fault();
       FaultTypes.of(fault)

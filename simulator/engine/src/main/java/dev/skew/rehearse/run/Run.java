@@ -285,7 +285,7 @@ public final class Run implements AutoCloseable {
   private void subscribeObservers() {
     invariants.observeHistories();
     WorkloadTarget.all().forEach(each -> cluster.history(each.name()).observe(observers));
-    timeline.listenTo(cluster.trace());
+    timeline.listenTo(cluster.trace(), commands::withChosenId);
     cluster.deployments().forEach(each -> each.narrate(timeline));
     observers.listenTo(cluster.trace());
     refusals.listenTo(cluster.trace());

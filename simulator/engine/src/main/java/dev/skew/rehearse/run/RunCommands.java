@@ -2,6 +2,7 @@ package dev.skew.rehearse.run;
 
 import static dev.skew.kernel.Checks.check;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.scenario.Names;
@@ -13,7 +14,9 @@ import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultScript.Step;
+import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.nemesis.Feasibility;
 import dev.skew.world.fault.nemesis.PlannedEntry;
 import java.util.ArrayList;
@@ -95,6 +98,29 @@ final class RunCommands {
       return new Step(step.after(), FaultCommand.of(renamed, step.command().nodes()));
     }
     return step;
+  }
+
+  /** An event for people to read, in which {@code chaos end} has the ID that the client chose. */
+  FaultEvent withChosenId(FaultEvent event) {
+    if (!(event.command().fault() instanceof EndFault end)) {
+      return event;
+    }
+    String id = executedAs(end.id()).map(TimedCommand::id).orElse("");
+    if (id.isEmpty()) {
+      return event;
+    }
+    FaultCommand command = FaultCommand.of(new EndFault(id), event.command().nodes());
+    if (event instanceof FaultEvent.Injected injected) {
+      return new FaultEvent.Injected(event.entry(), command, injected.nodes());
+    }
+    if (event instanceof FaultEvent.Refused refused) {
+      Reason cause =
+          refused.cause().is(Refusal.NOTHING_TO_END)
+              ? Refusal.NOTHING_TO_END.with(id)
+              : refused.cause();
+      return new FaultEvent.Refused(event.entry(), command, cause);
+    }
+    return event;
   }
 
   /** The name in the trace of the command with an ID. Any other ID is such a name already. */

@@ -18,6 +18,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Selects notable trace events and describes each in one line. */
@@ -29,9 +30,15 @@ public final class TimelineWriter implements TimelineSink {
   private final TimelineLines lines = new TimelineLines();
   private final Map<String, Integer> violations = new LinkedHashMap<>();
 
-  public void listenTo(Trace trace) {
+  /**
+   * Describes the events of a trace from now on.
+   *
+   * @param shown turns a fault event of the trace into the one to describe
+   */
+  public void listenTo(Trace trace, UnaryOperator<FaultEvent> shown) {
     trace.listen(
-        this::onTraceEvent,
+        (atNanos, event) ->
+            onTraceEvent(atNanos, event instanceof FaultEvent fault ? shown.apply(fault) : event),
         List.of(
             FaultEvent.class,
             MachineChanged.class,

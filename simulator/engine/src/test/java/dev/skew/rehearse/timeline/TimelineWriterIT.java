@@ -59,7 +59,7 @@ class TimelineWriterIT {
 
     try (LiveRun run = new LiveRun(STORES)) {
       Trace trace = run.cluster().trace();
-      timeline.listenTo(trace);
+      timeline.listenTo(trace, fault -> fault);
       run.cluster().deployment("store").narrate(timeline);
       for (int i = 0; i < 300; i++) {
         trace.record(new StoreEvent.PeerJudged(STORE, PEER, true));

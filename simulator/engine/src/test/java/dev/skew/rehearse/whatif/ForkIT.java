@@ -86,6 +86,30 @@ class ForkIT {
   }
 
   @Test
+  void reportsNameAFaultByTheIdOfItsCommand() throws ForkException {
+    RunRequest named =
+        group(
+            new TimedCommand(seconds(20), "chaos node pause --nodes etcd-1", "frozen", false),
+            new TimedCommand(seconds(21), "chaos node pause --nodes etcd-9", "typo", false),
+            at(22, "chaos end --id typo"));
+    Fork fork = Fork.of(named, seconds(24), List.of(at(24, "chaos end --id frozen")), List.of());
+
+    RunComparison comparison = compare(fork);
+
+    assertThat(comparison.timeline())
+        .extracting(EventDifference::description)
+        .contains("chaos end --id frozen");
+    assertThat(comparison.forked().report().timeline())
+        .extracting(TimelineEntry::text)
+        .noneMatch(text -> text.contains("command-"));
+    assertThat(comparison.forked().report().refusals())
+        .last()
+        .satisfies(
+            refusal -> assertThat(refusal.command()).isEqualTo("chaos end --id typo"),
+            refusal -> assertThat(refusal.reason()).endsWith("\"typo\""));
+  }
+
+  @Test
   void allProblemsAreReportedAtOnce() {
     List<TimedCommand> with = List.of(at(9, "chaos network heel"));
     List<String> without = List.of("pause", "crash", "flood");
