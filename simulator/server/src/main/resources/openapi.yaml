@@ -7436,7 +7436,9 @@ components:
               command: { type: string }
         without:
           type: array
-          description: Commands to omit, each identified by its name or a substring.
+          description: |
+            Commands to omit, each identified by its ID, its name or a substring. The other commands after the
+            fork time stay in the branch, unless the request has neither `with` nor `without`.
           items: { type: string }
         speed: { type: number, minimum: 0, maximum: 1000000, description: The default is `0`. }
         compare: { type: boolean, description: The default is `true`. }
