@@ -18,6 +18,12 @@ public interface Placement {
     return Optional.empty();
   }
 
+  /** The tag with which a new instance of a program would start. */
+  Optional<String> tagOf(String program);
+
+  /** The value of a variable with which a new instance of a program would start. */
+  Optional<String> variableOf(String program, String name);
+
   /**
    * Rolls out a release of a program.
    *

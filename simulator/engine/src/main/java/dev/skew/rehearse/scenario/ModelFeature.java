@@ -190,7 +190,10 @@ public enum ModelFeature {
   EXACT_VERSION_HINTS(Model.V6),
 
   /** With {@code idleTimeout: 0s}, each call to a database needs a new connection. */
-  CONNECTION_PER_CALL(Model.V6);
+  CONNECTION_PER_CALL(Model.V6),
+
+  /** A defect in a version or a value that pods already have is refused, as it would reach none. */
+  DEFECTS_NEED_ROLLOUT(Model.V6);
 
   private final Model first;
 

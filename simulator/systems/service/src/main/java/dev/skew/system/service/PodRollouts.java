@@ -1,5 +1,6 @@
 package dev.skew.system.service;
 
+import dev.skew.kernel.Reason;
 import dev.skew.rehearse.placement.Placement;
 import dev.skew.system.service.RolloutFaults.Change;
 import dev.skew.system.service.RolloutFaults.Configure;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -49,14 +51,36 @@ final class PodRollouts {
     return seen.indexOf(environment);
   }
 
+  /** Refuses a new defect in what is already deployed, because no instance would start with it. */
+  Optional<Reason> checkReplacesPods(Change change) {
+    if (change.flaws().isHarmless() || change.flaws().equals(defects.get(keyOf(change)))) {
+      return Optional.empty();
+    }
+    String service = change.service();
+    if (change instanceof Configure setting) {
+      return placement
+          .get()
+          .variableOf(service, setting.variable())
+          .filter(setting.value()::equals)
+          .map(value -> ServiceRefusal.VALUE_OF_PODS.with(service, setting.variable(), value));
+    }
+    return placement
+        .get()
+        .tagOf(service)
+        .filter(valueOf(change)::equals)
+        .map(tag -> ServiceRefusal.VERSION_OF_PODS.with(service, tag));
+  }
+
+  private static List<String> keyOf(Change change) {
+    return change instanceof Configure setting
+        ? List.of(change.service(), setting.variable(), setting.value())
+        : List.of(change.service(), valueOf(change));
+  }
+
   /** Rolls out a change until it is withdrawn or replaced. */
   void start(ActiveFault<? extends Change> fault) {
     Change change = fault.fault();
-    defects.put(
-        change instanceof Configure setting
-            ? List.of(change.service(), setting.variable(), setting.value())
-            : List.of(change.service(), valueOf(change)),
-        change.flaws());
+    defects.put(keyOf(change), change.flaws());
     active.add(fault);
     fault.onEnd(() -> withdraw(List.of(fault)));
     deploy(change);

@@ -20,6 +20,10 @@ enum ServiceRefusal implements ReasonCode {
   CANARY_TOO_LARGE("--canary must be at most {1}, the number of instances of {0}"),
   CANARY_OF_PODS(
       "{0} runs as a workload, whose strategy decides which instances get a change; remove --canary"),
+  VERSION_OF_PODS(
+      "{0} already runs {1}, so this release would replace no pod and its defect would have no effect; use another --version"),
+  VALUE_OF_PODS(
+      "{0} already has {1}={2}, so this change would replace no pod and its defect would have no effect; set another value"),
   NO_SUCH_PARTITION("the partitions of {0} are numbered from 0 to {1}"),
 
   INVALID_SETTING_VALUE("invalid value for {0}: {1}");

@@ -216,6 +216,16 @@ public abstract class KubernetesCluster extends Deployment implements Placement 
   }
 
   @Override
+  public final Optional<String> tagOf(String program) {
+    return placed.tagOf(program);
+  }
+
+  @Override
+  public final Optional<String> variableOf(String program, String name) {
+    return placed.variableOf(program, name);
+  }
+
+  @Override
   public final void setRelease(String program, @Nullable String tag) {
     placed.setRelease(program, tag);
   }

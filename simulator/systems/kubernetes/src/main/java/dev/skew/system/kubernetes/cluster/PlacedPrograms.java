@@ -161,6 +161,14 @@ final class PlacedPrograms {
         .map(Container::tag);
   }
 
+  Optional<String> tagOf(String program) {
+    return container(entry(program)).map(Container::tag);
+  }
+
+  Optional<String> variableOf(String program, String name) {
+    return container(entry(program)).map(each -> literals(each).get(name));
+  }
+
   void setRelease(String program, @Nullable String tag) {
     Container first = entry(program).use.container();
     if (tag != null && !kubernetes.registry().has(program, tag)) {
