@@ -33,7 +33,12 @@ public record IncidentSource(
     ScenarioFile input, DrillFiles files, FileOverrides overrides, Path directory) {
 
   /** The files of a saved incident. */
-  public record Saved(Path drill, Path responder) {}
+  public record Saved(Path drill, Path responder) {
+    /** The directory of the course that it belongs to. */
+    public Path course() {
+      return CourseLayout.rootOf(drill);
+    }
+  }
 
   /** Whether an argument is a built-in scenario, or a scenario file that is no drill. */
   public static boolean isScenario(Path argument) {

@@ -124,6 +124,7 @@ public final class TrainCommand extends CliCommand {
   public Integer call() throws IOException {
     trainee.validate(server != null);
     readiness.validate();
+    String givenMonitoring = monitoring.arguments(); // before a project adds its files
     Path source = arguments.isEmpty() ? projectSystem() : source();
     if (source != null && server == null && IncidentSource.isScenario(source)) {
       if (!arguments.isEmpty()) {
@@ -131,7 +132,7 @@ public final class TrainCommand extends CliCommand {
             .describing(source, services)
             .ifPresent(found -> monitoring.useProject(found, console));
       }
-      return generate(source);
+      return generate(source, givenMonitoring);
     }
     if (saves || fault != null) {
       throw new BadInputException(
@@ -190,7 +191,7 @@ public final class TrainCommand extends CliCommand {
     return isSurprise || showsList || showsOverview || readiness.isWanted() || token != null;
   }
 
-  private int generate(Path source) throws IOException {
+  private int generate(Path source, String givenMonitoring) throws IOException {
     if (arguments.size() > 1 || needsCourse()) {
       throw new BadInputException(
           source
@@ -203,6 +204,10 @@ public final class TrainCommand extends CliCommand {
       seed = Attempt.freshSeed(); // the trainee knows the cause, so it is practice
     }
     Assignment incident = nextIncident(incidents, traineeName);
+    if (saves) {
+      save(incidents, incident.drill(), givenMonitoring);
+      return ExitCode.MET;
+    }
     String repeat =
         services.program()
             + " train "
@@ -212,13 +217,6 @@ public final class TrainCommand extends CliCommand {
             + monitoring.arguments()
             + " --seed "
             + incident.seed();
-    if (saves) {
-      IncidentSource.Saved files = incidents.save(incident.drill());
-      console.println("created " + files.drill());
-      console.println("created " + files.responder());
-      console.println("Play it with: " + repeat);
-      return ExitCode.MET;
-    }
     CourseDrill drill = incident.drill();
     LocalTraining training = local(new Course(incidents.course(), drill.title(), List.of(drill)));
     CourseText text = new CourseText(console, training.syllabus());
@@ -231,6 +229,23 @@ public final class TrainCommand extends CliCommand {
     debrief.ifPresent(each -> text.debrief(each, repeat));
     incidents.overrides().lookbackWarning(drill).ifPresent(console::warn);
     return exitCode(debrief);
+  }
+
+  private void save(IncidentSource incidents, CourseDrill drill, String givenMonitoring) {
+    IncidentSource.Saved files = incidents.save(drill);
+    console.println("created " + files.drill());
+    console.println("created " + files.responder());
+    console.println("Play it with: " + commandFor(files.course()) + " " + drill.name());
+    if (!givenMonitoring.isEmpty()) {
+      console.note(
+          "the saved drill does not keep%s; to give a course its own files, see docs/training/courses.md"
+              .formatted(givenMonitoring));
+    }
+  }
+
+  private String commandFor(Path course) {
+    String directory = course.toString();
+    return services.program() + " train " + DisplayText.quoted(directory.isEmpty() ? "." : directory);
   }
 
   private Assignment nextIncident(IncidentSource incidents, String traineeName) {

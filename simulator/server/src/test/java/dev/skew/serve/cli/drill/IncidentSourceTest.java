@@ -38,13 +38,22 @@ class IncidentSourceTest {
   void aSavedIncidentIsADrillOfTheCourseBesideTheScenario() {
     Terminal.Answer saved = train("", "--save", "--seed", "1");
 
-    assertThat(saved.out()).contains("drills/incident-1.yaml", "train " + scenario + " --seed 1\n");
+    assertThat(saved.out()).contains("drills/incident-1.yaml", "train " + directory + " incident-1\n");
+    assertThat(saved.err()).doesNotContain("does not keep");
     assertThat(
             Terminal.real()
                 .type("train", directory.toString(), "--list", "--progress", progress())
                 .out())
         .containsPattern("incident-\\d+ +On call for bakery");
     assertThat(train("", "--list").err()).contains("is a scenario, not a course");
+  }
+
+  @Test
+  void savingSaysWhichOptionsTheDrillDoesNotKeep() {
+    String rules = directory.resolve("rules.yml").toString();
+
+    assertThat(train("", "--save", "--fault", "app-outage-web", "--rules", rules).err())
+        .contains("does not keep --rules " + rules);
   }
 
   @Test

@@ -186,7 +186,8 @@ class ProjectIT {
 
     assertThat(saved.err())
         .containsOnlyOnce("using this project's " + out.resolve("scenario.yaml"));
-    assertThat(saved.out()).contains("drills/incident-", isDraft ? "am.yml" : "rules.yml");
+    assertThat(saved.err()).contains(isDraft ? "am.yml" : "rules.yml").doesNotContain("not keep");
+    assertThat(saved.out()).contains("drills/incident-", "train " + out + " incident-");
   }
 
   @Test
