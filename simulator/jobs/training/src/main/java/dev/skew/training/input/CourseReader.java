@@ -142,6 +142,13 @@ public final class CourseReader {
     return file != null && isCourseDrill(file);
   }
 
+  /**
+   * The directory of the course to which the saved incidents of a scenario belong, if it exists.
+   */
+  public static Optional<Path> courseBeside(Path scenario) {
+    return Optional.of(CourseLayout.rootOf(scenario)).filter(root -> isCourse(root, null));
+  }
+
   /** Whether a drill has a level, files, a reference responder or a {@code course.yaml}. */
   static boolean isCourseDrill(ScenarioFile file) {
     DrillPart part = file.scenario().drill().orElse(null);

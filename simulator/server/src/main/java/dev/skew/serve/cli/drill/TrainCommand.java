@@ -10,6 +10,7 @@ import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.server.RemoteOptions;
+import dev.skew.setup.project.Project;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
@@ -142,6 +143,9 @@ public final class TrainCommand extends CliCommand {
     monitoring.requireAbsent("a course has its own rules, routing and profile");
     String name = drillName(source);
     Training training = openTraining(source);
+    if (source == null && server == null) {
+      projectCourse().ifPresent(this::noteUnusedCourse);
+    }
     if (readiness.isWanted()) {
       readiness.print(training, trainee.isNamed() ? trainee.name() : null, console);
       return ExitCode.MET;
@@ -245,7 +249,9 @@ public final class TrainCommand extends CliCommand {
 
   private String commandFor(Path course) {
     String directory = course.toString();
-    return services.program() + " train " + DisplayText.quoted(directory.isEmpty() ? "." : directory);
+    return services.program()
+        + " train "
+        + DisplayText.quoted(directory.isEmpty() ? "." : directory);
   }
 
   private Assignment nextIncident(IncidentSource incidents, String traineeName) {
@@ -300,6 +306,22 @@ public final class TrainCommand extends CliCommand {
         .filter(found -> IncidentSource.isScenario(found.system()))
         .map(found -> monitoring.useProject(found, console))
         .orElse(null);
+  }
+
+  /** The built-in course needs no project, so an invalid one is ignored. */
+  private Optional<Path> projectCourse() {
+    try {
+      return project.find(services).map(Project::system).flatMap(CourseReader::courseBeside);
+    } catch (BadInputException invalid) {
+      return Optional.empty();
+    }
+  }
+
+  private void noteUnusedCourse(Path course) {
+    String option = readiness.isWanted() ? "--readiness" : showsOverview ? "--overview" : "--list";
+    console.note(
+        "using the built-in course; to see this project's course, run: %s %s"
+            .formatted(commandFor(course), option));
   }
 
   /** The path among the arguments. The name of a built-in drill is not a path. */

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Generated incidents on the command line. */
 class IncidentSourceTest {
@@ -38,7 +40,8 @@ class IncidentSourceTest {
   void aSavedIncidentIsADrillOfTheCourseBesideTheScenario() {
     Terminal.Answer saved = train("", "--save", "--seed", "1");
 
-    assertThat(saved.out()).contains("drills/incident-1.yaml", "train " + directory + " incident-1\n");
+    assertThat(saved.out())
+        .contains("drills/incident-1.yaml", "train " + directory + " incident-1\n");
     assertThat(saved.err()).doesNotContain("does not keep");
     assertThat(
             Terminal.real()
@@ -54,6 +57,21 @@ class IncidentSourceTest {
 
     assertThat(train("", "--save", "--fault", "app-outage-web", "--rules", rules).err())
         .contains("does not keep --rules " + rules);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--list", "--readiness", "--overview"})
+  void theBuiltInCourseIsNamedInAProjectThatHasItsOwn(String option) throws IOException {
+    Terminal terminal = Terminal.real().in(directory);
+    assertThat(terminal.type("train", option, "--progress", progress()).err()).isEmpty();
+
+    Files.writeString(
+        directory.resolve("drill.yaml"), "name: own\nbase: scenario.yaml\ndrill: { level: 1 }\n");
+
+    assertThat(terminal.type("train", option, "--progress", progress()).err())
+        .contains("using the built-in course", "train " + directory + " " + option);
+    assertThat(terminal.type("train", option, "--progress", progress(), "--no-project").err())
+        .isEmpty();
   }
 
   @Test
