@@ -2,6 +2,7 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.Problem;
 import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.rehearse.catalog.ScenarioBase;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -96,10 +98,15 @@ public final class ScenarioReader {
       return null;
     }
     List<Consumer<Names>> deferredChecks = new ArrayList<>();
+    Place place = new Place(problems, deferredChecks);
+    Optional<NodeTuple> base = field(root, ScenarioBase.KEY);
+    if (base.isPresent()) {
+      // Without the keys of the base, most other problems would be spurious.
+      place.child(ScenarioBase.KEY).problem(base.get().getKeyNode(), unusableBase(base.get()));
+      return null;
+    }
     Model model = chosen == null ? declaredModel(root) : chosen;
-    Values values =
-        ScenarioTable.SCENARIO.readFields(
-            root, new Place(problems, deferredChecks), ScenarioTable.defaults(model));
+    Values values = ScenarioTable.SCENARIO.readFields(root, place, ScenarioTable.defaults(model));
     if (values == null) {
       return null;
     }
@@ -115,16 +122,27 @@ public final class ScenarioReader {
    * later.
    */
   private static Model declaredModel(Node root) {
-    if (root instanceof MappingNode mapping) {
-      for (NodeTuple field : mapping.getValue()) {
-        if (field.getKeyNode() instanceof ScalarNode key
-            && key.getValue().equals(ScenarioTable.MODEL.key())) {
-          Place unreported = new Place(new Problems(""), new ArrayList<>());
-          Integer number = ScenarioTable.MODEL.shape().read(field.getValueNode(), unreported, null);
-          return number == null ? Model.DEFAULT : Model.of(number);
-        }
-      }
-    }
-    return Model.DEFAULT;
+    Place unreported = new Place(new Problems(""), new ArrayList<>());
+    return field(root, ScenarioTable.MODEL.key())
+        .map(field -> ScenarioTable.MODEL.shape().read(field.getValueNode(), unreported, null))
+        .map(Model::of)
+        .orElse(Model.DEFAULT);
+  }
+
+  /** A usable base has been replaced by its keys before the text is parsed. */
+  private static String unusableBase(NodeTuple base) {
+    return base.getValueNode() instanceof ScalarNode name && name.getValue().contains("/")
+        ? "must name a file in the same directory, without a path; move this file beside %s, and give only that file's name"
+            .formatted(YamlNodes.shorten(name.getValue()))
+        : "must be the name of a valid YAML file in the same directory, such as system.yaml, that has no base itself; a scenario that is sent as text cannot have one";
+  }
+
+  private static Optional<NodeTuple> field(Node root, String key) {
+    return root instanceof MappingNode mapping
+        ? mapping.getValue().stream()
+            .filter(
+                each -> each.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key))
+            .findFirst()
+        : Optional.empty();
   }
 }

@@ -1,7 +1,6 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.Suggestions;
-import dev.skew.rehearse.catalog.ScenarioBase;
 import dev.skew.rehearse.scenario.Scenario.Machinery;
 import dev.skew.world.fault.PlannedFaults;
 import dev.skew.world.fault.TimelineEntry;
@@ -160,9 +159,6 @@ public final class ScenarioTable {
               MONITORING,
               BASELINE)
           .reserve("rules", "is not supported; pass rule files with --rules")
-          .reserve(
-              ScenarioBase.KEY,
-              "must be the name of a valid YAML file in the same directory, such as system.yaml, that has no base itself; a scenario that is sent as text cannot have one")
           .unique(WORKLOADS, Workload::name, "duplicate workload \"%s\"; names must be unique")
           .unique(TIMELINE, entry -> entry.step().id(), "duplicate id \"%s\"; ids must be unique")
           .check(ScenarioTable::rejectUnknownHintIds, TIMELINE, DRILL)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +61,22 @@ class ScenarioBaseIT {
     Path file = write("name: drill\nbase: " + base + "\n");
     assertThatThrownBy(() -> ScenarioReader.read(file))
         .hasMessageContaining("drill.yaml:2:")
-        .hasMessageContaining("in the same directory");
+        .hasMessageContaining("in the same directory")
+        .hasMessageNotContaining("missing required key");
+  }
+
+  @Test
+  void aBaseInAnotherDirectoryIsTheOnlyProblem() throws IOException {
+    Path file =
+        write(
+            """
+            name: drill
+            base: ../system.yaml
+            timeline: [{ at: 1s, fault: chaos node pause --nodes etcd-0 }]
+            """);
+    assertThatThrownBy(() -> ScenarioReader.read(file))
+        .isInstanceOfSatisfying(ScenarioException.class, e -> assertThat(e.problems()).hasSize(1))
+        .hasMessageContaining("move this file beside ../system.yaml");
   }
 
   private Path write(String text) throws IOException {
