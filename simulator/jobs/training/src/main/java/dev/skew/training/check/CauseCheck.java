@@ -116,7 +116,9 @@ public record CauseCheck(
     for (AlertEpisode episode : alerts.episodes()) {
       long firedNanos =
           episode.firedAtMillis().stream().map(alerts::nanosAt).findFirst().orElse(Long.MIN_VALUE);
-      if (firedNanos >= fault.startNanos()) {
+      // An alert that was already pending, such as a warning of the noise, has another cause.
+      if (firedNanos >= fault.startNanos()
+          && alerts.nanosAt(episode.activeAtMillis()) >= fault.startNanos()) {
         Duration delay = Duration.ofSeconds((firedNanos - fault.startNanos()) / SimTime.SECOND);
         reasons.putIfAbsent(
             episode.alertName(),
@@ -131,7 +133,7 @@ public record CauseCheck(
       }
     }
     return reasons.isEmpty()
-        ? "none fired after the fault began; add a rule for the symptom, or make the fault stronger"
+        ? "none fired because of the fault; add a rule for the symptom, or make the fault stronger"
         : reasons.values().stream().limit(MAX_LISTED).collect(Collectors.joining("; "));
   }
 

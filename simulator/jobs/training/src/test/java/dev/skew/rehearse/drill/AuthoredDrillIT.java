@@ -7,6 +7,7 @@ import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -94,6 +95,26 @@ class AuthoredDrillIT {
     assertThat(checkAccepting("firewall").failures())
         .contains(
             "claim --for does not list firewall for the faulty component; in drill.diagnoses, also accept a class that it lists, such as scaled-to-zero");
+  }
+
+  @Test
+  void theCheckDoesNotBlameAnAlertThatWasPendingBeforeTheFault() throws Exception {
+    String text = DRILL + "  level: 1\n";
+    String rules =
+        """
+        groups:
+          - name: a
+            interval: 5s
+            rules:
+              - { alert: Unrelated, expr: vector(1), for: 30s, labels: { severity: warn } }
+              - { alert: Down, expr: kube_deployment_spec_replicas == 0, labels: { severity: warn } }
+        """;
+    DrillFiles files = DrillFiles.NONE.withRules(List.of(SourceText.ofRules("rules.yml", rules)));
+    CourseDrill drill = CourseDrill.of(ScenarioReader.read("a.yaml", text), text, files, "");
+
+    assertThat(CauseCheck.of(CauseCheck.assignments(drill).get(0)).failures().get(0))
+        .startsWith("no alert paged: Down fired after")
+        .doesNotContain("Unrelated");
   }
 
   private static CauseCheck checkAccepting(String diagnosis) throws Exception {

@@ -82,7 +82,7 @@ class CheckDrillsIT {
           orders-fail.sh | rollout undo | rollout restart | does not win gold: resolution
           orders-fail.yaml | [OrdersFailing] | [Other] | drill.pages does not list it
           orders-fail.yaml | { cause: stock, | { cause: stock, benign: true, | no fault occurred
-          rules/bookstore.yml | > 0.1 | > 2 | none fired after the fault began
+          rules/bookstore.yml | > 0.1 | > 2 | none fired because of the fault
           """)
   void aBrokenDrillFails(String file, String before, String after, String failure)
       throws IOException {
