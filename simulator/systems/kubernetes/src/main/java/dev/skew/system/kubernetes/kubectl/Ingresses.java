@@ -12,6 +12,7 @@ import dev.skew.system.kubernetes.api.Namespace;
 import dev.skew.system.kubernetes.api.Service;
 import dev.skew.system.kubernetes.cluster.KubernetesCluster;
 import dev.skew.system.kubernetes.cluster.KubernetesSettings;
+import dev.skew.world.application.Application;
 import dev.skew.world.application.Kind.Ingress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,20 +20,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The read-only Ingress objects of the scenario's ingresses that run in pods. */
+/** The read-only Ingress objects of the scenario's ingresses that run in pods or route to them. */
 record Ingresses(KubernetesCluster cluster, Hosts hosts, Times times) {
 
   List<Resource> list() {
     Scenario scenario = hosts.premises().find(Cluster.class).orElseThrow().scenario();
+    Application application = scenario.machinery().services().application();
+    List<Placed> placed = Placed.in(Names.of(scenario));
     List<Resource> found = new ArrayList<>();
-    for (Placed each : Placed.in(Names.of(scenario))) {
-      if (scenario.machinery().services().application().kindOf(each.program())
-          instanceof Ingress ingress) {
-        found.add(resource(each, ingress));
+    for (String service : scenario.machinery().services().serviceNames()) {
+      if (application.kindOf(service) instanceof Ingress ingress) {
+        placeOf(service, ingress, placed).ifPresent(proxy -> found.add(resource(proxy, ingress)));
       }
     }
     found.sort(Comparator.comparing(Resource::namespace).thenComparing(Resource::name));
     return found;
+  }
+
+  /** An ingress on machines of its own appears in the namespace of its first backend in pods. */
+  private static Optional<Placed> placeOf(String service, Ingress ingress, List<Placed> placed) {
+    return find(service, placed)
+        .or(
+            () ->
+                ingress.routes().stream()
+                    .flatMap(route -> find(route.to(), placed).stream())
+                    .findFirst()
+                    .map(backend -> new Placed(service, backend.namespace(), service, 0)));
+  }
+
+  private static Optional<Placed> find(String program, List<Placed> placed) {
+    return placed.stream().filter(each -> each.program().equals(program)).findFirst();
   }
 
   private Resource resource(Placed proxy, Ingress ingress) {

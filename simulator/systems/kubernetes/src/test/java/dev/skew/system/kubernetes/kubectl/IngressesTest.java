@@ -8,6 +8,26 @@ import org.junit.jupiter.api.Test;
 class IngressesTest {
 
   @Test
+  void anIngressOnMachinesIsInTheNamespaceOfItsPods() {
+    String shop =
+        """
+        topology: { nodes: [{ role: kubernetes }, { role: service, service: front }] }
+        services:
+          graph:
+            - { name: front, ingress: { host: shop.example.com, routes: [{ path: /, to: web }] } }
+            - { name: web }
+        kubernetes:
+          namespace: shop
+          objects: [{ kind: Deployment, metadata: { name: web }, spec: { replicas: 1 } }]
+        """;
+    try (Terminal terminal = new Terminal(shop)) {
+      assertThat(terminal.text("kubectl get ingress -A"))
+          .containsPattern("shop +front +<none> +shop.example.com ");
+      assertThat(terminal.text("kubectl describe ingress front")).contains("web:");
+    }
+  }
+
+  @Test
   void anIngressInPodsIsAReadOnlyObject() {
     String shop =
         """
