@@ -2,6 +2,7 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.drill.ResponseClock.Start;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.util.List;
@@ -51,9 +52,12 @@ final class Callouts {
         mitigatedNanos > incident.startNanos()
             && mitigatedNanos > recovery.harm().firstActionNanos() - REQUEST_GAP_NANOS;
     long relievedNanos = isRelieved ? mitigatedNanos : RecoveryTracker.NEVER;
-    return callout.atNanos() < incident.startNanos()
-        ? new ResponseClock(incident.startNanos(), relievedNanos, "the fault started")
-        : new ResponseClock(
-            callout.atNanos(), relievedNanos, callout.isPage() ? "the page" : "any page or call");
+    if (callout.atNanos() < incident.startNanos()) {
+      return new ResponseClock(incident.startNanos(), relievedNanos, Start.FAULT);
+    }
+    Start call =
+        recovery.resolvedNanos(first) > callout.atNanos() ? Start.CALL : Start.AVOIDED_CALL;
+    return new ResponseClock(
+        callout.atNanos(), relievedNanos, callout.isPage() ? Start.PAGE : call);
   }
 }

@@ -6,12 +6,29 @@ package dev.skew.rehearse.drill;
  * @param startNanos when it starts: with the fault, or in a course drill with the callout
  * @param relievedNanos from when it runs at half speed, because users are served again
  */
-record ResponseClock(long startNanos, long relievedNanos, String startName) {
+record ResponseClock(long startNanos, long relievedNanos, Start start) {
+
+  /** What starts the clock, in the words for a time after it and for one before it. */
+  enum Start {
+    FAULT("the fault started", "the fault started"),
+    PAGE("the page", "the page"),
+    CALL("the call from support", "any page or call"),
+    /** Nothing paged, and the incident ended before support called. */
+    AVOIDED_CALL("support would have called", "any page or call");
+
+    private final String after;
+    private final String before;
+
+    Start(String after, String before) {
+      this.after = after;
+      this.before = before;
+    }
+  }
 
   private static final int NOTABLE_SECONDS = 10;
 
   static ResponseClock fromFault(long startNanos) {
-    return new ResponseClock(startNanos, RecoveryTracker.NEVER, "the fault started");
+    return new ResponseClock(startNanos, RecoveryTracker.NEVER, Start.FAULT);
   }
 
   /** The time since its start; infinite for {@link RecoveryTracker#NEVER}. */
@@ -33,9 +50,9 @@ record ResponseClock(long startNanos, long relievedNanos, String startName) {
   /** Such as "2m after the page". */
   String describe(long nanos) {
     if (nanos < startNanos) {
-      return "before " + startName;
+      return "before " + start.before;
     }
-    String text = Scorer.formatSeconds(elapsedSeconds(nanos)) + " after " + startName;
+    String text = Scorer.formatSeconds(elapsedSeconds(nanos)) + " after " + start.after;
     return relievedSeconds(nanos) >= NOTABLE_SECONDS
         ? "%s (the %s after mitigation count half)"
             .formatted(text, Scorer.formatSeconds(relievedSeconds(nanos)))

@@ -44,7 +44,7 @@ class CalloutTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', 30s after any page or call", "--duration 5s, before any page or call"})
+  @CsvSource({"'', 30s after the call from support", "--duration 5s, before any page or call"})
   void aFaultSharesTheClockOfAnUnresolvedEarlierOne(String duration, String evidence)
       throws Exception {
     Scenario scenario =
@@ -53,6 +53,16 @@ class CalloutTest {
     Score score = play(scenario, "940s claim pause search-0", 941).score();
 
     assertThat(score.faults().get(1).detection().evidence()).endsWith(evidence);
+  }
+
+  @Test
+  void aCallThatNeverCameIsNotReported() throws Exception {
+    Scenario scenario = scenario(COURSE + SHOP, PAUSE + " --duration 10m");
+
+    Score score = play(scenario, "920s claim pause web-0", 921).score();
+
+    assertThat(score.faults().get(0).detection().evidence())
+        .contains("10s after support would have called");
   }
 
   @Test

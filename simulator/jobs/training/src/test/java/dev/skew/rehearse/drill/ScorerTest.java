@@ -61,7 +61,7 @@ class ScorerTest {
           """)
   void inACourseEachMistakeCostsALevel(String script, Medal medal, double seconds, String evidence)
       throws Exception {
-    ResponseClock clock = new ResponseClock(200 * SECOND, 400 * SECOND, "the page");
+    ResponseClock clock = new ResponseClock(200 * SECOND, 400 * SECOND, ResponseClock.Start.PAGE);
 
     assertGrade(
         scorer(script, FIRST).diagnosis(FIRST, clock, Medal::forDiagnosis),
