@@ -383,4 +383,34 @@ class InitDeploymentsTest {
     assertThat(repository.corrected("web.health=databases").read().report().draft().scenario())
         .contains("health: { path: /readyz, calls: [databases] }");
   }
+
+  @ParameterizedTest
+  @CsvSource({"kube-prometheus-stack, false", "kube-prometheus-stack, true", "shop, true"})
+  void stagingWithoutTheApplicationDoesNotDisplaceTheRulesOfProduction(
+      String chart, boolean namesCompose) throws Exception {
+    String compose = repository.write("compose.yaml", "services: { web: { image: example/web } }");
+    String production = repository.write("clusters/production/rules.yml", RULES);
+    repository.write("clusters/staging/rules.yml", RULES.replace("Down", "Staged"));
+    repository.write("clusters/staging/release.yaml", RELEASE.formatted(chart));
+
+    InitRepository.Result result =
+        namesCompose ? repository.read(repository.path(""), compose) : repository.read();
+
+    assertThat(result.services()).containsExactly("web*1");
+    assertThat(result.report().rules()).extracting(SourceText::name).containsExactly(production);
+    assertThat(result.notes()).contains("and not staging", "--env staging");
+  }
+
+  @Test
+  void stagingIsReadIfItIsWantedOrCanHaveTheApplication() throws Exception {
+    String compose = repository.write("compose.yaml", "services: { web: { image: example/web } }");
+    repository.write("production/rules.yml", RULES);
+    String staging = repository.write("staging/rules.yml", RULES.replace("Down", "Staged"));
+    repository.write("staging/release.yaml", RELEASE.formatted("shop"));
+
+    assertThat(repository.refusal()).contains("not read: HelmRelease shop");
+    assertThat(repository.in("staging").read(repository.path(""), compose).report().rules())
+        .extracting(SourceText::name)
+        .containsExactly(staging);
+  }
 }

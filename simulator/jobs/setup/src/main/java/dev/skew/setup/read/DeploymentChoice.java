@@ -20,8 +20,17 @@ record DeploymentChoice(
   /** An unrendered chart counts as more applications than any plain manifests have. */
   private static final int APPLICATIONS_OF_A_CHART = 1_000;
 
+  /**
+   * Makes the choice.
+   *
+   * @param isNamed whether the user has named files with workloads
+   */
   static DeploymentChoice of(
-      Repository repository, ComposeFiles projects, Environments environments) {
+      Repository repository,
+      ComposeFiles projects,
+      Environments environments,
+      Documents documents,
+      boolean isNamed) {
     List<String> available = new ArrayList<>(environmentsOf(repository.parts(), environments));
     List<Part> picked =
         repository.parts().stream()
@@ -37,16 +46,35 @@ record DeploymentChoice(
             .stream().min(environments.order()).orElse(Environments.DEFAULT);
     Optional<SourceFile> compose =
         projects.best(pickedCompose.isEmpty() ? repository.composeFiles() : pickedCompose);
+    // An environment such as staging must not displace production unless it gives the application.
+    boolean isMarginal =
+        picked.isEmpty()
+            && environments.rank(ofManifests) > Environments.DEFAULT_RANK
+            && repository.parts().stream()
+                .noneMatch(
+                    part ->
+                        isNamed
+                            ? part.canHaveApplications()
+                            : part.mayDeployApplication(documents));
+    if (isMarginal && (isNamed || hasProduction(repository, environments))) {
+      ofManifests = Environments.DEFAULT;
+    }
     if (compose.isPresent() && picked.isEmpty()) {
       String ofCompose = environments.of(compose.get().path());
       if (available.isEmpty()
           || !pickedCompose.isEmpty()
+          || (isMarginal && environments.rank(ofCompose) <= Environments.DEFAULT_RANK)
           || prefersCompose(environments.rank(ofCompose), environments.rank(ofManifests))) {
         repository.composeFiles().forEach(file -> available.add(environments.of(file.path())));
         return new DeploymentChoice(ofCompose, true, compose, available);
       }
     }
     return new DeploymentChoice(ofManifests, false, compose, available);
+  }
+
+  private static boolean hasProduction(Repository repository, Environments environments) {
+    return repository.parts().stream()
+        .anyMatch(part -> environments.rank(part.environment()) == Environments.PRODUCTION_RANK);
   }
 
   /**

@@ -102,6 +102,13 @@ public final class Documents {
         || objects(List.of(file)).stream().anyMatch(Manifests::deploys);
   }
 
+  /** Whether a file deploys something that cannot be read, and that can be the application. */
+  boolean mayHideApplication(SourceFile file) {
+    List<YamlValue> objects = objects(List.of(file));
+    return (deploys(file) && (objects.isEmpty() || Inputs.isTemplate(file)))
+        || objects.stream().anyMatch(GitOpsTargets::mayDeployApplication);
+  }
+
   /** A file that is named like a Compose file is one even if it is invalid or has no services. */
   boolean isCompose(SourceFile file) {
     boolean isInvalid =

@@ -293,8 +293,8 @@ final class Environments {
             ? Stream.concat(productions.stream(), rivals.stream().skip(1)).toList()
             : rivals;
     String topic =
-        "Read the %s deployment (%s), and not %s"
-            .formatted(chosen, listing(read), listing(skipped));
+        "Read the %s deployment%s, and not %s"
+            .formatted(chosen, read.isEmpty() ? "" : " (" + listing(read) + ")", listing(skipped));
     if (isOpen() && answers.size() > 1 && rank(chosen) <= DEFAULT_RANK) {
       notes.ask(
           Weights.SEVERAL_PRODUCTIONS,

@@ -15,8 +15,13 @@ record GitOpsTargets(List<YamlValue> objects, List<String> paths, Unread unread)
   /** An object that deploys a chart or a directory, and its place for messages. */
   private record Deployer(String name, String place) {}
 
-  void add(SourceFile file, YamlValue object) {
+  static boolean mayDeployApplication(YamlValue object) {
+    return GitOpsSource.in(object).stream()
+        .map(each -> each.chart().isEmpty() ? object.textAt("metadata", "name") : each.chart())
+        .anyMatch(Unread::canBeApplication);
+  }
 
+  void add(SourceFile file, YamlValue object) {
     String kind = object.textAt("kind");
     String name = object.textAt("metadata", "name");
     Deployer deployer = new Deployer(name, "%s %s in %s".formatted(kind, name, file.name()));

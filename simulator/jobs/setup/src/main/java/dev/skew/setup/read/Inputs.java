@@ -144,7 +144,8 @@ public final class Inputs {
         Repository.of(files, monitoring.wiring(), candidates, environments, notes);
     repository.composeFiles().forEach(each -> alternatives.add(MonitoringSources.nameOf(each)));
     ComposeFiles projects = new ComposeFiles(candidates, environments);
-    DeploymentChoice choice = DeploymentChoice.of(repository, projects, environments);
+    DeploymentChoice choice =
+        DeploymentChoice.of(repository, projects, environments, candidates, hasNamedWorkloads);
     environment = choice.environment();
 
     List<SourceFile> compose = choice.compose().map(projects::project).orElse(List.of());

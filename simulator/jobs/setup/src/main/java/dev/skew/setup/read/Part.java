@@ -57,6 +57,14 @@ record Part(
     return kind == Kind.CHART || !applications.isEmpty();
   }
 
+  /** False only if it is known to deploy nothing but data stores and add-ons. */
+  boolean mayDeployApplication(Documents documents) {
+    return canHaveApplications()
+        || (kind == Kind.KUSTOMIZATION
+            && new Kustomization(file, documents).incompleteFile().isPresent())
+        || files.stream().anyMatch(documents::mayHideApplication);
+  }
+
   boolean isTopLevelKustomization() {
     return kind == Kind.KUSTOMIZATION && !file.path().contains("/");
   }
