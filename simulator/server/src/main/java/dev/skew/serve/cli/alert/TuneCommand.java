@@ -11,6 +11,7 @@ import dev.skew.history.threshold.SearchPolicy;
 import dev.skew.judge.gate.Gate;
 import dev.skew.judge.gate.Requirement;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.ControlCharacters;
 import dev.skew.map.plan.TuningPlan;
 import dev.skew.map.report.MapCommands;
 import dev.skew.map.trial.RoutineRates;
@@ -223,6 +224,12 @@ public final class TuneCommand extends CliCommand {
   public Integer call() throws Exception {
     TuneFiles files = resolveFiles();
     validateOptions(files);
+    if (!rules.isEmpty()) {
+      files
+          .unusedProject(scenarios, services.directory())
+          .map(ControlCharacters::toSpaces)
+          .ifPresent(console::note);
+    }
     Optional<CacheSpace> space =
         server.isGiven() || scenarios.isDryRun()
             ? Optional.empty()

@@ -8,8 +8,11 @@ import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.setup.project.Project;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +64,45 @@ record TuneFiles(
         found.filter(each -> routing.isEmpty() && !each.rules().isEmpty()),
         routing.isEmpty() ? project.pagers() : List.of(),
         routing.isEmpty() && !scenarios.overridesProject());
+  }
+
+  /** Says which files of the project in a directory are left out because rule files are named. */
+  Optional<String> unusedProject(TuneScenarios scenarios, Path directory) {
+    Map<String, Path> unused = new LinkedHashMap<>();
+    try {
+      Project.find(directory).ifPresent(project -> unused.putAll(unusedIn(project, scenarios)));
+    } catch (BadInputException e) {
+      return Optional.empty(); // a project that is not used need not be valid
+    }
+    if (unused.isEmpty()) {
+      return Optional.empty();
+    }
+    String options =
+        unused.entrySet().stream()
+            .map(
+                each -> "--" + each.getKey() + " " + DisplayText.quoted(each.getValue().toString()))
+            .collect(Collectors.joining(" "));
+    return Optional.of(
+        "with named rule files, this project's %s %s not used; name no rule files, or add %s"
+            .formatted(
+                String.join(", ", unused.keySet()).replaceFirst(", (?=\\w+$)", " and "),
+                unused.size() == 1 ? "is" : "are",
+                options));
+  }
+
+  /** By the option that takes each file. */
+  private Map<String, Path> unusedIn(Project project, TuneScenarios scenarios) {
+    Map<String, Path> unused = new LinkedHashMap<>();
+    if (!scenarios.namesRuns()) {
+      unused.put("system", project.system());
+    }
+    if (!scenarios.namesProfile()) {
+      project.profile().ifPresent(file -> unused.put("profile", file));
+    }
+    if (routing.isEmpty()) {
+      project.routing().ifPresent(file -> unused.put("routing", file));
+    }
+    return unused;
   }
 
   /** The built-in rules can be tested, but not edited. */

@@ -93,6 +93,15 @@ final class TuneScenarios {
     return namedSystem != null;
   }
 
+  /** Whether an option names a system or scenarios. */
+  boolean namesRuns() {
+    return namesSystem() || !files.isEmpty();
+  }
+
+  boolean namesProfile() {
+    return namedProfile.isGiven();
+  }
+
   boolean hasSystem() {
     return system != null;
   }

@@ -173,6 +173,24 @@ class RepositoryInputsTest {
     assertThat(compose).hasContent(text);
   }
 
+  @Test
+  void tuneSaysWhatNamedRulesLeaveOutOfAProject() throws IOException {
+    String rules = write("rules.yml", RULES).toString();
+    String routing =
+        write("alertmanager.yml", "route: {receiver: a}\nreceivers: [{name: a}]").toString();
+    write("scenario.yaml", "name: shop");
+    write("profile.yml", "scrape_interval: 30s");
+    write("skew-project.yaml", "system: scenario.yaml");
+
+    assertThat(terminal.in(root).type("tune", rules, "--dry-run").err())
+        .contains("system, profile and routing are not used; name no rule files, or add --system");
+    assertThat(terminal.type("tune", rules, "--dry-run", "--routing", routing).err())
+        .contains("system and profile are not used");
+
+    write("skew-project.yaml", "system: [");
+    assertThat(terminal.type("tune", rules, "--dry-run").exitCode()).isZero();
+  }
+
   private Path write(String name, String text) throws IOException {
     Path file = root.resolve(name);
     Files.createDirectories(file.resolveSibling(""));
