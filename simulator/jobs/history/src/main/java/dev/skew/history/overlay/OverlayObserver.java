@@ -6,6 +6,7 @@ import java.math.MathContext;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Observes at which times a fault fires a rule, and whether other rules on its service fire
@@ -44,6 +45,23 @@ record OverlayObserver(RuleTrials trials, ServiceTrials service) {
     return response(
         Reach.AT_TIMES,
         (pagesNobody ? "pages nobody " : "does not fire it ") + times + lowTraffic());
+  }
+
+  /** Says which faults fire the original rule, but not this variant. Empty if there are none. */
+  Optional<String> lossesFrom(RuleTrials original) {
+    Effect effect = trials.effect();
+    List<Double> sizes = effect.sizes();
+    OptionalInt lost = trials.largestSizeLostFrom(original);
+    if (lost.isEmpty()) {
+      return Optional.empty();
+    }
+    int kept = lost.getAsInt() + 1;
+    return Optional.of(
+        "it gives up faults on the recorded traffic that fire it now, up to "
+            + effect.describe(sizes.get(lost.getAsInt()))
+            + (kept < sizes.size()
+                ? "; it still detects " + effect.describe(sizes.get(kept))
+                : ""));
   }
 
   /** The start times are a sample, so "never" must also hold at the peak of a whole day or more. */

@@ -142,6 +142,14 @@ public final class Overlays {
     return observerOf(original, variant).map(OverlayObserver::asTried);
   }
 
+  /** Says which faults fire a rule, but not its variant. Empty if none is known. */
+  public Optional<String> lossesOf(Rule.Alerting original, Rule.Alerting variant) {
+    return Optional.ofNullable(best.get(original))
+        .flatMap(
+            before ->
+                observerOf(original, variant).flatMap(after -> after.lossesFrom(before.trials())));
+  }
+
   /** The smallest fault that fires a variant, which may be the rule itself, at typical traffic. */
   public Optional<FaultExample> exampleOf(Rule.Alerting original, Rule.Alerting variant) {
     return observerOf(original, variant).flatMap(observer -> observer.trials().example());

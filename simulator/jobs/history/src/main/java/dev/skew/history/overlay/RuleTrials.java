@@ -7,7 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** One rule under one effect on one service, at many start times. */
 final class RuleTrials {
@@ -108,6 +110,20 @@ final class RuleTrials {
     return !mayFire || size == effect.largest()
         ? alerts
         : rule.alertsIn(fault(size, startMillis)).orElse(List.of());
+  }
+
+  /** The index of the largest size that fires the original at a time when it does not fire this. */
+  OptionalInt largestSizeLostFrom(RuleTrials original) {
+    List<Double> sizes = effect.sizes();
+    return IntStream.iterate(sizes.size() - 1, index -> index >= 0, index -> index - 1)
+        .filter(
+            index ->
+                starts().stream()
+                    .anyMatch(
+                        start ->
+                            alertsAt(start, sizes.get(index)).isEmpty()
+                                && !original.alertsAt(start, sizes.get(index)).isEmpty()))
+        .findFirst();
   }
 
   double medianSeconds() {

@@ -125,8 +125,13 @@ public record HistorySections(HistoryStudy study, List<ReportedRule> rules, bool
   }
 
   private Section overlays() {
+    boolean hasEdits = rules.stream().anyMatch(each -> each.recommended().isPresent());
     return Section.of("Faults on the recorded traffic")
         .counting(study.overlays(), "result")
+        .then(
+            Paragraph.onlyIf(
+                hasEdits && !study.overlays().isEmpty(),
+                "These results are for the rules before the recommended changes."))
         .then(Paragraph.all(study.overlays().stream().map(Overlay::summary)));
   }
 

@@ -78,6 +78,7 @@ final class RuleStudy {
     List<String> caveats =
         new ArrayList<>(
             decision.goal() == Goal.TIGHTEN ? costs.ofTighter(trial) : costs.ofLooser(trial));
+    overlays.lossesOf(context.rule(), trial.rule()).ifPresent(caveats::add);
     overlays
         .responseOf(context.rule(), trial.rule())
         .map(RuleResponse::reason)

@@ -266,6 +266,18 @@ class OverlaysTest {
   }
 
   @Test
+  void aVariantNamesTheFaultsThatItGivesUp() throws Exception {
+    Tried tried = web.overlay(alert(RATIO + " > 0.03"));
+    Rule.Alerting original = tried.rules().alerts().get(0);
+    Rule.Alerting looser = Traffic.rules(alert(RATIO + " > 0.15")).alerts().get(0);
+    Rule.Alerting tighter = Traffic.rules(alert(RATIO + " > 0.015")).alerts().get(0);
+
+    assertThat(tried.overlays().lossesOf(original, looser).orElseThrow())
+        .endsWith("up to an error rate of 10%; it still detects an error rate of 25%");
+    assertThat(tried.overlays().lossesOf(original, tighter)).isEmpty();
+  }
+
+  @Test
   void aVariantIsTriedOnTheSameFaultsAndItsExampleFiresItInABacktest() throws Exception {
     Tried tried = web.overlay(ABOVE_ALL_TRAFFIC);
     Rule.Alerting original = tried.rules().alerts().get(0);
