@@ -130,7 +130,8 @@ function PlannedFaults({ faults }: { faults: readonly Schema<"MapFault">[] }) {
           {faults.map(({ name, outcome, reasonText, provisional }) => (
             <li key={name}>
               <p>
-                <b>{name}</b> {outcome.replace("-", " ")}
+                <b>{name}</b>{" "}
+                {outcome === "harmless" ? "no lasting harm to requests" : outcome.replace("-", " ")}
                 {provisional && " (provisional)"} <span className="dim">{reasonText}</span>
               </p>
             </li>

@@ -65,8 +65,7 @@ public enum TuneFormat {
     }
     for (FaultResult each : report.tuning().map().map(CoverageMap::results).orElse(List.of())) {
       if (each.outcome() == Outcome.NOT_TESTED || each.outcome() == Outcome.SKIPPED) {
-        skipped.put(
-            "fault " + each.name(), MapText.outcome(each.outcome()) + ": " + MapText.reason(each));
+        skipped.put("fault " + each.name(), MapText.outcome(each) + ": " + MapText.reason(each));
       }
     }
     new JunitResults(printer.out())

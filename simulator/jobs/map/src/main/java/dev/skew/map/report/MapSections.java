@@ -254,7 +254,7 @@ public record MapSections(
     return Row.of(
         result.fault().component(),
         result.name(),
-        MapText.outcome(result.outcome()) + MapText.mark(result),
+        MapText.outcome(result) + MapText.mark(result),
         result.failure().map(failure -> MapText.harm(failure.harm())).orElse("-"),
         result
             .failure()
@@ -270,7 +270,7 @@ public record MapSections(
         map.results().stream()
             .filter(each -> each.ownFailure().isEmpty())
             .sorted(Comparator.comparing(each -> each.outcome() != Outcome.NOT_TESTED))
-            .map(each -> Row.of(each.name(), MapText.outcome(each.outcome()), MapText.reason(each)))
+            .map(each -> Row.of(each.name(), MapText.outcome(each), MapText.reason(each)))
             .toList();
     return Section.of("Not run", table(OTHER_ROWS, List.of(), rows.stream()))
         .counting(rows, "planned fault")

@@ -28,6 +28,7 @@ public final class MapText {
 
   private static final int MAX_LISTED = 4;
   private static final String NO_CATCHER = "-";
+  private static final String UNNOTICED = "unnoticed";
 
   static final String HEARTBEAT =
       "Only a heartbeat can page without the monitoring. Route an alert on vector(1) to an outside service that pages when it stops arriving.";
@@ -167,10 +168,14 @@ public final class MapText {
   }
 
   /** For example, {@code 9 planned faults: 2 gaps, 6 paged, 1 harmless.} */
-  private static String tally(CoverageMap map) {
+  static String tally(CoverageMap map) {
     List<String> counts = new ArrayList<>();
     for (Outcome outcome : Outcome.values()) {
-      int count = map.results(outcome).size();
+      int unnoticed = (int) map.results(outcome).stream().filter(MapText::isUnnoticed).count();
+      if (unnoticed > 0) {
+        counts.add("%,d %s".formatted(unnoticed, UNNOTICED));
+      }
+      int count = map.results(outcome).size() - unnoticed;
       if (count > 0) {
         counts.add(
             switch (outcome) {
@@ -195,14 +200,26 @@ public final class MapText {
             .formatted(Sentences.count(map.unplanned(), "other fault"));
   }
 
-  public static String outcome(Outcome outcome) {
+  /** Damage that notifies nobody is not called harmless, although it spares the requests. */
+  public static String outcome(FaultResult result) {
+    return isUnnoticed(result) ? UNNOTICED : outcome(result.outcome());
+  }
+
+  private static String outcome(Outcome outcome) {
     return outcome.label().replace('-', ' ');
+  }
+
+  private static boolean isUnnoticed(FaultResult result) {
+    return result.outcome() == Outcome.HARMLESS && result.failure().orElseThrow().isUnnoticedRisk();
   }
 
   /** Why a fault has its outcome. */
   public static String reason(FaultResult result) {
     return switch (result.reason()) {
-      case MEASURED -> response(result.failure().orElseThrow());
+      case MEASURED -> {
+        Failure failure = result.failure().orElseThrow();
+        yield (isUnnoticed(result) ? failure.risk().orElseThrow() + "; " : "") + response(failure);
+      }
       case EQUIVALENT ->
           "like " + result.standIn().orElseThrow().name() + ", which ran in its place";
       case SMALLER ->

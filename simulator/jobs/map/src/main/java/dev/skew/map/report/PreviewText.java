@@ -49,11 +49,13 @@ public final class PreviewText {
   /** What a fault does to requests, and who learns of it. */
   public static String effect(FaultResult result) {
     if (result.failure().isEmpty() || result.outcome() == FaultResult.Outcome.NOT_TESTED) {
-      return MapText.outcome(result.outcome()) + "; " + MapText.reason(result);
+      return MapText.outcome(result) + "; " + MapText.reason(result);
     }
     Failure failure = result.failure().get();
     String other =
-        failure.stopsWork() ? failure.risk().orElseThrow() : "no lasting harm to requests";
+        failure.stopsWork() || failure.isUnnoticedRisk()
+            ? failure.risk().orElseThrow()
+            : "no lasting harm to requests";
     String harm = failure.hurts() ? MapText.harm(failure.harm()) : other;
     return "%s; %s%s".formatted(harm, MapText.response(failure), MapText.mark(result));
   }

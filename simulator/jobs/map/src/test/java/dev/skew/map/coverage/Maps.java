@@ -47,6 +47,11 @@ public final class Maps {
 
   /** A fault that harms no request, and stops a job. */
   public static Failure stoppedWork(long pagedSeconds) {
+    return otherDamage("the job does no work", /* stopsWork= */ true, pagedSeconds);
+  }
+
+  /** A fault that harms no request, but does some other damage. */
+  public static Failure otherDamage(String damage, boolean stopsWork, long pagedSeconds) {
     ApplicableFault plain = fault("worker");
     CatalogEntry entry =
         new CatalogEntry(
@@ -56,8 +61,8 @@ public final class Maps {
             Optional.empty(),
             List.of(),
             Optional.empty(),
-            Optional.of("the job does no work"),
-            true,
+            Optional.of(damage),
+            stopsWork,
             false,
             List.of());
     return failure(NONE, pagedSeconds)

@@ -147,7 +147,7 @@ record MapReply(TuneReport report, MapStage until, List<Notes.Question> monitori
     String outcome =
         result.outcome() == FaultResult.Outcome.NOT_TESTED || result.failure().isEmpty()
             ? ""
-            : MapText.outcome(result.outcome()) + "; ";
+            : MapText.outcome(result) + "; ";
     boolean mayPage = result.outcome() == FaultResult.Outcome.GAP && !map().untested().isEmpty();
     return "%s: %s%s%s [%s]"
         .formatted(
