@@ -60,11 +60,20 @@ public record Failure(
       long millis,
       boolean namesComponent,
       OptionalLong quietAfterMillis,
-      boolean isAssumed) {
+      boolean isAssumed,
+      Firings firings) {
     public boolean isPaging() {
       return level == Response.PAGES || level == Response.SOMETIMES;
     }
   }
+
+  /**
+   * How a rule fired.
+   *
+   * @param runs those in which it did
+   * @param endBeforeDue whether each of its alerts resolved before its notification was due
+   */
+  public record Firings(int runs, boolean endBeforeDue) {}
 
   /**
    * What a fault does to users.

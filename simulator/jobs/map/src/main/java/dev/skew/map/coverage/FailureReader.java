@@ -221,7 +221,8 @@ public record FailureReader(
         times.medianDelayMillis(),
         namesComponent,
         times.quietAfterMillis(),
-        rule.isAssumed());
+        rule.isAssumed(),
+        times.firings());
   }
 
   private boolean mentions(Firing alert, String component) {

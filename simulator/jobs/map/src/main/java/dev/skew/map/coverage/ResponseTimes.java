@@ -14,6 +14,7 @@ final class ResponseTimes {
   private final List<Long> paged = new ArrayList<>();
   private final List<Long> wentQuiet = new ArrayList<>();
   private int runs;
+  private boolean endsBeforeDue = true;
 
   /**
    * Adds the alerts of the rule in one run, of which there can be none.
@@ -22,6 +23,7 @@ final class ResponseTimes {
    */
   void addRun(long faultStartMillis, List<RaisedAlert> alerts, OptionalLong quietAfterMillis) {
     runs++;
+    endsBeforeDue &= alerts.stream().allMatch(RaisedAlert::endedBeforeDue);
     earliest(alerts, RaisedAlert::firedMillis).ifPresent(at -> fired.add(at - faultStartMillis));
     earliest(alerts, RaisedAlert::notifiedMillis)
         .ifPresent(at -> notified.add(at - faultStartMillis));
@@ -34,6 +36,10 @@ final class ResponseTimes {
       return paged.size() == runs ? Failure.Response.PAGES : Failure.Response.SOMETIMES;
     }
     return notified.isEmpty() ? Failure.Response.SILENT : Failure.Response.WARNS;
+  }
+
+  Failure.Firings firings() {
+    return new Failure.Firings(fired.size(), endsBeforeDue);
   }
 
   /** The delay of the strongest response. The rule must have fired in at least one run. */

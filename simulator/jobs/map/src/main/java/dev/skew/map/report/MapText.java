@@ -306,9 +306,19 @@ public final class MapText {
       case WARNS -> alert(first.orElseThrow(), "only warns");
       case SILENT ->
           first
-              .map(each -> each.rule() + " fires" + assumedMark(each) + ", but notifies nobody")
+              .map(each -> withoutNotification(each, failure.runs()))
               .orElse("nothing in " + time(failure.millis()));
     };
+  }
+
+  private static String withoutNotification(Failure.Alert alert, int runs) {
+    Failure.Firings firings = alert.firings();
+    return "%s fires%s%s, but %s"
+        .formatted(
+            alert.rule(),
+            assumedMark(alert),
+            firings.runs() < runs ? " in %d of %d runs".formatted(firings.runs(), runs) : "",
+            firings.endBeforeDue() ? "ends before its notification is due" : "notifies nobody");
   }
 
   private static String alert(Failure.Alert alert, String verb) {

@@ -33,6 +33,7 @@ final class Notifications {
   private final RuleSet ruleSet;
   private final long startMillis;
   private final Deliveries deliveries;
+  private final boolean hasDowntime;
 
   /** By rule, as Alertmanager received them. A heartbeat has none, because it fires by design. */
   private final List<List<Firing>> firings = new ArrayList<>();
@@ -63,7 +64,8 @@ final class Notifications {
       }
     }
     this.deliveries = dispatch.until(endMillis);
-    if (!downtime.equals(Downtime.NONE)) {
+    this.hasDowntime = !downtime.equals(Downtime.NONE);
+    if (hasDowntime) {
       List<Page> sent = deliveries.notifications().stream().map(Notification::message).toList();
       for (Heartbeat heartbeat : Heartbeat.among(ruleSet.alerts(), ruleSet.routing())) {
         heartbeat.missed(sent, downtime, endMillis).forEach(each -> addMissed(heartbeat, each));
@@ -136,7 +138,16 @@ final class Notifications {
         delivery.firing().relativeTo(startMillis),
         inRun(delivery.millisOf(Reach.NOTIFIED)),
         inRun(delivery.millisOf(Reach.PAGED)),
-        page.map(each -> each.receiver() + each.group()).orElse(""));
+        page.map(each -> each.receiver() + each.group()).orElse(""),
+        endedBeforeDue(rule, delivery));
+  }
+
+  private boolean endedBeforeDue(int rule, Delivery delivery) {
+    return delivery.receipts().isEmpty()
+        && delivery.firing().untilMillis() != Firing.OPEN
+        && !hasDowntime
+        && whyUnsent(rule).isEmpty()
+        && deliveries.obstaclesTo(delivery.firing()).isEmpty();
   }
 
   private long inRun(OptionalLong atMillis) {

@@ -9,10 +9,21 @@ import dev.skew.observe.alert.Firing;
  * @param rule the index of its rule
  * @param notifiedMillis its first notification to any receiver
  * @param page the receiver and the group of its first page; alerts that share it arrive together
+ * @param endedBeforeDue whether it reached nobody only because it resolved too soon
  */
 public record RaisedAlert(
-    int rule, Firing firing, long notifiedMillis, long pagedMillis, String page) {
+    int rule,
+    Firing firing,
+    long notifiedMillis,
+    long pagedMillis,
+    String page,
+    boolean endedBeforeDue) {
   public static final long NEVER = Long.MAX_VALUE;
+
+  /** An alert that was delivered, or that something else kept from its receivers. */
+  public RaisedAlert(int rule, Firing firing, long notifiedMillis, long pagedMillis, String page) {
+    this(rule, firing, notifiedMillis, pagedMillis, page, false);
+  }
 
   public boolean isPaging() {
     return pagedMillis != NEVER;

@@ -36,7 +36,8 @@ public final class Maps {
             1_000 * pagedSeconds,
             true,
             OptionalLong.empty(),
-            false);
+            false,
+            new Failure.Firings(1, false));
     List<Failure.Alert> alerts = pagedSeconds == NEVER ? List.of() : List.of(page);
     return Failure.observed(
             fault("a"),

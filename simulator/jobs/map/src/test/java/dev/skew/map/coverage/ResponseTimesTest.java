@@ -52,4 +52,15 @@ class ResponseTimesTest {
     times.addRun(START, List.of(), OptionalLong.of(90));
     assertThat(times.quietAfterMillis()).hasValue(70);
   }
+
+  @Test
+  void alertsEndBeforeTheyAreDueOnlyIfAllOfThemDo() {
+    RaisedAlert brief = new RaisedAlert(0, Firing.of(FIRED, 115, START), NEVER, NEVER, "", true);
+    times.addRun(START, List.of(brief), OptionalLong.empty());
+    times.addRun(START, List.of(), OptionalLong.empty());
+    assertThat(times.firings()).isEqualTo(new Failure.Firings(1, true));
+
+    addRun(NEVER, NEVER);
+    assertThat(times.firings()).isEqualTo(new Failure.Firings(2, false));
+  }
 }

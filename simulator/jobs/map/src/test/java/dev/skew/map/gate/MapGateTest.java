@@ -121,7 +121,14 @@ class MapGateTest {
   @Test
   void aPageOnAnAssumedBindingCountsOnlyIfAllowed() {
     Failure.Alert page =
-        new Failure.Alert("Down", Failure.Response.PAGES, 60_000, true, OptionalLong.empty(), true);
+        new Failure.Alert(
+            "Down",
+            Failure.Response.PAGES,
+            60_000,
+            true,
+            OptionalLong.empty(),
+            true,
+            new Failure.Firings(1, false));
     CoverageMap map =
         map(
             Failure.observed(

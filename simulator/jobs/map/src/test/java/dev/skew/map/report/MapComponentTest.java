@@ -100,7 +100,13 @@ class MapComponentTest {
   private Failure failure(String name, Harm.Level level, int pagedRuns, String... alike) {
     Failure.Alert page =
         new Failure.Alert(
-            "Errors", Failure.Response.PAGES, 60_000, true, OptionalLong.empty(), false);
+            "Errors",
+            Failure.Response.PAGES,
+            60_000,
+            true,
+            OptionalLong.empty(),
+            false,
+            new Failure.Firings(1, false));
     return Failure.observed(
             fault(name),
             new Failure.Impact(new Harm(level, 0.2, false), 600_000, 600_000),

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.map.coverage.Failure;
 import dev.skew.map.coverage.FaultResult;
 import dev.skew.map.coverage.Maps;
+import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class MapTextTest {
@@ -19,5 +21,23 @@ class MapTextTest {
     assertThat(MapText.reason(result)).isEqualTo("no alert is sent; nothing in 10m");
     assertThat(MapText.tally(Maps.map(loss, harmless)))
         .isEqualTo("2 planned faults: 1 unnoticed, 1 harmless.");
+  }
+
+  @Test
+  void aBriefAlertIsToldFromOneThatTheRoutingDrops() {
+    assertThat(MapText.response(silent(new Failure.Firings(1, true))))
+        .isEqualTo("Down fires in 1 of 2 runs, but ends before its notification is due");
+    assertThat(MapText.response(silent(new Failure.Firings(2, false))))
+        .isEqualTo("Down fires, but notifies nobody");
+  }
+
+  private static Failure silent(Failure.Firings firings) {
+    Failure.Alert alert =
+        new Failure.Alert(
+            "Down", Failure.Response.SILENT, 60_000, true, OptionalLong.empty(), false, firings);
+    return Failure.observed(
+        Maps.fault("a"),
+        new Failure.Impact(Maps.OUTAGE, 600_000, 600_000),
+        new Failure.Alerting(2, 0, List.of(alert), 0));
   }
 }
