@@ -253,8 +253,10 @@ final class MetricChoice {
     }
     YamlFlow entry = draft.entry(servicesOf(guess));
     String confirmed = entry.toString();
+    String unplanned = known.system().isPresent() ? confirmed : draft.entry(List.of()).toString();
     if (add(entry.put("assumed", true).toString())) {
-      assumed.add(new AssumedBinding(guess.name(), guess.signal(), guess.meaning(), confirmed));
+      assumed.add(
+          new AssumedBinding(guess.name(), guess.signal(), guess.meaning(), confirmed, unplanned));
     }
   }
 

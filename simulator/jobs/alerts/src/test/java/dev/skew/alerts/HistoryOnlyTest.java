@@ -105,4 +105,22 @@ class HistoryOnlyTest {
     assertThat(report.at("/rules/1/basis").asText()).isEqualTo("assumed");
     assertThat(report.get("confirmingProfile").asText()).contains("http_requests_total");
   }
+
+  @Test
+  void theLinesThatConfirmABindingNameNoServiceOfThePlan() throws IOException {
+    String profile = onTraffic().json().get("confirmingProfile").asText();
+    files.write("profile.yml", profile);
+
+    JsonNode confirmed = onTraffic().profile("profile.yml").json();
+
+    assertThat(profile).contains("http_requests_total").doesNotContain("web");
+    assertThat(confirmed.get("assumed")).isEmpty();
+    assertThat(confirmed.at("/rules/1/reason").asText()).contains("a total outage pages nobody");
+  }
+
+  private TuneCase onTraffic() throws IOException {
+    return files
+        .tune("history-traffic.yml")
+        .history(PressHistory.traffic(), PressHistory.INCIDENTS);
+  }
 }

@@ -8,6 +8,7 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.adopt.AlertGroup;
+import dev.skew.rehearse.adopt.AssumedBinding;
 import dev.skew.rehearse.adopt.Basis;
 import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.meter.Sentences;
@@ -121,9 +122,13 @@ record CheckSections(RuleFile rules, int alertCount, Adoption adoption, boolean 
                         .formatted(
                             each.yaml().isEmpty() ? each.metric() : each.yaml(), each.reason()))
             .toList();
+    List<String> shown = new ArrayList<>(limited(lines));
+    if (adoption.assumed().stream().anyMatch(AssumedBinding::namesPlannedService)) {
+      shown.add(AssumedBinding.PLANNED_SERVICE);
+    }
     return Section.of(
         "Assumed from the name of a metric. To confirm one, add it to the metrics of a profile:",
-        new Code("yaml", limited(lines)));
+        new Code("yaml", shown));
   }
 
   static Section runtime(String note) {

@@ -225,6 +225,7 @@ public record TuneReport(
   List<AssumedBinding> assumed() {
     return tuning.rules().stream()
         .flatMap(each -> each.facts().assumed().stream())
+        .map(each -> isHistoryOnly() ? each.withoutPlan() : each)
         .distinct()
         .sorted(Comparator.comparing(AssumedBinding::metric))
         .toList();
@@ -237,7 +238,9 @@ public record TuneReport(
             .filter(each -> !each.yaml().isEmpty())
             .map(each -> "  - " + each.yaml() + "\n")
             .collect(Collectors.joining());
-    return entries.isEmpty() ? "" : "metrics:\n" + entries;
+    boolean isPlanned = bindings.stream().anyMatch(AssumedBinding::namesPlannedService);
+    String comment = isPlanned ? "  " + AssumedBinding.PLANNED_SERVICE + "\n" : "";
+    return entries.isEmpty() ? "" : "metrics:\n" + entries + comment;
   }
 
   /**
