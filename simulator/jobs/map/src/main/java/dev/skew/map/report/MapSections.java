@@ -79,6 +79,7 @@ public record MapSections(
     return Section.of("Failures that hurt users and page nobody")
         .withGist(Text.of(Tone.BAD, Sentences.count(map.results(Outcome.GAP).size(), "gap")))
         .then(table(GAPS, columns, gaps.stream().map(each -> withCatchers(gap(each), each))))
+        .then(Paragraph.of(MapText.estimates(gaps)))
         .then(catchers(gaps, List.of()))
         .then(causes())
         .then(Paragraph.onlyIf(anyLacksRemedy(gaps), NO_CATCHER));

@@ -278,6 +278,19 @@ public final class MapText {
             + (harm.level() == Harm.Level.BRIEF ? " briefly" : "");
   }
 
+  /** Why a share can differ from the size of its fault; empty unless one is extrapolated. */
+  static String estimates(List<Failure> failures) {
+    boolean hasEstimate =
+        failures.stream()
+            .anyMatch(
+                each ->
+                    each.simulatedMillis() < each.millis()
+                        && Math.round(100 * each.harm().share()) < 100);
+    return hasEstimate
+        ? "The shares of requests are estimated from a part of each run, so they can differ from a fault's size by a few points; --exhaustive counts whole runs."
+        : "";
+  }
+
   static String percent(double share) {
     return Math.round(100 * share) + " %";
   }

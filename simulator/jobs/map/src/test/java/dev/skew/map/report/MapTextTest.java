@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.map.coverage.Failure;
 import dev.skew.map.coverage.FaultResult;
+import dev.skew.map.coverage.Harm;
 import dev.skew.map.coverage.Maps;
 import java.util.List;
 import java.util.OptionalLong;
@@ -39,5 +40,19 @@ class MapTextTest {
         Maps.fault("a"),
         new Failure.Impact(Maps.OUTAGE, 600_000, 600_000),
         new Failure.Alerting(2, 0, List.of(alert), 0));
+  }
+
+  @Test
+  void anExtrapolatedShareIsCalledAnEstimate() {
+    assertThat(MapText.estimates(List.of(simulated(0.05, 120_000)))).contains("--exhaustive");
+    assertThat(MapText.estimates(List.of(simulated(0.05, 600_000), simulated(1, 120_000))))
+        .isEmpty();
+  }
+
+  private static Failure simulated(double share, long millis) {
+    return Failure.observed(
+        Maps.fault("a"),
+        new Failure.Impact(new Harm(Harm.Level.LASTING, share, false), 600_000, millis),
+        new Failure.Alerting(1, 0, List.of(), 0));
   }
 }
