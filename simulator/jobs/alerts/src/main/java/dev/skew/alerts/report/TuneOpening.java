@@ -127,7 +127,10 @@ final class TuneOpening {
     List<String> effects = new ArrayList<>();
     if (!added.isEmpty()) {
       effects.add(
-          "adds " + Sentences.count(added.size(), "rule") + " on metrics that your files name");
+          "adds "
+              + Sentences.count(added.size(), "rule")
+              + " on metrics that your files name"
+              + (tuning.history().isEmpty() ? " (score new rules on your history first)" : ""));
     }
     if (!changed.isEmpty()) {
       effects.add("changes " + MapText.listing(changed));

@@ -64,7 +64,10 @@ final class TuneRecommendations {
               evidence(tuning)
                   + "; --write applies them"
                   + (unwritten > 0 ? ", except where noted:" : ":")),
-          new Code("yaml", limit.shown(edits).stream().flatMap(List::stream).toList()));
+          new Code("yaml", limit.shown(edits).stream().flatMap(List::stream).toList()),
+          Paragraph.onlyIf(
+              !tuning.additions().isEmpty() && tuning.history().isEmpty() && tuning.map().isEmpty(),
+              "Score added rules on your history before you adopt them; real traffic is noisier."));
     }
     boolean isSettled =
         fixes.isEmpty()
