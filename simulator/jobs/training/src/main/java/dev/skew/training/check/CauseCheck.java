@@ -15,6 +15,7 @@ import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.training.DrillJob;
@@ -74,7 +75,7 @@ public record CauseCheck(
       PlayedDrill idle = session.finish();
       Score score = idle.score();
       if (score.faults().isEmpty()) {
-        check.failures.add("no fault occurred; schedule one before the end of the duration");
+        check.failures.add("no fault occurred; " + whyNoFault(idle.report().refusals()));
         return check;
       }
       DrillOutcome outcome = score.outcome().orElseThrow();
@@ -87,6 +88,12 @@ public record CauseCheck(
       }
     }
     return check;
+  }
+
+  private static String whyNoFault(List<RefusedCommand> refusals) {
+    return refusals.isEmpty()
+        ? "schedule one before the end of the duration"
+        : "the run refused " + refusals.get(0).describe();
   }
 
   private void paging(CourseDrill drill, Paging paging, AlertHistory alerts, HiddenFault fault) {

@@ -2,9 +2,7 @@ package dev.skew.system.kubernetes;
 
 import static dev.skew.system.kubernetes.PodsRun.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.skew.rehearse.scenario.ScenarioReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,16 +14,16 @@ class UnchangedPodsTest {
       "objects: [%s]".formatted(deployment("web", 1, "env: [{ name: MODE, value: old }]"));
 
   @Test
-  void aFileCannotGiveADefectToTheFirstVersion() throws Exception {
-    String text =
-        PodsRun.scenario(1, REST, OBJECTS)
-            + "timeline: [{ at: 5s, fault: chaos service release --service web --version v2.1.0 --fail 80% }]\n";
+  void aDefectInTheFirstVersionIsRefusedUntilAnotherVersionRuns() {
+    String defect = "chaos service release --service web --version v2.1.0 --fail 80%";
+    try (PodsRun run = new PodsRun(1, REST, OBJECTS)) {
+      run.perform(defect).advanceTo(1);
+      assertThat(run.cluster().injections()).isEmpty();
 
-    assertThatThrownBy(() -> ScenarioReader.read("a.yaml", text))
-        .hasMessageContaining("web already runs v2.1.0");
-    assertThat(ScenarioReader.read("a.yaml", text + "model: 5").timeline()).hasSize(1);
-    assertThat(ScenarioReader.read("a.yaml", text.replace(" --fail 80%", "")).timeline())
-        .hasSize(1);
+      run.perform("chaos service release --service web --version v2.2.0").advanceTo(2);
+      run.perform(defect).advanceTo(3);
+      assertThat(run.cluster().injections()).hasSize(2);
+    }
   }
 
   @ParameterizedTest

@@ -4,8 +4,6 @@ import static dev.skew.system.service.ServiceFaults.SERVICE;
 
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.scenario.ModelFeature;
-import dev.skew.rehearse.scenario.Names;
-import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultScope;
@@ -17,7 +15,6 @@ import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.Verb;
-import dev.skew.world.plugin.Plugins;
 import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
@@ -211,31 +208,11 @@ final class RolloutFaults {
                 .checkOwned(change.service())
                 .or(() -> checkCanary(change, services.graph()))
                 .or(() -> change.flaws().check(change.service(), services))
-                .or(() -> checkFirstVersion(change, scope))
                 .or(
                     () ->
                         change instanceof Configure setting
                             ? checkVariable(setting, services.graph())
                             : Optional.empty()));
-  }
-
-  /**
-   * A defect belongs to its tag, so a file cannot give one to the tag with which the pods start.
-   */
-  private static Optional<Reason> checkFirstVersion(Change change, FaultScope scope) {
-    if (!(change instanceof Release release)
-        || release.flaws().isHarmless()
-        || !(scope instanceof Names names)
-        || !ModelFeature.DEFECTS_NEED_ROLLOUT.isIn(names.model())
-        || Placed.ofRole(ServiceSystem.ROLE, scope).stream()
-            .noneMatch(each -> each.program().equals(release.service()))) {
-      return Optional.empty();
-    }
-    return Plugins.of(Placed.Host.class).stream()
-        .flatMap(host -> host.versions(release.service(), scope).stream())
-        .findFirst()
-        .filter(release.version().toString()::equals)
-        .map(tag -> ServiceRefusal.VERSION_OF_PODS.with(release.service(), tag));
   }
 
   private static Optional<Reason> checkReplacesPods(ActiveFault<? extends Change> active) {
