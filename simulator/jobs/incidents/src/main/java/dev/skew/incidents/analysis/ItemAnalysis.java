@@ -1,5 +1,6 @@
 package dev.skew.incidents.analysis;
 
+import dev.skew.incidents.change.AlertingChange;
 import dev.skew.incidents.change.ActionItem;
 import dev.skew.incidents.change.ReplayRouting;
 import dev.skew.incidents.change.UntestableItemException;
@@ -71,6 +72,9 @@ final class ItemAnalysis {
     ReplayRouting.note(replay.monitoring().alerting(), incident.scenario())
         .ifPresent(warnings::add);
     trials.noteOnPages(questions.items()).ifPresent(warnings::add);
+    if (questions.items().stream().anyMatch(item -> item.has(AlertingChange.NewAlert.class))) {
+      warnings.add(replay.noteOnNewAlerts());
+    }
     List<ItemOutcome> outcomes = outcomes(trials);
     String verdict = check.qualify(verdict(outcomes));
     outcomes.add(0, trials.asItHappened());

@@ -1,5 +1,8 @@
 package dev.skew.incidents.analysis;
 
+import dev.skew.rehearse.meter.Units;
+import dev.skew.incidents.change.ReplayRouting;
+import java.util.function.BiConsumer;
 import static dev.skew.incidents.change.UntestableItemException.refuseIf;
 
 import dev.skew.incidents.change.ActionItem;
@@ -106,6 +109,21 @@ record ItemReplay(
 
   /** Throws an {@link UntestableItemException} if the item does not fit. */
   ItemVariant with(ActionItem item) {
+    return with(
+        item,
+        (edit, alerting) ->
+            ReplayRouting.paging(newAlerts(alerting), alerting, edit.scenario())
+                .forEach(edit::pageAlsoOn));
+  }
+
+  /** As {@link #with}, but its text runs without the new rules, and waits for their conditions. */
+  ItemVariant savedWith(ActionItem item) {
+    return with(
+        item,
+        (edit, alerting) -> item.changes(AlertingChange.NewAlert.class).forEach(edit::pageAlsoOn));
+  }
+
+  private ItemVariant with(ActionItem item, BiConsumer<ScenarioEdit, AlertingConfig> awaitPages) {
     long impactNanos = Math.max(faultNanos(), recorded.map(RecordedImpact::startNanos).orElse(0L));
     ScenarioEdit edit = new ScenarioEdit(text, scenario(), Duration.ofNanos(impactNanos));
     if (item.has(SystemChange.class)) {
@@ -113,9 +131,9 @@ record ItemReplay(
       item.changes(SystemChange.class).forEach(change -> change.applyTo(edit));
     }
     AlertingConfig alerting = alertingWith(item, edit.scenario());
-    item.changes(AlertingChange.NewAlert.class).forEach(edit::pageAlsoOn);
+    awaitPages.accept(edit, alerting);
     Scenario changed = IncidentStory.told(edit.scenario(), recorded);
-    if (item.has(AlertingChange.EditedRules.class)) {
+    if (item.changesRules()) {
       changed = AwaitedRules.bind(changed, alerting.rules());
     }
     exceededLimit.apply(changed).ifPresent(reason -> refuseIf(true, reason));
@@ -175,7 +193,18 @@ record ItemReplay(
     for (AlertingChange change : changes) {
       alerting = change.applyTo(alerting, changed);
     }
-    return alerting;
+    return hasOwnRules() ? AlertingChange.NewAlert.joinTeamsGroup(alerting) : alerting;
+  }
+
+  /** Says how often the rule of an {@code alert} item is evaluated, on which its page depends. */
+  String noteOnNewAlerts() {
+    return AlertingChange.NewAlert.groupAmong(monitoring.alerting().rules())
+        .filter(any -> hasOwnRules())
+        .map(
+            group ->
+                "An alert item joins your group %s, which is evaluated every %s."
+                    .formatted(group.name(), Units.wholeSeconds(group.intervalMillis() / 1e3)))
+        .orElse("An alert item is evaluated every " + AlertingChange.NewAlert.OWN_INTERVAL + ".");
   }
 
   boolean hasOwnRules() {

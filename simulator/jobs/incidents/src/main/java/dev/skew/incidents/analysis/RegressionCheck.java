@@ -52,7 +52,7 @@ final class RegressionCheck {
       refuseIf(
           all.has(AlertingChange.EditedRules.class) || all.has(AlertingChange.EditedRouting.class),
           "a check contains no rules or routing; give the edited files with --rules and --routing instead of as action items");
-      ItemRun run = ItemRun.of(replay, replay.with(all), seed, runner);
+      ItemRun run = ItemRun.of(replay, replay.savedWith(all), seed, runner);
       return new RegressionCheck(items.isEmpty() ? run : run.requireTested()).text();
     } catch (UntestableItemException e) {
       throw new BadInputException(e.reason());

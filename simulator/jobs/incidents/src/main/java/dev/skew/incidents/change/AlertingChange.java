@@ -1,5 +1,7 @@
 package dev.skew.incidents.change;
 
+import dev.skew.observe.alert.Rule;
+import java.util.Comparator;
 import static dev.skew.incidents.change.UntestableItemException.refuseIf;
 
 import dev.skew.kernel.text.BadFileException;
@@ -25,11 +27,14 @@ public sealed interface AlertingChange extends ItemChange {
 
   AlertingConfig applyTo(AlertingConfig alerting, Scenario scenario);
 
-  /** A further rule, with labels that the routing pages. */
+  /** A further rule, with labels that the routing pages. It starts in a group of its own. */
   record NewAlert(String expression, String duration) implements AlertingChange {
+    /** The evaluation interval of a new alert that has no group of the team's to join. */
+    public static final String OWN_INTERVAL = "15s";
+
     private static final String NAME = "ActionItem";
     private static final String RULE =
-        "groups: [{name: %s, interval: 15s, rules: [{alert: %1$s, expr: %s, for: %s, labels: %s}]}]";
+        "groups: [{name: %s, interval: %s, rules: [{alert: %1$s, expr: %s, for: %s, labels: %s}]}]";
 
     /** The name of the rule that follows a number of other new ones. */
     public static String name(long index) {
@@ -38,6 +43,31 @@ public sealed interface AlertingChange extends ItemChange {
 
     public static boolean isNew(String alertName) {
       return alertName.startsWith(NAME);
+    }
+
+    /** The group of a team's rules that a new alert joins: the first with the most alerts. */
+    public static Optional<RuleGroup> groupAmong(List<RuleGroup> groups) {
+      return groups.stream()
+          .filter(group -> !isNew(group.name()))
+          .max(
+              Comparator.comparingLong(
+                  group -> group.rules().stream().filter(Rule.Alerting.class::isInstance).count()));
+    }
+
+    /** Moves the new alerts into the team's group, so that they are evaluated when that is. */
+    public static AlertingConfig joinTeamsGroup(AlertingConfig alerting) {
+      RuleGroup host = groupAmong(alerting.rules()).orElse(null);
+      if (host == null) {
+        return alerting;
+      }
+      List<Rule> rules = new ArrayList<>(host.rules());
+      alerting.rules().stream()
+          .filter(group -> isNew(group.name()))
+          .forEach(group -> rules.addAll(group.rules()));
+      List<RuleGroup> groups = new ArrayList<>(alerting.rules());
+      groups.set(groups.indexOf(host), host.with(rules));
+      groups.removeIf(group -> isNew(group.name()));
+      return new AlertingConfig(groups, alerting.skipped(), alerting.routing(), alerting.ignored());
     }
 
     @Override
@@ -52,7 +82,7 @@ public sealed interface AlertingChange extends ItemChange {
                       new UntestableItemException(
                           "the routing pages for none of your alerts' labels"));
       String rule =
-          RULE.formatted(name, YamlText.json(expression), duration, YamlText.json(labels));
+          RULE.formatted(name, OWN_INTERVAL, YamlText.json(expression), duration, YamlText.json(labels));
       try {
         RuleFile file = RuleFile.read("alert", rule, scenario.monitoring().dialect());
         refuseIf(!file.skipped().isEmpty(), String.join("; ", file.messages()));

@@ -1,5 +1,6 @@
 package dev.skew.incidents.change;
 
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.DefaultRouting;
@@ -31,6 +32,20 @@ public final class ReplayRouting {
     return isDefault && !DefaultRouting.presumedAmong(alerting.alerts()).isEmpty()
         ? Optional.of(DefaultRouting.PRESUMPTION)
         : Optional.empty();
+  }
+
+  /** Those of some alerts that the routing of a replay sends as pages. */
+  public static List<Rule.Alerting> paging(
+      List<Rule.Alerting> alerts, AlertingConfig alerting, Scenario scenario) {
+    Routing routing = routed(alerting, scenario).routing().orElseThrow();
+    return alerts.stream()
+        .filter(
+            rule -> {
+              Labels labels =
+                  SelectorCoverage.staticLabels(rule).with(AlertTransition.ALERT_NAME, rule.name());
+              return PagingPolicy.whyNotPaging(routing, labels).isEmpty();
+            })
+        .toList();
   }
 
   /**

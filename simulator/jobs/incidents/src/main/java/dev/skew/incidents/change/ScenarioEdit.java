@@ -1,5 +1,7 @@
 package dev.skew.incidents.change;
 
+import dev.skew.observe.alert.Rule;
+import java.util.Map;
 import static dev.skew.incidents.change.UntestableItemException.refuseIf;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -154,7 +156,12 @@ public final class ScenarioEdit {
 
   /** Lets the step that waits for the page also wait for the condition of a new alert. */
   public void pageAlsoOn(AlertingChange.NewAlert alert) {
-    steps.pageAlsoOn(alert.expression(), alert.duration());
+    steps.pageAlsoOn(Map.of("metric", alert.expression(), "for", alert.duration()));
+  }
+
+  /** Lets the step that waits for the page also wait for a rule to fire. */
+  public void pageAlsoOn(Rule.Alerting rule) {
+    steps.pageAlsoOn(Map.of("alert", rule.name()));
   }
 
   private String addEntry(Duration at, String command) {

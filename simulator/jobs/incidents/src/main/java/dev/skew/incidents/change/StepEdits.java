@@ -1,5 +1,7 @@
 package dev.skew.incidents.change;
 
+import java.util.TreeMap;
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -91,7 +93,7 @@ record StepEdits(ScenarioDocument document, Story story) {
   }
 
   /** Adds an alternative to the conditions of the page, if a step waits for one. */
-  void pageAlsoOn(String expression, String duration) {
+  void pageAlsoOn(Map<String, String> condition) {
     story
         .page()
         .map(this::entry)
@@ -100,7 +102,8 @@ record StepEdits(ScenarioDocument document, Story story) {
               JsonNode former = page.path("when");
               ArrayNode conditions =
                   former instanceof ArrayNode list ? list : page.putArray("when").add(former);
-              conditions.addObject().put("metric", expression).put("for", duration);
+              ObjectNode added = conditions.addObject();
+              new TreeMap<>(condition).forEach(added::put);
             });
   }
 }

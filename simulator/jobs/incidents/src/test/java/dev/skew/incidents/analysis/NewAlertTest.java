@@ -1,0 +1,80 @@
+package dev.skew.incidents.analysis;
+
+import dev.skew.rehearse.scenario.AwaitedRules;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.skew.incidents.change.ActionItem;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.rehearse.scenario.Replayed;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TestScenarios;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** An alert that an action item adds, in a story whose responses wait for the page. */
+class NewAlertTest {
+
+  private static final String STORY =
+      """
+      name: outage
+      duration: 6m
+      topology: { nodes: [{ role: service, service: api }] }
+      services: { graph: [{ name: api }] }
+      workloads: [{ name: users, target: services, start: 2s, open: { rate: 1/s } }]
+      timeline:
+        - { id: crash, at: 30s, command: chaos node crash --nodes api-0 }
+        - { id: page, after: crash, when: { alert: Late } }
+        - { id: repair, after: page, delay: 40s, command: chaos end --id crash }
+      """;
+
+  private static final String DOWN = "up{instance=~\"api.*\"} == 0";
+  private static final ActionItem ALERT = ActionItem.parse("alert " + DOWN + " for 30s");
+
+  private static String rule(String name, String duration, String severity) {
+    return "{ alert: %s, expr: '%s', for: %s, labels: { severity: %s } }"
+        .formatted(name, DOWN, duration, severity);
+  }
+
+  private static String rules(String added) {
+    return "groups: [{ name: a, rules: [%s, %s] }]".formatted(rule("Late", "3m", "page"), added);
+  }
+
+  private static ItemReplay replay() throws Exception {
+    Scenario read = TestScenarios.read(STORY);
+    var groups = RuleFile.read("rules.yml", rules(""), read.monitoring().dialect()).groups();
+    var monitoring =
+        new TeamMonitoring(
+            AwaitedRules.bind(read, groups),
+            AlertingConfig.of(groups),
+            TeamMonitoring.Origin.OWN_RULES,
+            List.of());
+    return new ItemReplay(
+        STORY, monitoring, Optional.empty(), Optional.of(Replayed.CAUSE), any -> Optional.empty());
+  }
+
+  private static ActionItem inFile(String severity) {
+    return ActionItem.parse("rules new.yml", (kind, name) -> rules(rule("Soon", "30s", severity)));
+  }
+
+  @Test
+  void aRuleGetsOneVerdictAsAnAlertAndInAFile() throws Exception {
+    ItemReplay replay = replay();
+    ItemRun first = ItemRun.of(replay, replay.asItHappened(), 1, new Simulation());
+    var trials = new ItemTrials(first, Optional.empty(), false, List.of(), new Simulation());
+
+    assertThat(trials.test(ALERT).verdict().text())
+        .startsWith("pages sooner by 2m, and so reduces by")
+        .isEqualTo(trials.test(inFile("page")).verdict().text());
+    assertThat(replay.noteOnNewAlerts()).endsWith("group a, which is evaluated every 1m.");
+  }
+
+  @Test
+  void theResponsesDoNotWaitForARuleThatDoesNotPage() throws Exception {
+    assertThat(replay().with(inFile("warning")).scenario().story().page().orElseThrow().awaitedAlerts())
+        .containsExactly("Late");
+  }
+}
