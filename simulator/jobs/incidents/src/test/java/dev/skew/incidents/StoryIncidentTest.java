@@ -282,4 +282,21 @@ class StoryIncidentTest {
     assertThat(story.find("row-2").orElseThrow().text())
         .isEqualTo("On-call says: \"it's the #1 {page}\"");
   }
+
+  @Test
+  void theHeadlineSaysThatTheImpactDiffersAlthoughTheStepsMatch() {
+    String postmortem = "- 2025-03-05 10:00 UTC The server crashes";
+    var answers = Map.of("affected", "api", "severity", "30%", "start", "row-1", "end", "90s");
+
+    IncidentReport report =
+        TestIncidents.run(
+            TestIncidents.onScenario(postmortem, answers, SYSTEM + ERRORS), Questions.NONE);
+
+    assertThat(report.comparison().orElseThrow().check().orElseThrow().result())
+        .isEqualTo(Result.MATCHES);
+    assertThat(TestIncidents.text(report))
+        .contains(
+            "Replay check: matches in its steps, but differs in its impact",
+            "The replay differs from the record");
+  }
 }

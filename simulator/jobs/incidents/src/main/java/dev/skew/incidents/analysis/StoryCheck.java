@@ -197,8 +197,12 @@ public record StoryCheck(List<StepResult> steps, List<String> consequences, bool
         new ArrayList<>(List.of(StepResult.summary(steps) + ".", ofSteps.summary()));
     if (impact.result() == Result.DIFFERS && mishap.isEmpty()) {
       sentences.add(impact.summary());
+      if (ofSteps.result() == Result.MATCHES) {
+        sentences.add("The steps decide the check, but figures on the impact are off accordingly.");
+      }
     }
-    return new ReplayCheck(ofSteps.result(), String.join(" ", sentences).strip(), impact.rows());
+    sentences.removeIf(String::isEmpty);
+    return new ReplayCheck(ofSteps.result(), String.join(" ", sentences), impact.rows());
   }
 
   private ReplayCheck ofSteps(Optional<String> mishap) {

@@ -87,7 +87,7 @@ public final class IncidentOpening {
   }
 
   private void checkVerdict(ReplayCheck check) {
-    String verdict = "Replay check: " + check.result().label();
+    String verdict = "Replay check: " + check.headline();
     switch (check.result()) {
       case MATCHES -> opening.result(Paint.GOOD, verdict);
       case UNCHECKED -> opening.result(Paint.STRONG, verdict);

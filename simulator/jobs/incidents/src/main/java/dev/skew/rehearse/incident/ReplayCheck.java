@@ -197,6 +197,14 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
         .anyMatch(row -> row.aspect().equals(aspect) && Boolean.FALSE.equals(row.agrees()));
   }
 
+  /** The result in words. Steps can decide for a match although the impact differs. */
+  public String headline() {
+    boolean impactDiffers = rows.stream().anyMatch(row -> Boolean.FALSE.equals(row.agrees()));
+    return result == Result.MATCHES && impactDiffers
+        ? "matches in its steps, but differs in its impact"
+        : result.label();
+  }
+
   /** Writes the fields of one object. */
   public void write(JsonObject json) {
     json.put("result", result.label()).put("summary", summary).put("rows", rows);
