@@ -32,6 +32,9 @@ public final class ImpactAnswers {
   private static final int MAX_NAME = 40;
   private static final Duration MAX_DISTANCE = Duration.ofDays(366);
 
+  private static final DateTimeFormatter WITH_OFFSET =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxxx", Locale.ROOT);
+
   private static final Pattern ROW = Pattern.compile("(?i)row[- ]?(\\d{1,9})");
   private static final Pattern OFFSET = Pattern.compile("(?i)t ?([-+]) ?(.+)");
   private static final Pattern SHARE = Pattern.compile("(-?\\d*[.,]?\\d+) ?(%|percent)?");
@@ -69,6 +72,7 @@ public final class ImpactAnswers {
     Optional<Fact<Long>> end = time(Topic.END, read.end(), text -> end(text, from));
     Optional<String> misfit = end.flatMap(to -> from.flatMap(at -> misfit(at, to.value())));
     if (misfit.isPresent() && !answers.containsKey(Topic.END)) {
+      requireNotAfterRows(from.orElseThrow());
       end = Optional.empty();
     } else if (misfit.isPresent() && !answers.containsKey(Topic.START)) {
       start = Optional.empty();
@@ -118,6 +122,17 @@ public final class ImpactAnswers {
           "need an impact of failed requests with a start and an end, and a time between them");
     }
     return answered;
+  }
+
+  /** A start after the end and after all rows would replay nothing of the record. */
+  private void requireNotAfterRows(long start) {
+    int count = timeline.rows().size();
+    if (answers.containsKey(Topic.START) && count > 0 && start > clock.at(count - 1)) {
+      throw new InvalidAnswerException(
+          Topic.START,
+          "%s is after the last row, at %s; a time without a zone is in UTC, so add its zone, or give a row such as row-1"
+              .formatted(text(start, timeline), text(clock.at(count - 1), timeline)));
+    }
   }
 
   private Optional<Phases> phases(String text, Optional<Long> start) {
@@ -212,7 +227,23 @@ public final class ImpactAnswers {
     require(
         written.zone().isEmpty() || TimeZones.of(written.zone()).isPresent(),
         "the zone " + written.zone() + " is ambiguous; give an offset, such as +02:00");
-    return clock.offset(written, ZoneOffset.UTC);
+    Optional<Long> at = clock.offset(written, ZoneOffset.UTC);
+    at.ifPresent(inUtc -> requireNotLocal(written, inUtc));
+    return at;
+  }
+
+  /** Refuses a time that lies outside the rows, and fits them better in the timeline's own zone. */
+  private void requireNotLocal(Timestamp written, long inUtc) {
+    long local = clock.offset(written, timeline.zone()).orElse(inUtc);
+    boolean isAmongRows = clock.at(0) <= inUtc && inUtc <= clock.at(timeline.rows().size() - 1);
+    Instant time = timeline.start().orElseThrow().plusNanos(local);
+    require(
+        isAmongRows || clock.distance(inUtc) <= clock.distance(local),
+        "a time without a zone is in UTC, and %s is %s row; add the zone of the timeline, as in '%s', or else UTC"
+            .formatted(
+                text(inUtc, timeline),
+                inUtc < clock.at(0) ? "before the first" : "after the last",
+                WITH_OFFSET.format(time.atZone(timeline.zone()))));
   }
 
   /** An end can also be a duration. */

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.incident.impact;
 
+import dev.skew.incidents.TestIncidents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -84,6 +85,7 @@ class ImpactAnswersTest {
           start=09:00;end=2024-07-10 09:00    | end: 2024-07-10 09:00:00 UTC is more than 30 days after
           end=31d                             | end: a duration must be above zero and at most 30 days
           start=row-4                         | start: there is no row-4; the last is row-3
+          start=10:00                         | start: 2024-06-04 10:00:00 UTC is after the last row, at 2024-06-04 09:25:00 UTC; a time without a zone is in UTC
           start=row-0                         | start: there is no row-0
           start=2024-06-04                    | start: has no time of day
           start=09:00 CST                     | start: the zone CST is ambiguous
@@ -111,7 +113,7 @@ class ImpactAnswersTest {
   void aGivenTimeDropsTheOneThatWasReadIfTheyConflict() throws BadFileException {
     Timeline timeline = Documents.read(DATED);
 
-    assertThat(apply(timeline, "start=10:00").end()).isEmpty();
+    assertThat(apply(timeline, "start=09:25").end()).isEmpty();
     assertThat(apply(timeline, "end=08:00").start()).isEmpty();
   }
 
@@ -132,5 +134,29 @@ class ImpactAnswersTest {
 
     assertThat(ImpactAnswers.text(start, timeline)).isEqualTo("T+5m");
     assertThatThrownBy(() -> apply(timeline, "start=09:00")).hasMessageContaining("has no dates");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CET, start=14:03, 2026-11-17T14:03:00+01:00, after the last row",
+    "CET, start=14:03;end=5m, 2026-11-17T14:03:00+01:00, after the last row",
+    "CET, end=14:12, 2026-11-17T14:12:00+01:00, after the last row",
+    "PST, start=14:03, 2026-11-17T14:03:00-08:00, before the first row"
+  })
+  void aLocalTimeWithoutItsZoneIsRefused(String zone, String answers, String remedy, String place) {
+    Timeline timeline =
+        TestIncidents.read(
+                """
+                Date: 2026-11-17. All times are %s.
+
+                - 14:02 The site goes down
+                - 14:12 The site is back up
+                """
+                    .formatted(zone))
+            .timeline();
+
+    assertThatThrownBy(() -> apply(timeline, answers)).hasMessageContainingAll(place, remedy);
+    assertThat(apply(timeline, "end=" + remedy).start()).isPresent();
+    assertThat(apply(timeline, "start=13:03 UTC").start()).isPresent();
   }
 }
