@@ -33,6 +33,11 @@ final class RegressionCheck {
 
   private static final int PAGE_TOLERANCE_SECONDS = 60;
 
+  private static final String SILENT_ALERT =
+      "'%s' does not page in the replay, so a check cannot expect it; correct the alert, or leave it out";
+  private static final String PREVENTED_ALERT =
+      "'%s' pages by itself, but a check applies all items together, and the others prevent what it alerts on; save one check with the alert, and another with the other items";
+
   private final ItemRun tested;
   private final MonitoredRun run;
   private final long faultNanos;
@@ -53,10 +58,36 @@ final class RegressionCheck {
           all.has(AlertingChange.EditedRules.class) || all.has(AlertingChange.EditedRouting.class),
           "a check contains no rules or routing; give the edited files with --rules and --routing instead of as action items");
       ItemRun run = ItemRun.of(replay, replay.savedWith(all), seed, runner);
-      return new RegressionCheck(items.isEmpty() ? run : run.requireTested()).text();
+      if (!items.isEmpty()) {
+        requireNewAlertsToPage(run.requireTested(), runner);
+      }
+      return new RegressionCheck(run).text();
     } catch (UntestableItemException e) {
       throw new BadInputException(e.reason());
     }
+  }
+
+  /** Tries a silent alert alone, to tell whether the other changes are what silences it. */
+  private static void requireNewAlertsToPage(ItemRun run, SimulationRunner runner) {
+    ActionItem all = run.variant().item();
+    List<NewAlert> added = all.changes(NewAlert.class);
+    for (int i = 0; i < added.size(); i++) {
+      if (pages(run, NewAlert.name(i))) {
+        continue;
+      }
+      String text = "alert " + added.get(i).expression();
+      ItemVariant alone = run.replay().savedWith(new ActionItem(text, List.of(added.get(i))));
+      long seed = run.run().report().seed();
+      boolean pagesAlone =
+          all.changes().size() > 1
+              && pages(ItemRun.of(run.replay(), alone, seed, runner), NewAlert.name(0));
+      throw new UntestableItemException(
+          (pagesAlone ? PREVENTED_ALERT : SILENT_ALERT).formatted(text));
+    }
+  }
+
+  private static boolean pages(ItemRun run, String alert) {
+    return new RegressionCheck(run).firstPage(alert::equals).isPresent();
   }
 
   private String text() {
@@ -132,10 +163,7 @@ final class RegressionCheck {
     List<NewAlert> added = tested.variant().item().changes(NewAlert.class);
     for (int i = 0; i < added.size(); i++) {
       String expression = added.get(i).expression();
-      AlertEpisode first =
-          firstPage(NewAlert.name(i)::equals)
-              .orElseThrow(
-                  () -> new UntestableItemException("'alert " + expression + "' does not page"));
+      AlertEpisode first = firstPage(NewAlert.name(i)::equals).orElseThrow();
       String query = YamlText.json("count(%s) or vector(0)".formatted(expression));
       expectations.add(
           "metric: %s, comparator: at-least, value: 1, edge: any, %s"

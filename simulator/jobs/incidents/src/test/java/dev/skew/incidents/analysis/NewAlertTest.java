@@ -77,4 +77,16 @@ class NewAlertTest {
     assertThat(replay().with(inFile("warning")).scenario().story().page().orElseThrow().awaitedAlerts())
         .containsExactly("Late");
   }
+
+  @Test
+  void aCheckSaysWhetherAnotherItemSilencesItsAlert() throws Exception {
+    ItemReplay replay = replay();
+    ActionItem repair = ActionItem.parse("at +5s chaos end --id crash");
+    ActionItem never = ActionItem.parse("alert up > 1");
+
+    assertThatThrownBy(() -> RegressionCheck.of(replay, List.of(repair, ALERT), 1, new Simulation()))
+        .hasMessageContainingAll("the others prevent what it alerts on", "save one check");
+    assertThatThrownBy(() -> RegressionCheck.of(replay, List.of(repair, never), 1, new Simulation()))
+        .hasMessageContaining("does not page in the replay");
+  }
 }
