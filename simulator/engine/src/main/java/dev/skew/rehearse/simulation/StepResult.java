@@ -78,6 +78,19 @@ public record StepResult(
         name, role, text, command, status, times, recorded, simulated, other, expectations);
   }
 
+  /** A sentence that explains why missed steps have not failed a run; empty if there is no need. */
+  public static Optional<String> noteOnOptional(List<StepResult> steps) {
+    List<StepResult> missed = steps.stream().filter(each -> each.status == Status.MISSED).toList();
+    boolean areOptional =
+        missed.stream()
+            .flatMap(each -> each.expectations.stream())
+            .allMatch(Report.ExpectationResult::met);
+    return missed.isEmpty() || !areOptional
+        ? Optional.empty()
+        : Optional.of(
+            "Only optional steps were missed, such as those that an action item prevents, and they do not fail the run.");
+  }
+
   /** As in "6 of 7 steps reproduced: 2 scripted, 4 emerged, 1 missed". */
   public static String summary(List<StepResult> steps) {
     Map<Status, Long> counts = new EnumMap<>(Status.class);

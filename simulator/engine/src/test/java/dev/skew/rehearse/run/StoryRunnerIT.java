@@ -183,6 +183,7 @@ class StoryRunnerIT {
     assertThat(step(report, "next").status()).isEqualTo(Status.MISSED);
     assertThat(step(report, "next").detail()).contains(detail);
     assertThat(report.verdict()).isEqualTo(Report.Verdict.FAILED);
+    assertThat(StepResult.noteOnOptional(report.steps())).isEmpty();
   }
 
   @Test
@@ -198,6 +199,7 @@ class StoryRunnerIT {
     assertThat(step(report, "heal").detail()).isEqualTo("it follows page, which did not happen");
     assertThat(StepResult.summary(report.steps()))
         .isEqualTo("1 of 3 steps reproduced: 1 scripted, 2 missed");
+    assertThat(StepResult.noteOnOptional(report.steps())).isPresent();
     assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
   }
 

@@ -1,5 +1,6 @@
 package dev.skew.incidents;
 
+import dev.skew.runs.report.ReportText;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -221,7 +222,9 @@ class StoryIncidentTest {
     String saved =
         ask(SYSTEM + ERRORS + RESPONSE, questions).answers().regressionCheck().orElseThrow();
 
-    assertThat(TestScenarios.simulate(saved).verdict()).isEqualTo(Report.Verdict.PASSED);
+    Report report = TestScenarios.simulate(saved);
+    assertThat(report.verdict()).isEqualTo(Report.Verdict.PASSED);
+    assertThat(ReportText.steps(report).orElseThrow()).contains("Only optional steps were missed");
   }
 
   @Test

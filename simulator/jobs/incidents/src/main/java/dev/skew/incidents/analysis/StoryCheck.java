@@ -195,6 +195,7 @@ public record StoryCheck(List<StepResult> steps, List<String> consequences, bool
     ReplayCheck ofSteps = ofSteps(mishap);
     List<String> sentences =
         new ArrayList<>(List.of(StepResult.summary(steps) + ".", ofSteps.summary()));
+    StepResult.noteOnOptional(steps).ifPresent(sentences::add);
     if (impact.result() == Result.DIFFERS && mishap.isEmpty()) {
       sentences.add(impact.summary());
       if (ofSteps.result() == Result.MATCHES) {
