@@ -1,11 +1,17 @@
 package dev.skew.rehearse.whatif;
 
+import dev.skew.rehearse.scenario.StoryStep;
+import dev.skew.rehearse.scenario.Story;
+import java.time.Duration;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds the actions to omit from a fork, and lists the alternatives if none matches. */
 final class ActionFinder {
+
+  private static final String WAITS =
+      "that step waits for a condition or for a step without a fixed time, and a fork can omit only commands whose times are known before the run (instead, use skew import --scenario FILE --what-if 'without %s')";
 
   private final RunRequest base;
   private final long atNanos;
@@ -45,7 +51,26 @@ final class ActionFinder {
               + "reverts it")
           .formatted(Fork.formatTime(past.get(0).atNanos()), Fork.formatTime(atNanos));
     }
-    return "no matching command" + this;
+    return whyUnscheduled(query).orElse("no matching command") + this;
+  }
+
+  /** Explains a step of a story that has no command with a time known before the run. */
+  private Optional<String> whyUnscheduled(String query) {
+    Story story = base.scenario().story();
+    List<Optional<Duration>> times = story.fixedTimes();
+    for (int i = 0; i < times.size(); i++) {
+      StoryStep step = story.steps().get(i);
+      boolean isNamed = story.nameAt(i).equals(query);
+      if (step.command().isEmpty() && isNamed) {
+        return Optional.of("that step has no command");
+      }
+      if (step.command().isPresent()
+          && times.get(i).isEmpty()
+          && (isNamed || step.commandLine().contains(query))) {
+        return Optional.of(WAITS.formatted(step.id().isEmpty() ? "ID" : step.id()));
+      }
+    }
+    return Optional.empty();
   }
 
   private static String ambiguous(List<ScheduledAction> found) {
