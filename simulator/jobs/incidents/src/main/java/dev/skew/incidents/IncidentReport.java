@@ -69,7 +69,7 @@ public record IncidentReport(
 
   /**
    * What the request drafted, compared and answered. Takes the file to which the draft was written;
-   * without one, only its metrics are described.
+   * without one, only its metrics and causes are described.
    */
   public Document results(Optional<Path> draftFile) {
     List<Block> blocks = new ArrayList<>();
@@ -87,6 +87,7 @@ public record IncidentReport(
   private IncidentOpening opening(Optional<Path> draftFile) {
     IncidentOpening opening = new IncidentOpening();
     draft.ifPresent(each -> draftFile.ifPresent(file -> opening.draft(file, each)));
+    draft.filter(each -> each.listsAllCauses() && draftFile.isEmpty()).ifPresent(opening::causes);
     if (comparison.isPresent()) {
       comparison.get().check().ifPresentOrElse(opening::check, opening::unchecked);
     } else {

@@ -58,12 +58,14 @@ public record DraftReport(
     }
   }
 
-  /** Of a draft that was not written to a file, only the metrics are described. */
+  /** Of a draft that was not written to a file, only the metrics and causes are described. */
   public List<Block> blocks(boolean isWritten) {
     List<Block> blocks = new ArrayList<>();
     fit.ifPresent(each -> blocks.addAll(new MetricsSections(metrics(), each).all(isWritten)));
     if (isWritten) {
       blocks.addAll(new DraftSections(this).all());
+    } else if (listsAllCauses) {
+      blocks.addAll(new DraftSections(this).causes());
     }
     return blocks;
   }

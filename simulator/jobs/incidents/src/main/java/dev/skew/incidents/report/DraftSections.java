@@ -33,6 +33,11 @@ public record DraftSections(DraftReport report) {
         untriedCauses());
   }
 
+  /** The causes, with the impact that they were tried on. */
+  List<Block> causes() {
+    return List.of(impact(), trials(report.trials()), untriedCauses());
+  }
+
   private Section impact() {
     Draft draft = report.draft();
     List<Table.Row> rows = new ArrayList<>();

@@ -38,11 +38,7 @@ public final class IncidentOpening {
                 extra == 0
                     ? ""
                     : ", " + Sentences.count(extra, "command") + " from the metrics alone"));
-    for (FactSummary fact : draft.questions()) {
-      Topic topic = fact.topic();
-      opening.step(
-          "%s Give %s: %s.".formatted(topic.question(), DraftReport.flag(topic), topic.form()));
-    }
+    draft.questions().forEach(this::ask);
     if (hasFault) {
       opening.step(
           "Review the assumptions, then run the replay:",
@@ -50,6 +46,22 @@ public final class IncidentOpening {
     } else {
       opening.result(Paint.BAD, "It does not reproduce the incident, so its run fails.");
     }
+  }
+
+  private void ask(FactSummary fact) {
+    Topic topic = fact.topic();
+    opening.step(
+        "%s Give %s: %s.".formatted(topic.question(), DraftReport.flag(topic), topic.form()));
+  }
+
+  /** Of a draft that was made only to list its possible causes. */
+  public void causes(DraftReport report) {
+    opening.result(
+        "Tried %s. Nothing was written.".formatted(Sentences.count(report.trials().size(), "cause")));
+    report.draft().questions().stream()
+        .filter(fact -> fact.topic() != Topic.CAUSE)
+        .forEach(this::ask);
+    opening.step("To draft a replay, replace --causes with --cause NAME --write incident.yaml");
   }
 
   /** Of timelines that are only listed. */

@@ -123,14 +123,16 @@ final class ImpactOptions {
    */
   void requireAbsent(boolean isChecked, boolean hasMetrics) {
     List<String> unused = new ArrayList<>();
-    if (!isChecked) {
+    boolean draftsCauses = listsCauses && !isChecked;
+    if (!isChecked && !draftsCauses) {
       answers().keySet().forEach(topic -> unused.add(DraftReport.flag(topic)));
     }
-    if (system != null && !hasMetrics) {
+    if (system != null && !hasMetrics && !draftsCauses) {
       unused.add("--on");
     }
-    if (listsCauses) {
-      unused.add("--causes");
+    if (listsCauses && isChecked) {
+      throw new BadInputException(
+          "--causes tries faults on a draft, and cannot be combined with --scenario or --recording");
     }
     if (!commands.isEmpty()) {
       unused.add("--command");

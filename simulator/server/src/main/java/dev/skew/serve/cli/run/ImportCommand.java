@@ -147,7 +147,7 @@ public final class ImportCommand extends CliCommand {
       options.requireAbsent(
           "there is no run to monitor without --scenario or --recording, --check-rules or --what-if");
     }
-    if (writes || metrics.isGiven()) {
+    if (writes || metrics.isGiven() || impact.listsCauses()) {
       draft(questions);
     } else {
       show(files.read(false, console).stream().map(IncidentContent::timeline).toList());
@@ -276,7 +276,8 @@ public final class ImportCommand extends CliCommand {
   }
 
   private IncidentReport run(IncidentRequest request, SimulationRunner runner) {
-    boolean mayAsk = impact.allowsInput() && !format.isJson() && !output.isDrill();
+    boolean onlyListsCauses = impact.listsCauses() && output.file().isEmpty();
+    boolean mayAsk = impact.allowsInput() && !format.isJson() && !output.isDrill() && !onlyListsCauses;
     ImportTerminal terminal = new ImportTerminal(console, mayAsk);
     IncidentReport report;
     try {

@@ -360,4 +360,14 @@ class ImportCommandIT {
   private static Answer skew(String... arguments) {
     return new Terminal(new Simulation()).type(arguments);
   }
+
+  @Test
+  void listsCausesWithoutWritingADraft() throws Exception {
+    String timeline = file("notes.md", "- 2024-03-05 14:32 UTC A meeting starts\n");
+
+    Answer listed = skew("import", timeline, "--affected", "search", "--causes");
+
+    assertThat(listed.unwrapped().out())
+        .contains("Nothing was written", "Give --impact-start", "Possible causes", "app-errors");
+  }
 }
