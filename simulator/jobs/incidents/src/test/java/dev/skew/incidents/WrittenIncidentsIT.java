@@ -140,7 +140,7 @@ class WrittenIncidentsIT {
         compare(subject("hung", "unrelated", Map.of("affected", "orders"), ONE_MINUTE));
 
     assertThat(report.check().orElseThrow().summary())
-        .endsWith("it is only known to replay the symptom.");
+        .endsWith("only the impact was compared, and a match does not prove a cause.");
     assertThat(report.story().steps())
         .extracting(StepResult::name, StepResult::status)
         .containsExactly(

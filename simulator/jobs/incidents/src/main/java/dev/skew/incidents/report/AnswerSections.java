@@ -54,7 +54,7 @@ public record AnswerSections(IncidentDocument incident, Answers answers) {
     if (outcomes.stream().skip(1).anyMatch(each -> each.requests() != null)) {
       blocks.add(
           Paragraph.of(
-              "Figures are means over several seeds, and count simulated requests from the first fault on."));
+              "Figures are means over several seeds, and count simulated requests from the first fault on. The replay check uses only the first seed, so its figures can differ."));
     }
     return blocks;
   }

@@ -62,10 +62,23 @@ public record PageComparison(MeanFigures base, MeanFigures changed, Optional<Dou
     if (difference().isMore() && recorded.isEmpty() && outlastsPage()) {
       costs.add(laterInWords());
     }
+    if (isLaterOnAverage() && recorded.isEmpty() && outlastsPage()) {
+      costs.add(
+          laterInWords() + (alwaysPages(changed) ? " on average, which varies between seeds" : ""));
+    }
     changed.earlyPages().stream()
         .filter(name -> !base.earlyPages().contains(name))
         .forEach(name -> costs.add(name + " pages before any fault"));
     return costs;
+  }
+
+  /** Rules are evaluated at intervals, so a real delay often shows with only some of the seeds. */
+  private boolean isLaterOnAverage() {
+    SeedDifference delay = difference();
+    return delay.isUnsettled()
+        && delay.after() > delay.before()
+        && alwaysPages(base)
+        && changed.runs().size() >= SeedDifference.MIN_SEEDS;
   }
 
   private boolean outlastsPage() {

@@ -1,5 +1,6 @@
 package dev.skew.incidents.verdict;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.incident.ImpactChange;
@@ -91,6 +92,25 @@ class ImpactComparisonTest {
 
     assertThat(pages.verdict().text())
         .isEqualTo("not tested: the page varies too much between seeds");
+  }
+
+  @Test
+  void aPageThatIsLaterOnAverageIsACost() {
+    var pages = new PageComparison(paging(60, 60, 60), paging(60, 120, 180), Optional.empty());
+
+    assertThat(pages.costs())
+        .containsExactly("the page comes 1m later on average, which varies between seeds");
+    assertThat(new PageComparison(pages.changed(), pages.base(), Optional.empty()).costs())
+        .isEmpty();
+  }
+
+  private static MeanFigures paging(int... delays) {
+    RequestFigures requests = run(100, 0, 0, 600).requests();
+    return new MeanFigures(
+        IntStream.of(delays)
+            .mapToObj(delay -> Optional.of(new RunFigures.FirstAlert("Errors", delay)))
+            .map(page -> new RunFigures(requests, 0, page, List.of(), List.of(), List.of()))
+            .toList());
   }
 
   private static ImpactComparison compare(RunFigures before, RunFigures after) {
