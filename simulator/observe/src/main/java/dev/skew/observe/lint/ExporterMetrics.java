@@ -9,6 +9,11 @@ public final class ExporterMetrics {
 
   private ExporterMetrics() {}
 
+  /** Whether a metric is a state that is 0 or 1. */
+  public static boolean isFlag(String metric) {
+    return KnownMetrics.builtIn(metric).type() == KnownMetric.Type.FLAG;
+  }
+
   /** Whether a current or an earlier version has the metric. */
   public static boolean isKnown(String metric) {
     return KnownMetrics.isReal(metric) || KnownMetrics.builtIn(metric).has(Trait.Removal.class);

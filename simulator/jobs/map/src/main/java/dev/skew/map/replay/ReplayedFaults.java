@@ -1,5 +1,8 @@
 package dev.skew.map.replay;
 
+import dev.skew.rehearse.scenario.Replayed;
+import dev.skew.rehearse.adopt.Reading;
+import dev.skew.observe.lint.ExporterMetrics;
 import dev.skew.judge.evidence.Evidence;
 import dev.skew.map.plan.Aiming;
 import dev.skew.map.plan.SystemAims;
@@ -30,7 +33,8 @@ import java.util.stream.Stream;
 /**
  * Judges which alerts the replay of an incident has exercised. An alert that stayed silent has
  * missed the incident only if a replayed fault is aimed at each of its selectors or is seen to
- * lower it, and the value that it watches has moved.
+ * lower it, and the value that it watches has moved. It has also missed it if it reads only flags
+ * of something whose state the cause changes.
  *
  * @param faults the catalog faults that are in the timeline of the replay
  */
@@ -66,10 +70,52 @@ public record ReplayedFaults(Monitoring run, Adoption adoption, List<ApplicableF
     Evidence replay = Evidence.ofFault(run.series(), range, run.millisAt(faultNanos));
     ReplayedValues values = new ReplayedValues(replay, run.engine());
     try {
-      return whyNotExercised(adoption.of(rule), values).map(reason -> withDowntime(reason, values));
+      AdoptedAlert alert = adoption.of(rule);
+      Optional<String> reason = whyNotExercised(alert, values);
+      return reason.isEmpty() || watchesOtherStateOfAffected(alert, values)
+          ? Optional.empty()
+          : reason.map(each -> withDowntime(each, values));
     } catch (PromqlException e) {
       return Optional.of("the query for its value failed: " + e.getMessage());
     }
+  }
+
+  /**
+   * Whether an alert reads only flags of something whose state the replayed cause changes. Such a
+   * flag does not depend on the size of a fault or on the load, so the run shows that this cause
+   * leaves it alone. A flag at which no fault of the catalogs is aimed may not be simulated.
+   */
+  private boolean watchesOtherStateOfAffected(AdoptedAlert alert, ReplayedValues values)
+      throws PromqlException {
+    if (!run.scenario().replay().equals(Optional.of(Replayed.CAUSE))
+        || alert.readings().isEmpty()) {
+      return false;
+    }
+    for (Reading reading : alert.readings()) {
+      if (!hasChangedSibling(reading, values)) {
+        return false;
+      }
+    }
+    List<ApplicableFault> possible = ApplicableFaults.of(adoption.system().orElseThrow()).faults();
+    return aiming(alert.rule()).unaimed(SystemAims.candidatesFor(alert, possible)).isEmpty();
+  }
+
+  /** A sibling is another flag of the same exporter, with the same labels. */
+  private static boolean hasChangedSibling(Reading reading, ReplayedValues values)
+      throws PromqlException {
+    String metric = reading.selector().metric();
+    if (!ExporterMetrics.isFlag(metric)) {
+      return false;
+    }
+    String prefix = metric.split("_", 2)[0] + "_";
+    for (String other : ExporterMetrics.CURRENT) {
+      boolean isSibling =
+          other.startsWith(prefix) && !other.equals(metric) && ExporterMetrics.isFlag(other);
+      if (isSibling && values.sharesObjectWithChange(reading.selector(), other)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private String withDowntime(String reason, ReplayedValues values) {

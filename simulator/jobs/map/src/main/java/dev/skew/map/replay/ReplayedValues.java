@@ -1,5 +1,6 @@
 package dev.skew.map.replay;
 
+import java.util.ArrayList;
 import dev.skew.judge.evidence.Episode;
 import dev.skew.judge.evidence.Evidence;
 import dev.skew.observe.promql.Expr;
@@ -38,14 +39,27 @@ record ReplayedValues(Evidence replay, PromqlEngine engine) {
 
   /** Whether a value changes that was constant once the run had started up. */
   boolean leavesLevel(Expr value) throws PromqlException {
+    return !seriesLeavingLevel(value).isEmpty();
+  }
+
+  /** Whether a series has the same labels as one of another metric that leaves its level. */
+  boolean sharesObjectWithChange(Expr value, String other) throws PromqlException {
+    List<Labels> changed = seriesLeavingLevel(engine.parse(other));
+    return !changed.isEmpty()
+        && rangesBySeries(value, faultMillis(), endMillis()).keySet().stream()
+            .anyMatch(labels -> changed.contains(labels.withoutName()));
+  }
+
+  private List<Labels> seriesLeavingLevel(Expr value) throws PromqlException {
+    List<Labels> changed = new ArrayList<>();
     Map<Labels, ValueRange> replayed = rangesBySeries(value, faultMillis(), endMillis());
     for (var series : rangesBySeries(value, settledMillis(), faultMillis() - 1).entrySet()) {
       ValueRange level = series.getValue();
       if (level.isConstant() && replayed.getOrDefault(series.getKey(), level).hasMovedFrom(level)) {
-        return true;
+        changed.add(series.getKey().withoutName());
       }
     }
-    return false;
+    return changed;
   }
 
   /**

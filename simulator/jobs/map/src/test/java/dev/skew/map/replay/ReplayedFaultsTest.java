@@ -66,8 +66,34 @@ class ReplayedFaultsTest {
         .allMatch(reason -> reason.startsWith("Prometheus is down for a part of the replay"));
   }
 
+  @Test
+  void aCauseThatChangesTheStateOfAServerExercisesItsOtherFlags() {
+    String yaml =
+        """
+        name: quorum
+        replay: cause
+        duration: 3m
+        topology: { nodes: [{ role: etcd, count: 3 }, { role: postgres, count: 2 }] }
+        consensus: { tick: 250ms, heartbeat: 500ms, election: 2500ms }
+        monitoring: { scrape_interval: 15s }
+        timeline:
+          - { at: 1m, fault: 'chaos network partition --nodes etcd-0 --peers role:etcd' }
+          - { at: 1m, fault: 'chaos network partition --nodes etcd-1 --peers role:etcd' }
+        """;
+    String unlocked = "patroni_cluster_unlocked == 1";
+
+    assertThat(reasons(AlertCases.parse(yaml), unlocked, "patroni_standby_leader == 1"))
+        .containsExactly("", "not exercised: no replayed fault is aimed at patroni_standby_leader");
+    assertThat(
+            reasons(AlertCases.parse(yaml.replace("cause", "symptom")), unlocked, "pg_up == 0"))
+        .allMatch(reason -> reason.startsWith("not exercised"));
+  }
+
   private static List<String> reasons(String fault, String first, String second) {
-    Scenario scenario = AlertCases.parse(SYSTEM.formatted(fault));
+    return reasons(AlertCases.parse(SYSTEM.formatted(fault)), first, second);
+  }
+
+  private static List<String> reasons(Scenario scenario, String first, String second) {
     RuleSet rules =
         AlertCases.ruleSet(
             "{ alert: A, expr: '" + first + "' }", "{ alert: B, expr: '" + second + "' }");
