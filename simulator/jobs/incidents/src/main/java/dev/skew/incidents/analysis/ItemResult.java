@@ -106,7 +106,11 @@ record ItemResult(
   String summary() {
     int seeds = shownFigures().runs().size();
     if (seeds == SeedDifference.MIN_SEEDS) {
-      return shownFigures().summary();
+      int judged = pages.changed().runs().size();
+      return judged == seeds
+          ? shownFigures().summary()
+          : "%s. These figures are of %d seeds, and the verdict is of %d."
+              .formatted(shownFigures().summary().replaceFirst("\\.$", ""), seeds, judged);
     }
     return "%s. As it happened with %s: %s"
         .formatted(
