@@ -1,9 +1,9 @@
 package dev.skew.rehearse.whatif;
 
-import dev.skew.rehearse.scenario.StoryStep;
 import dev.skew.rehearse.scenario.Story;
-import java.time.Duration;
+import dev.skew.rehearse.scenario.StoryStep;
 import dev.skew.rehearse.simulation.RunRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,5 @@
 package dev.skew.incidents;
 
-import dev.skew.runs.report.ReportText;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -28,6 +27,7 @@ import dev.skew.rehearse.scenario.StoryStep;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TestScenarios;
+import dev.skew.runs.report.ReportText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

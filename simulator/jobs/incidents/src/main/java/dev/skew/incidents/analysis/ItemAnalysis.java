@@ -1,7 +1,7 @@
 package dev.skew.incidents.analysis;
 
-import dev.skew.incidents.change.AlertingChange;
 import dev.skew.incidents.change.ActionItem;
+import dev.skew.incidents.change.AlertingChange;
 import dev.skew.incidents.change.ReplayRouting;
 import dev.skew.incidents.change.UntestableItemException;
 import dev.skew.incidents.document.Incident;

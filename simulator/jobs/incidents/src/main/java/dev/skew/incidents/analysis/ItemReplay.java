@@ -1,12 +1,10 @@
 package dev.skew.incidents.analysis;
 
-import dev.skew.rehearse.meter.Units;
-import dev.skew.incidents.change.ReplayRouting;
-import java.util.function.BiConsumer;
 import static dev.skew.incidents.change.UntestableItemException.refuseIf;
 
 import dev.skew.incidents.change.ActionItem;
 import dev.skew.incidents.change.AlertingChange;
+import dev.skew.incidents.change.ReplayRouting;
 import dev.skew.incidents.change.ScenarioEdit;
 import dev.skew.incidents.change.SystemChange;
 import dev.skew.incidents.change.UntestableItemException;
@@ -20,6 +18,7 @@ import dev.skew.rehearse.lever.FaultHit;
 import dev.skew.rehearse.lever.Lever;
 import dev.skew.rehearse.lever.Levers;
 import dev.skew.rehearse.lever.MachineHits;
+import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.scenario.AwaitedRules;
 import dev.skew.rehearse.scenario.Replayed;
 import dev.skew.rehearse.scenario.Scenario;
@@ -36,6 +35,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 

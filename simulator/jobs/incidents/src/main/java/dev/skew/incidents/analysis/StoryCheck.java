@@ -188,7 +188,8 @@ public record StoryCheck(List<StepResult> steps, List<String> consequences, bool
       return impact.result() == Result.MATCHES
           ? new ReplayCheck(
               Result.MATCHES,
-              impact.summary() + " No step is checked, so only the impact was compared, and a match does not prove a cause.",
+              impact.summary()
+                  + " No step is checked, so only the impact was compared, and a match does not prove a cause.",
               impact.rows())
           : impact;
     }

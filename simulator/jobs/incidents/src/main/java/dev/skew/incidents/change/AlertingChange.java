@@ -1,13 +1,12 @@
 package dev.skew.incidents.change;
 
-import dev.skew.observe.alert.Rule;
-import java.util.Comparator;
 import static dev.skew.incidents.change.UntestableItemException.refuseIf;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problem;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.monitoring.input.ScenarioRules;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.SkippedRule;
@@ -16,6 +15,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,7 +82,8 @@ public sealed interface AlertingChange extends ItemChange {
                       new UntestableItemException(
                           "the routing pages for none of your alerts' labels"));
       String rule =
-          RULE.formatted(name, OWN_INTERVAL, YamlText.json(expression), duration, YamlText.json(labels));
+          RULE.formatted(
+              name, OWN_INTERVAL, YamlText.json(expression), duration, YamlText.json(labels));
       try {
         RuleFile file = RuleFile.read("alert", rule, scenario.monitoring().dialect());
         refuseIf(!file.skipped().isEmpty(), String.join("; ", file.messages()));

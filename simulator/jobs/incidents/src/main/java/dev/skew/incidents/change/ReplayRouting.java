@@ -1,7 +1,7 @@
 package dev.skew.incidents.change;
 
-import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.DefaultRouting;
 import dev.skew.observe.pager.PagingPolicy;

@@ -1,13 +1,12 @@
 package dev.skew.incidents.change;
 
-import dev.skew.observe.alert.Rule;
-import java.util.Map;
 import static dev.skew.incidents.change.UntestableItemException.refuseIf;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.incidents.document.TimelineChange;
 import dev.skew.kernel.text.Listing;
+import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.lever.Lever;
 import dev.skew.rehearse.lever.Levers;
 import dev.skew.rehearse.scenario.AwaitedRules;
@@ -25,6 +24,7 @@ import dev.skew.world.fault.spi.FaultTypes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Applies changes to the scenario of a replay, and remembers what they touch. */

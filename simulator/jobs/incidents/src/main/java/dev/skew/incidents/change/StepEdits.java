@@ -1,7 +1,5 @@
 package dev.skew.incidents.change;
 
-import java.util.TreeMap;
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,7 +14,9 @@ import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Edits the steps of a scenario's text. Each step keeps its position, so that the steps of two runs

@@ -57,7 +57,8 @@ public final class IncidentOpening {
   /** Of a draft that was made only to list its possible causes. */
   public void causes(DraftReport report) {
     opening.result(
-        "Tried %s. Nothing was written.".formatted(Sentences.count(report.trials().size(), "cause")));
+        "Tried %s. Nothing was written."
+            .formatted(Sentences.count(report.trials().size(), "cause")));
     report.draft().questions().stream()
         .filter(fact -> fact.topic() != Topic.CAUSE)
         .forEach(this::ask);

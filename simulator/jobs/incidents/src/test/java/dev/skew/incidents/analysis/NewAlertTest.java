@@ -1,11 +1,11 @@
 package dev.skew.incidents.analysis;
 
-import dev.skew.rehearse.scenario.AwaitedRules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.incidents.change.ActionItem;
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.rehearse.scenario.AwaitedRules;
 import dev.skew.rehearse.scenario.Replayed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
@@ -74,7 +74,14 @@ class NewAlertTest {
 
   @Test
   void theResponsesDoNotWaitForARuleThatDoesNotPage() throws Exception {
-    assertThat(replay().with(inFile("warning")).scenario().story().page().orElseThrow().awaitedAlerts())
+    assertThat(
+            replay()
+                .with(inFile("warning"))
+                .scenario()
+                .story()
+                .page()
+                .orElseThrow()
+                .awaitedAlerts())
         .containsExactly("Late");
   }
 
@@ -84,9 +91,11 @@ class NewAlertTest {
     ActionItem repair = ActionItem.parse("at +5s chaos end --id crash");
     ActionItem never = ActionItem.parse("alert up > 1");
 
-    assertThatThrownBy(() -> RegressionCheck.of(replay, List.of(repair, ALERT), 1, new Simulation()))
+    assertThatThrownBy(
+            () -> RegressionCheck.of(replay, List.of(repair, ALERT), 1, new Simulation()))
         .hasMessageContainingAll("the others prevent what it alerts on", "save one check");
-    assertThatThrownBy(() -> RegressionCheck.of(replay, List.of(repair, never), 1, new Simulation()))
+    assertThatThrownBy(
+            () -> RegressionCheck.of(replay, List.of(repair, never), 1, new Simulation()))
         .hasMessageContaining("does not page in the replay");
   }
 }

@@ -1,6 +1,5 @@
 package dev.skew.incidents.verdict;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.incident.ImpactChange;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,7 +100,8 @@ class ImpactComparisonTest {
 
     assertThat(pages.costs())
         .containsExactly("the page comes 1m later on average, which varies between seeds");
-    assertThat(new PageComparison(pages.changed(), pages.base(), Optional.empty()).costs())
+    assertThat(
+            new PageComparison(paging(60, 120, 180), paging(60, 60, 60), Optional.empty()).costs())
         .isEmpty();
   }
 

@@ -1,20 +1,20 @@
 package dev.skew.map.replay;
 
-import dev.skew.rehearse.scenario.Replayed;
-import dev.skew.rehearse.adopt.Reading;
-import dev.skew.observe.lint.ExporterMetrics;
 import dev.skew.judge.evidence.Evidence;
 import dev.skew.map.plan.Aiming;
 import dev.skew.map.plan.SystemAims;
 import dev.skew.observe.alert.Downtime;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.ExporterMetrics;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.time.TimeRange;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.adopt.Reading;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.scenario.Replayed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.ApplicableFaults;

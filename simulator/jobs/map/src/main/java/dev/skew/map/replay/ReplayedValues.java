@@ -1,6 +1,5 @@
 package dev.skew.map.replay;
 
-import java.util.ArrayList;
 import dev.skew.judge.evidence.Episode;
 import dev.skew.judge.evidence.Evidence;
 import dev.skew.observe.promql.Expr;
@@ -8,6 +7,7 @@ import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.telemetry.Labels;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -84,8 +84,7 @@ class ReplayedFaultsTest {
 
     assertThat(reasons(AlertCases.parse(yaml), unlocked, "patroni_standby_leader == 1"))
         .containsExactly("", "not exercised: no replayed fault is aimed at patroni_standby_leader");
-    assertThat(
-            reasons(AlertCases.parse(yaml.replace("cause", "symptom")), unlocked, "pg_up == 0"))
+    assertThat(reasons(AlertCases.parse(yaml.replace("cause", "symptom")), unlocked, "pg_up == 0"))
         .allMatch(reason -> reason.startsWith("not exercised"));
   }
 

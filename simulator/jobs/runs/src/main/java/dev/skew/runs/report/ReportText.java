@@ -67,7 +67,11 @@ public final class ReportText {
   public static Optional<String> steps(Report report) {
     return Optional.of(report.steps())
         .filter(steps -> !steps.isEmpty())
-        .map(steps -> StepResult.summary(steps) + "." + StepResult.noteOnOptional(steps).map(note -> " " + note).orElse(""));
+        .map(
+            steps ->
+                StepResult.summary(steps)
+                    + "."
+                    + StepResult.noteOnOptional(steps).map(note -> " " + note).orElse(""));
   }
 
   /** What to look into after a run. A frozen model can pass despite an invalid command. */

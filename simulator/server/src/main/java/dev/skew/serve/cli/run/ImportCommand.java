@@ -277,7 +277,8 @@ public final class ImportCommand extends CliCommand {
 
   private IncidentReport run(IncidentRequest request, SimulationRunner runner) {
     boolean onlyListsCauses = impact.listsCauses() && output.file().isEmpty();
-    boolean mayAsk = impact.allowsInput() && !format.isJson() && !output.isDrill() && !onlyListsCauses;
+    boolean mayAsk =
+        impact.allowsInput() && !format.isJson() && !output.isDrill() && !onlyListsCauses;
     ImportTerminal terminal = new ImportTerminal(console, mayAsk);
     IncidentReport report;
     try {

@@ -1,9 +1,9 @@
 package dev.skew.rehearse.incident.impact;
 
-import dev.skew.incidents.TestIncidents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.skew.incidents.TestIncidents;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.incident.Timeline;
 import java.util.Locale;
