@@ -33,7 +33,7 @@ sealed interface ConnectionOutput {
       String context,
       Briefing briefing,
       String clock,
-      boolean hasCluster,
+      boolean hasManifests,
       boolean isDrill) {}
 
   /** Whether the user types into a line editor. */
@@ -68,9 +68,9 @@ sealed interface ConnectionOutput {
         console.printf("  export %S_URL=%s%n", api, welcome.forwarder().monitoringUrl(api));
       }
       console.paragraph(
-          welcome.hasCluster()
+          welcome.hasManifests()
               ? "The team's manifests are in " + welcome.files().manifests()
-              : "This system has no Kubernetes API. Reach its machines from the drill's shell.");
+              : "This system has no manifests. Reach its machines from the drill's shell.");
       console.println("Your own Prometheus can scrape it with " + welcome.files().scrapeConfig());
       if (isInteractive()) {
         console.println(
