@@ -173,7 +173,7 @@ class ConnectCommandIT {
       Terminal.Answer joined = connect("claim nothing\nexit\n", link + token);
 
       assertThat(joined.out())
-          .contains("export KUBECONFIG=" + kubeconfig, "no Kubernetes API", "clock is paused")
+          .contains("export KUBECONFIG=" + kubeconfig, "has no manifests", "clock is paused")
           .doesNotContain(token);
       assertThat(joined.exitCode()).isZero();
       assertThat(kubeconfig).content().doesNotContain(token);
