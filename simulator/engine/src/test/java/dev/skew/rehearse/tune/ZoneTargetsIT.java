@@ -6,7 +6,7 @@ import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ZoneTargetsTest {
+class ZoneTargetsIT {
   private static final String SYSTEM =
       """
       name: shop

@@ -6,7 +6,7 @@ import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class StoppedWorkTest {
+class StoppedWorkIT {
   private static final String SYSTEM =
       """
       name: pods
