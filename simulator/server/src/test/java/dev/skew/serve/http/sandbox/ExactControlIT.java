@@ -3,7 +3,6 @@ package dev.skew.serve.http.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.http.RunningServer;
 import dev.skew.testkit.Poll;
 import java.net.http.HttpResponse;
@@ -35,8 +34,6 @@ class ExactControlIT {
       workloads: [{ name: users, target: services, open: { rate: 5/s } }]
       expect: [{ measure: request-success, comparator: at-least, value: 99% }]
       """;
-  private static final String RULES =
-      "groups: [{name: g, interval: 5s, rules: [{alert: Down, expr: up == 0, for: 30s}]}]";
   private static final String FAIL = "chaos service fail --service orders";
   private static final String TYPO = "chaos service fail --service ordrs";
   private static final String CRASH = "chaos node crash --nodes orders-1";
@@ -55,7 +52,7 @@ class ExactControlIT {
 
   @Test
   void anUndecidedExpectationIsNotPassed() {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     box.runUntil("10s");
     box.command("errors", FAIL);
     box.runUntil("170s");
@@ -73,7 +70,7 @@ class ExactControlIT {
 
   @Test
   void aFrozenModelKeepsItsVerdictAndSaysWhatIsUndecided() {
-    Box box = create(server, SYSTEM + "model: 5");
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM + "model: 5");
     box.command("typo", TYPO);
     box.runUntil("10s");
 
@@ -84,7 +81,7 @@ class ExactControlIT {
 
   @Test
   void aMisspelledServiceKeepsTheReportFromPassingAlsoInARecording() {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
 
     assertThat(box.command("typo", TYPO).get("reason").asText()).contains("did you mean orders?");
 
@@ -97,7 +94,7 @@ class ExactControlIT {
 
   @Test
   void anInvalidCommandCountsBeforeTheClockMovesOn() {
-    Box box = create(server, SYSTEM.replaceAll("expect.*", ""));
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM.replaceAll("expect.*", ""));
     box.runUntil("5s");
     assertThat(box.verdict()).isEqualTo("passed");
 
@@ -108,7 +105,7 @@ class ExactControlIT {
 
   @Test
   void aTraineesTypoDoesNotKeepTheReportFromPassing() {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     server.send(
         "POST",
         box.path() + "/shell",
@@ -123,7 +120,7 @@ class ExactControlIT {
 
   @Test
   void aStepThatWaitsMovesTheClockOnceHoweverOftenItIsSent() {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     String step = "{'action': 'step', 'by': '2m', 'wait': true, 'id': 'a'}";
 
     List<JsonNode> responses =
@@ -140,7 +137,7 @@ class ExactControlIT {
 
   @Test
   void theClockStopsInTheSecondInWhichAnAlertFiresOrResolves() {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     box.command("crash", CRASH);
 
     JsonNode early =
@@ -168,7 +165,7 @@ class ExactControlIT {
   @Test
   void aQueryThatNeverHoldsEndsWithTheRunAndSaysWhy() {
     JsonNode result =
-        create(server, SYSTEM)
+        ControlledSandbox.create(server, SYSTEM)
             .post("/clock", "{'action': 'run-until', 'query': 'node_lod1 > 0', 'within': '1h'}");
 
     assertThat(result.toString())
@@ -181,7 +178,7 @@ class ExactControlIT {
 
   @Test
   void aStepBeyondTheEndSaysWhyItFellShort() {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     String step = "{'action': 'step', 'by': '5m', 'wait': true, 'id': 'a'}";
 
     JsonNode result = box.post("/clock", step);
@@ -194,7 +191,7 @@ class ExactControlIT {
   @ParameterizedTest
   @ValueSource(strings = {"up == 0", "vector(0) > 1", "absent(up)", "up unless up"})
   void aMissedDeadlineAlwaysHasAReason(String query) {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     box.runUntil("30s");
 
     JsonNode result =
@@ -207,9 +204,9 @@ class ExactControlIT {
 
   @Test
   void aCanceledCommandKeepsItsIdAlsoAfterARestart(@TempDir Path directory) {
-    Box before;
+    ControlledSandbox before;
     try (RunningServer first = new RunningServer(directory, "")) {
-      before = create(first, SYSTEM);
+      before = ControlledSandbox.create(first, SYSTEM);
       before.schedule("errors", "20s", FAIL);
       before.schedule("repair", "30s", "chaos end --id errors");
       before.end("errors");
@@ -220,7 +217,7 @@ class ExactControlIT {
       before.end("crash");
     }
     try (RunningServer second = new RunningServer(directory, "")) {
-      Box after = new Box(second, before.path(), "");
+      ControlledSandbox after = new ControlledSandbox(second, before.path(), "");
       assertStaysCanceled(after, "crash", "10s", CRASH);
       assertStaysCanceled(after, "repair", "30s", "chaos end --id errors");
       after.runUntil("40s");
@@ -232,7 +229,8 @@ class ExactControlIT {
     }
   }
 
-  private static void assertStaysCanceled(Box box, String id, String at, String line) {
+  private static void assertStaysCanceled(
+      ControlledSandbox box, String id, String at, String line) {
     assertThat(box.end(id)).isEqualTo(204);
     JsonNode repeated =
         box.post("/commands", "{'id': '%s', 'at': '%s', 'command': '%s'}".formatted(id, at, line));
@@ -242,7 +240,7 @@ class ExactControlIT {
 
   @Test
   void aWaitForRecoveryIsNotSatisfiedSilentlyByWhatNeverExisted() {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
 
     JsonNode alert =
         box.post("/clock", "{'action': 'run-until', 'alertResolved': 'Down', 'within': '20s'}");
@@ -261,7 +259,7 @@ class ExactControlIT {
 
   @Test
   void aScheduledEndFollowsItsFaultAndIsCanceledWithIt() {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     box.schedule("errors", "20s", FAIL);
     box.schedule("repair", "30s", "chaos end --id errors");
 
@@ -296,7 +294,7 @@ class ExactControlIT {
       commands | 'command': 'chaos end --id errors', 'at': '1m'                 | unknown fault ID
       """)
   void anInvalidRequestGetsItsReason(String route, String fields, String reason) {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     box.runUntil("2s");
 
     HttpResponse<String> response = box.send("POST", "/" + route, "{" + fields + "}");
@@ -307,7 +305,7 @@ class ExactControlIT {
 
   @Test
   void aWaitEndsWhenTheClockIsChangedOrTheSandboxIsDeleted() {
-    Box box = create(server, SYSTEM.replace("3m", "20d"));
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM.replace("3m", "20d"));
 
     CompletableFuture<Integer> paused = waitForDays(box);
     box.post("/clock", "{'action': 'pause'}");
@@ -318,7 +316,7 @@ class ExactControlIT {
     assertThat(deleted.join()).isEqualTo(404);
   }
 
-  private static CompletableFuture<Integer> waitForDays(Box box) {
+  private static CompletableFuture<Integer> waitForDays(ControlledSandbox box) {
     CompletableFuture<Integer> status =
         CompletableFuture.supplyAsync(
             () ->
@@ -331,7 +329,7 @@ class ExactControlIT {
 
   @Test
   void oneFaultIsEndedByItsId() {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     box.command("errors", FAIL);
     box.command("crash", CRASH);
     box.command("once", "chaos network heal");
@@ -348,7 +346,7 @@ class ExactControlIT {
 
   @Test
   void aScheduleSurvivesARestartAndGivesTheSameRunAsCommandsAtThoseTimes(@TempDir Path directory) {
-    Box direct = create(server, SYSTEM);
+    ControlledSandbox direct = ControlledSandbox.create(server, SYSTEM);
     direct.runUntil("20s");
     String generatedId = direct.post("/commands", "{'command': '" + FAIL + "'}").get("id").asText();
     direct.runUntil("30s");
@@ -356,9 +354,9 @@ class ExactControlIT {
     direct.runUntil("3m");
 
     String step = "{'action': 'step', 'by': '5s', 'wait': true, 'id': 'a'}";
-    Box before;
+    ControlledSandbox before;
     try (RunningServer first = new RunningServer(directory, "")) {
-      before = create(first, SYSTEM);
+      before = ControlledSandbox.create(first, SYSTEM);
       before.schedule("errors", "20s", FAIL);
       before.schedule("repair", "30s", "chaos end --id errors");
       before.schedule("crash", "10s", CRASH);
@@ -368,7 +366,7 @@ class ExactControlIT {
       before.post("/clock", step);
     }
     try (RunningServer second = new RunningServer(directory, "")) {
-      Box after = new Box(second, before.path(), "");
+      ControlledSandbox after = new ControlledSandbox(second, before.path(), "");
       assertThat(after.post("/clock", step).get("virtualSeconds").asDouble()).isEqualTo(5);
       after.runUntil("3m");
 
@@ -378,7 +376,7 @@ class ExactControlIT {
 
   @Test
   void aForkKeepsScheduledCommandsAndOmitsAFaultWithItsEnd() {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     box.schedule("errors", "20s", FAIL);
     box.schedule("repair", "30s", "chaos end --id errors");
 
@@ -390,7 +388,7 @@ class ExactControlIT {
 
   @Test
   void aReportHasNoPageForASilencedAlert() {
-    Box box = silencedAt50Seconds();
+    ControlledSandbox box = silencedAt50Seconds();
 
     assertThat(box.get("/alerts").get("pageCount").asInt()).isZero();
     assertThat(box.get("/report").get("pages")).isEmpty();
@@ -406,7 +404,7 @@ class ExactControlIT {
     JsonNode created =
         silencedAt50Seconds()
             .post("/forks", "{'at': '%s', 'with': [{'command': '%s'}]}".formatted(at, FAIL));
-    Box fork = Box.of(server, created);
+    ControlledSandbox fork = ControlledSandbox.of(server, created);
     fork.runUntil("3m");
 
     JsonNode alerts = fork.get("/alerts");
@@ -419,17 +417,17 @@ class ExactControlIT {
 
   @Test
   void aForkAtTheCurrentTimeInheritsASilenceThatStartsLater() {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     box.post("/silences", "{'matchers': [{'name': 'alertname', 'value': 'Down'}], 'delay': '1m'}");
 
-    Box fork = Box.of(server, box.post("/forks", "{}"));
+    ControlledSandbox fork = ControlledSandbox.of(server, box.post("/forks", "{}"));
 
     assertThat(fork.get("/silences")).isEqualTo(box.get("/silences"));
   }
 
   @Test
   void aComparisonListsAnAlertThatResolvesAtAnotherTime() {
-    Box box = create(server, SYSTEM);
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     box.schedule("crash", "1s", CRASH);
     box.schedule("repair", "2m", "chaos end --id crash");
 
@@ -450,8 +448,8 @@ class ExactControlIT {
   }
 
   /** A finished run whose alert was silenced and acknowledged before its notification was due. */
-  private Box silencedAt50Seconds() {
-    Box box = create(server, SYSTEM);
+  private ControlledSandbox silencedAt50Seconds() {
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     box.command("crash", CRASH);
     box.runUntil("50s");
     box.post("/silences", "{'matchers': [{'name': 'alertname', 'value': 'Down'}]}");
@@ -459,78 +457,5 @@ class ExactControlIT {
     box.post("/alerts/" + fingerprint + "/acknowledge", "{}");
     box.runUntil("3m");
     return box;
-  }
-
-  private static Box create(RunningServer server, String scenario) {
-    return Box.of(
-        server,
-        server.post(
-            "/api/sandboxes",
-            JsonText.object(
-                json -> json.put("scenario", scenario).put("rules", RULES).put("speed", 0))));
-  }
-
-  /** A client of one sandbox. Bodies use single quotes. */
-  private record Box(RunningServer server, String path, String onCall) {
-
-    static Box of(RunningServer server, JsonNode created) {
-      assertThat(created.has("id")).as("%s", created).isTrue();
-      return new Box(
-          server,
-          "/api/sandboxes/" + created.get("id").asText(),
-          created.at("/tokens/onCall").asText());
-    }
-
-    HttpResponse<String> send(String method, String route, String body) {
-      return server.send(method, path + route, body.replace('\'', '"'), "");
-    }
-
-    JsonNode get(String route) {
-      return server.get(path + route);
-    }
-
-    JsonNode post(String route, String body) {
-      HttpResponse<String> response = send("POST", route, body);
-      assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
-      return RunningServer.json(response);
-    }
-
-    void runUntil(String time) {
-      post("/clock", "{'action': 'run-until', 'until': '%s', 'wait': true}".formatted(time));
-    }
-
-    JsonNode command(String id, String line) {
-      return post("/commands", "{'id': '%s', 'command': '%s'}".formatted(id, line));
-    }
-
-    void schedule(String id, String at, String line) {
-      JsonNode stored =
-          post("/commands", "{'id': '%s', 'at': '%s', 'command': '%s'}".formatted(id, at, line));
-      assertThat(stored.get("scheduled").asBoolean()).isTrue();
-    }
-
-    int end(String fault) {
-      return send("DELETE", "/faults/" + fault, "").statusCode();
-    }
-
-    String verdict() {
-      return get("/report").get("verdict").asText();
-    }
-
-    String junit() {
-      return send("GET", "/report?format=junit", "").body();
-    }
-
-    String hash() {
-      return get("").get("traceHash").asText();
-    }
-
-    /** A new sandbox that has replayed this one's recording to the end. */
-    Box replayed() {
-      Box copy =
-          of(server, server.post("/api/recordings?speed=0", send("GET", "/recording", "").body()));
-      copy.runUntil("3m");
-      return copy;
-    }
   }
 }
