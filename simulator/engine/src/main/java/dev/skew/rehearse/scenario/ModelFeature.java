@@ -193,7 +193,10 @@ public enum ModelFeature {
   CONNECTION_PER_CALL(Model.V6),
 
   /** A defect in a version or a value that pods already have is refused, as it would reach none. */
-  DEFECTS_NEED_ROLLOUT(Model.V6);
+  DEFECTS_NEED_ROLLOUT(Model.V6),
+
+  /** The report of a sandbox leaves out the notifications that its silences have prevented. */
+  SILENCES_IN_REPORTS(Model.V6);
 
   private final Model first;
 

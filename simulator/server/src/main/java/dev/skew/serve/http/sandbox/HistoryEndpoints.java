@@ -7,6 +7,7 @@ import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.recording.RecordingWriter;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Listeners;
@@ -270,7 +271,10 @@ public record HistoryEndpoints(
         runner
             .run(inputs.request(), new Listeners(List.of(monitoring, inputs.setup().alerting())))
             .withRefusals(inputs.refusals());
-    List<Silence> silences = inputs.handling().toSilences(monitoring.millisAt(0));
+    List<Silence> silences =
+        ModelFeature.SILENCES_IN_REPORTS.isIn(report.model())
+            ? inputs.handling().toSilences(monitoring.millisAt(0))
+            : List.of();
     return new Evaluation(
         new FinishedRun(
             report,

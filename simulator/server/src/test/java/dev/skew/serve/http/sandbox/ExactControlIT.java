@@ -388,7 +388,7 @@ class ExactControlIT {
 
   @Test
   void aReportHasNoPageForASilencedAlert() {
-    ControlledSandbox box = silencedAt50Seconds();
+    ControlledSandbox box = silencedAt50Seconds(SYSTEM);
 
     assertThat(box.get("/alerts").get("pageCount").asInt()).isZero();
     assertThat(box.get("/report").get("pages")).isEmpty();
@@ -397,12 +397,20 @@ class ExactControlIT {
         .isNotEmpty();
   }
 
+  @Test
+  void theReportOfAFrozenModelKeepsASilencedPage() {
+    ControlledSandbox box = silencedAt50Seconds(SYSTEM + "model: 5");
+
+    assertThat(box.get("/alerts").get("pages")).isEmpty();
+    assertThat(box.get("/report").get("pages")).isNotEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource({"49s, 0, 1", "50s, 1, 0"})
   void aForkInheritsTheSilencesAndAcknowledgmentsUpToItsTime(
       String at, int inherited, int notifications) {
     JsonNode created =
-        silencedAt50Seconds()
+        silencedAt50Seconds(SYSTEM)
             .post("/forks", "{'at': '%s', 'with': [{'command': '%s'}]}".formatted(at, FAIL));
     ControlledSandbox fork = ControlledSandbox.of(server, created);
     fork.runUntil("3m");
@@ -448,8 +456,8 @@ class ExactControlIT {
   }
 
   /** A finished run whose alert was silenced and acknowledged before its notification was due. */
-  private ControlledSandbox silencedAt50Seconds() {
-    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
+  private ControlledSandbox silencedAt50Seconds(String scenario) {
+    ControlledSandbox box = ControlledSandbox.create(server, scenario);
     box.command("crash", CRASH);
     box.runUntil("50s");
     box.post("/silences", "{'matchers': [{'name': 'alertname', 'value': 'Down'}]}");
