@@ -2,7 +2,6 @@ package dev.skew.rehearse.init;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Thrown for inputs from which no scenario can be drafted, with each cause and its remedy. */
 public final class InitException extends RuntimeException {
@@ -23,8 +22,8 @@ public final class InitException extends RuntimeException {
   /** The same problems, with further lines after the last. */
   public InitException followedBy(List<String> remedies) {
     List<String> all = new ArrayList<>(problems);
-remedies.forEach(each -> all.set(all.size() - 1, all.get(all.size() - 1) + "\n" + each));
-return new InitException(all);
+    remedies.forEach(each -> all.set(all.size() - 1, all.get(all.size() - 1) + "\n" + each));
+    return new InitException(all);
   }
 
   public List<String> problems() {

@@ -152,7 +152,8 @@ public final class InitCommand extends CliCommand {
               ? Stream.of("PATH")
               : known.stream().map(each -> each.toString().isEmpty() ? "." : each.toString());
       throw new BadInputException(
-          "--set requires --from, because no draft has recorded its inputs here; run this with the files that deploy your system:\n" + commandWith(Stream.concat(Stream.of("--from"), inputs)));
+          "--set requires --from, because no draft has recorded its inputs here; run this with the files that deploy your system:\n"
+              + commandWith(Stream.concat(Stream.of("--from"), inputs)));
     }
     ProjectChanges changes = ProjectAnswers.write(directory, corrections);
     print(new Opening(), List.of(new Items(Items.Style.LINES, changes.items())));
