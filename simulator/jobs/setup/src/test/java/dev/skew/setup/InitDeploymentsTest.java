@@ -402,6 +402,32 @@ class InitDeploymentsTest {
   }
 
   @Test
+  void namedWorkloadsLeaveOutStagingAlthoughNothingElseDeploys() throws Exception {
+    String compose = repository.write("compose.yaml", "services: { web: { image: example/web } }");
+    String production = repository.write("clusters/production/rules.yml", RULES);
+    repository.write(
+        "clusters/staging/rules.yaml",
+        """
+        apiVersion: monitoring.coreos.com/v1
+        kind: PrometheusRule
+        metadata: { name: staged }
+        spec: { groups: [{ name: staged, rules: [{ alert: Staged, expr: up == 0 }] }] }
+        """);
+    repository.write(
+        "clusters/staging/argo.yaml",
+        """
+        apiVersion: argoproj.io/v1alpha1
+        kind: Application
+        metadata: { name: monitoring }
+        spec: { source: { chart: kube-prometheus-stack } }
+        """);
+
+    InitRepository.Result result = repository.read(repository.path(""), compose);
+
+    assertThat(result.report().rules()).extracting(SourceText::name).containsExactly(production);
+  }
+
+  @Test
   void stagingIsReadIfItIsWantedOrCanHaveTheApplication() throws Exception {
     String compose = repository.write("compose.yaml", "services: { web: { image: example/web } }");
     repository.write("production/rules.yml", RULES);

@@ -58,7 +58,7 @@ final class DeploymentFiles {
     List<Part> outranked = rivals.outranked();
     applications.addAll(namedApplications);
     boolean hasDeployment =
-        choice.isCompose() || repository.parts().stream().anyMatch(Part::deploys);
+        isNamed || choice.isCompose() || repository.parts().stream().anyMatch(Part::deploys);
     for (Part part : repository.parts().stream().sorted(preference()).toList()) {
       if (hasDeployment && !isForChosenEnvironment(part)) {
         skipOtherEnvironment(part);
