@@ -166,15 +166,23 @@ class GameDayIT {
             directory.resolve("long.yaml"),
             TeamServer.DRILL.replace("duration: 1m", "duration: 6h").replace("at: 10s", "at: 5h"));
     GameDay day = hostWithCommand(file.toString(), "--host");
-    day.post(day.trainer(), "/shell", "{'line': 'finish', 'session': 's', 'interactive': true}");
+    JsonNode reply =
+        day.post(
+            day.trainer(), "/shell", "{'line': 'finish', 'session': 's', 'interactive': true}");
+    while (reply.get("virtualSeconds").asDouble() < 10) { // until the skip is under way
+      reply = day.post(day.trainer(), "/shell/continue", "{'session': 's'}");
+    }
 
     day.post(day.trainer(), "/clock", "{'action': 'pause'}");
 
     assertThat(day.get(day.trainer(), "/drill/postmortem").toString())
         .contains("ended the drill", "canceled the skip")
         .doesNotContain("Play stopped");
-    assertThat(day.post(day.trainer(), "/shell/continue", "{'session': 's'}").toString())
-        .contains("finish: canceled");
+    do {
+      reply = day.post(day.trainer(), "/shell/continue", "{'session': 's'}");
+      assertThat(reply.get("err").asText()).doesNotContain("the clock is paused");
+    } while (reply.get("running").asBoolean());
+    assertThat(reply.get("err").asText()).contains("finish: canceled");
   }
 
   @Test

@@ -122,7 +122,8 @@ record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String w
               run.endNanos(),
               isCanceled,
               w -> request.then().apply(isCanceled.test(w) ? canceled : ShellAnswer.NOTHING))
-          .skipping(now -> Long.MAX_VALUE);
+          .skipping(now -> Long.MAX_VALUE)
+          .cancelable();
     }
     long sinceNanos = run.nowNanos();
     Predicate<SandboxRun> hasNotice = w -> w.notices(activity).size() > knownNotices;
@@ -196,10 +197,15 @@ record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String w
 
   /** An earlier command of the same line may have changed the room, so it is read again. */
   private CompletionStage<ShellAnswer> run(RoomTool tool, List<String> words) {
+    return activity()
+        .thenCompose(current -> tool.run(words, new RoomActions(sandboxes, call), current));
+  }
+
+  /** The responder activity, with what has changed since the request began. */
+  CompletionStage<ResponderActivity> activity() {
     return sandboxes
         .ask(call.id(), SandboxProtocol.Describe::new)
-        .thenCompose(
-            sandbox -> tool.run(words, new RoomActions(sandboxes, call), sandbox.activity()));
+        .thenApply(sandbox -> sandbox.activity());
   }
 
   /** Stores a change of amtool. */

@@ -423,7 +423,9 @@ final class ShellSession {
   }
 
   private CompletionStage<ShellReply> await(ShellWait wait, long sinceWallNanos) {
-    return call.isShutOut()
+    return (wait.isCancelable() ? tools.activity() : CompletableFuture.completedStage(activity))
+        .thenAccept(current -> activity = current)
+        .thenCompose(updated -> call.isShutOut())
         .thenCompose(
             isShutOut -> isShutOut ? step(this::interrupt) : keepWaiting(wait, sinceWallNanos));
   }
