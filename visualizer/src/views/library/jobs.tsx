@@ -4,7 +4,7 @@ import { Link } from "wouter";
 import type { ApiResponse, Schema } from "../../api/client";
 import { plural } from "../../base/plural";
 import { duration } from "../../base/time";
-import { type StartOptions, DEFAULT_SPEED, useDrillScenario, useStart } from "../../state/start";
+import { DEFAULT_SPEED, useDrillScenario, useStart } from "../../state/start";
 import { absoluteUrl } from "../../base/base-path";
 import { useCourse } from "../../state/course";
 import { useMe } from "../../state/me";
@@ -13,10 +13,9 @@ import { ErrorMessage } from "../../widgets/error-message";
 import { HostButton } from "../../widgets/host-button";
 import styles from "./home.module.css";
 import { baseName, STARTER, shortName } from "./kinds";
+import { SEED, StartButton } from "./start-button";
 
 type Scenarios = readonly Schema<"Scenario">[];
-
-const SEED = 42;
 
 /** Keeps a course drill apart from a scenario of the same name. */
 const optionOf = ({ name = "" }: Schema<"Briefing">) => `course:${name}`;
@@ -234,28 +233,5 @@ function ScenarioPicker(props: {
         props.onChange(event.currentTarget.value);
       }}
     />
-  );
-}
-
-function StartButton(props: { start: Omit<StartOptions, "seed">; children: string }) {
-  const start = useStart();
-  return (
-    <>
-      <Button
-        size="xs"
-        variant="default"
-        loading={start.isPending}
-        onClick={() => {
-          start.mutate({ ...props.start, seed: SEED });
-        }}
-      >
-        {props.children}
-      </Button>
-      {start.error && (
-        <div className={styles.error}>
-          <ErrorMessage problem={start.error} />
-        </div>
-      )}
-    </>
   );
 }
