@@ -12,7 +12,7 @@ import {
 } from "./incidents";
 import styles from "./incidents.module.css";
 import { Failure } from "./messages";
-import { asSimulated, eventTime, isInRun, runTime } from "./times";
+import { asSimulated, eventTime, isInRun, runTime, timeHeading } from "./times";
 
 const PAGE_SIZE = 100;
 
@@ -31,9 +31,6 @@ export function EventTable({ incident }: { incident: Incident }) {
   const { events, builtIn } = incident;
   const isFixed = builtIn || incident.written === true;
   const rows = useSimulatedRows(incident);
-  // Without the times of its steps, a compressed run only estimates where a row falls.
-  const isEstimate = incident.compressed && rows.length === 0;
-  const timeHeading = isEstimate ? "Scaled to the run" : "In the replay";
   const timeInRun = (event: IncidentEvent) => {
     const [simulated] = asSimulated([event], rows);
     if (!simulated) {
@@ -66,7 +63,7 @@ export function EventTable({ incident }: { incident: Incident }) {
               <th>No.</th>
               <th>Time (UTC)</th>
               <th>Event</th>
-              <th>{isFixed ? timeHeading : "Fault or action"}</th>
+              <th>{isFixed ? timeHeading(incident, rows) : "Fault or action"}</th>
             </tr>
           </thead>
           <tbody>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { asSimulated, eventTime, runTime, spaced } from "./times";
+import { asSimulated, eventTime, runTime, spaced, timeHeading } from "./times";
 
 test("a run with a date is labeled in UTC, across midnight", () => {
   expect(runTime({ start: "2024-03-05T23:59:30Z" }, 45)).toBe("00:00:15");
@@ -30,4 +30,10 @@ test("events move to the times of their steps, and a step that did not happen ha
     { row: 0, at: 135 },
     { row: 2, at: 555 },
   ]);
+});
+
+test("the times of a compressed run are headed as estimates until its replay has them", () => {
+  expect(timeHeading({ compressed: true }, [])).toBe("Scaled to the run");
+  expect(timeHeading({ compressed: true }, [{ row: 0, at: 135 }])).toBe("In the replay");
+  expect(timeHeading({ compressed: false }, [])).toBe("In the replay");
 });

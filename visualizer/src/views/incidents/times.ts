@@ -50,6 +50,14 @@ export function asSimulated<T extends { row: number; at: Seconds }>(
     .sort((one, other) => one.at - other.at);
 }
 
+/** Without the times of its steps, a compressed run only estimates where a row falls. */
+export function timeHeading(
+  { compressed }: Pick<Incident, "compressed">,
+  rows: readonly SimulatedRow[],
+): string {
+  return compressed && rows.length === 0 ? "Scaled to the run" : "In the replay";
+}
+
 /** When an event was recorded. */
 export function eventTime({
   datetime,
