@@ -143,21 +143,7 @@ public record Attempt(
   /** An attempt that is given up now. Only its seed tells the cause. */
   public static Attempt abandoned(
       String id, String trainee, String course, String drill, long seed) {
-    return new Attempt(
-        id,
-        trainee,
-        course,
-        drill,
-        seed,
-        "",
-        Instant.now(),
-        "fail",
-        null,
-        null,
-        true,
-        false,
-        false,
-        null);
+    return unscored(id, trainee, course, drill, seed, "", /* isPractice= */ false);
   }
 
   /**
@@ -165,20 +151,34 @@ public record Attempt(
    */
   public static Attempt practice(String trainee, String course, Assignment played) {
     String cause = played.drill().scenario().cause(played.seed()).orElse("");
+    String drill = played.drill().name();
+    return unscored(
+        freshId(), trainee, course, drill, played.seed(), cause, /* isPractice= */ true);
+  }
+
+  /** An attempt without a score is either practice or abandoned. */
+  private static Attempt unscored(
+      String id,
+      String trainee,
+      String course,
+      String drill,
+      long seed,
+      String cause,
+      boolean isPractice) {
     return new Attempt(
-        freshId(),
+        id,
         trainee,
         course,
-        played.drill().name(),
-        played.seed(),
+        drill,
+        seed,
         cause,
         Instant.now(),
         "fail",
         null,
         null,
-        false,
-        false,
-        true,
+        /* isAbandoned= */ !isPractice,
+        /* isTeam= */ false,
+        isPractice,
         null);
   }
 
