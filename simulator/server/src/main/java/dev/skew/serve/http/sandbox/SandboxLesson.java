@@ -4,6 +4,7 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.sandbox.LessonSettings;
+import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxProtocol;
@@ -34,8 +35,26 @@ record SandboxLesson(
   /** The learners of a lesson share one rehearsal. Each entry has only a few commands. */
   private static final Map<Source, Reference> REFERENCES = new ConcurrentHashMap<>();
 
-  /** The inputs that tell one lesson from another. */
-  record Source(String course, String lesson, String scenario, int model) {}
+  /**
+   * The inputs that tell one rehearsal from another. A stored sandbox keeps its files, so it can
+   * differ from a new one of the same lesson.
+   */
+  record Source(
+      String lesson,
+      String scenario,
+      int model,
+      MonitoringFiles monitoring,
+      List<SandboxDefinition.RuleText> builtInRules) {
+
+    static Source of(SandboxDefinition plan, LessonSettings settings) {
+      return new Source(
+          settings.text(),
+          plan.scenarioText(),
+          plan.model(),
+          plan.monitoring(),
+          plan.builtInRules());
+    }
+  }
 
   /** Empty unless the sandbox of a request is a lesson. */
   static Optional<SandboxLesson> of(Sandboxes sandboxes, Call call) {
@@ -44,12 +63,7 @@ record SandboxLesson(
         .map(
             settings ->
                 new SandboxLesson(
-                    sandboxes,
-                    call.id(),
-                    settings,
-                    settings.read(),
-                    new Source(
-                        settings.course(), settings.text(), plan.scenarioText(), plan.model())));
+                    sandboxes, call.id(), settings, settings.read(), Source.of(plan, settings)));
   }
 
   /** Use it on the run's thread only. */
