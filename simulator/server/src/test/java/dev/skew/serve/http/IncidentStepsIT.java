@@ -187,6 +187,19 @@ final class IncidentStepsIT {
   }
 
   @Test
+  void aTakeoverInheritsOnlyTheSilencesThatStartedBeforeItsStep() {
+    String played = sandbox(STORY, 10);
+    silence(played, "before the crash");
+    server.runTo(played, 30, "");
+    silence(played, "after the crash");
+    server.runTo(played, 110, "");
+
+    assertThat(silences(takeOver(played, "spoiler-crash"))).containsExactly("before the crash");
+    assertThat(silences(takeOver(played, "spoiler-restart")))
+        .containsExactlyInAnyOrder("before the crash", "after the crash");
+  }
+
+  @Test
   void aTakeoverOfADraftKeepsTheFaultThatItsResponseEnds() {
     String postmortem =
         """
@@ -269,6 +282,16 @@ final class IncidentStepsIT {
   private String takeOver(String sandbox, String step) {
     JsonNode branch = server.post(sandbox + "/story/takeover", JsonText.of(Map.of("step", step)));
     return "/api/sandboxes/" + branch.get("id").asText();
+  }
+
+  private void silence(String sandbox, String comment) {
+    List<Map<String, String>> matchers = List.of(Map.of("name", "job", "value", "etcd"));
+    server.post(
+        sandbox + "/silences", JsonText.of(Map.of("matchers", matchers, "comment", comment)));
+  }
+
+  private List<String> silences(String sandbox) {
+    return server.get(sandbox + "/silences").findValuesAsText("comment");
   }
 
   private List<String> statuses(String sandbox) {
