@@ -12,6 +12,7 @@ import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.http.Server;
+import dev.skew.serve.http.sandbox.RunbookDirectory;
 import dev.skew.serve.http.scenario.ProjectScenario;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.setup.project.Project;
@@ -129,6 +130,7 @@ public final class ServeCommand extends CliCommand {
           directory.isEmpty()
               ? Course.standard()
               : CourseReader.course(Path.of(directory), null, console);
+      RunbookDirectory.skippedMarkdown(config.getString("skew.runbooks")).ifPresent(console::warn);
       return Server.start(config, services.version(), served, projectScenario())
           .toCompletableFuture()
           .join();

@@ -2,7 +2,9 @@ package dev.skew.serve.http.sandbox;
 
 import com.typesafe.config.ConfigException;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Listing;
 import dev.skew.rehearse.runbook.Runbook;
+import dev.skew.rehearse.runbook.TeamRunbooks;
 import dev.skew.rehearse.shell.interpreter.Shell;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -11,9 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** Loads custom runbooks from a directory. */
 public final class RunbookDirectory {
+
+  private static final int MAX_NAMES = 3;
 
   private RunbookDirectory() {}
 
@@ -26,7 +31,7 @@ public final class RunbookDirectory {
   public static List<Runbook> read(String directory) {
     List<Runbook> runbooks = new ArrayList<>();
     List<String> problems = new ArrayList<>();
-    for (Path file : directory.isEmpty() ? List.<Path>of() : files(Path.of(directory))) {
+    for (Path file : files(directory, "*.{yml,yaml}")) {
       try {
         runbooks.add(Runbook.read(file.toString(), Files.readString(file), Shell::validate));
       } catch (BadFileException e) {
@@ -41,9 +46,26 @@ public final class RunbookDirectory {
     return runbooks;
   }
 
-  private static List<Path> files(Path directory) {
+  /** A warning about the Markdown files in a directory, which {@link #read} leaves out. */
+  public static Optional<String> skippedMarkdown(String directory) {
+    List<String> names =
+        files(directory, "*").stream()
+            .map(file -> String.valueOf(file.getFileName()))
+            .filter(TeamRunbooks::isMarkdown)
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "%s: not serving %s; Markdown runbooks belong in the runbooks directory of a course"
+                .formatted(directory, Listing.of(names, MAX_NAMES)));
+  }
+
+  private static List<Path> files(String directory, String glob) {
+    if (directory.isEmpty()) {
+      return List.of();
+    }
     List<Path> files = new ArrayList<>();
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "*.{yml,yaml}")) {
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(Path.of(directory), glob)) {
       found.forEach(files::add);
     } catch (IOException e) {
       throw new ConfigException.BadValue("skew.runbooks", "cannot read directory " + directory);
