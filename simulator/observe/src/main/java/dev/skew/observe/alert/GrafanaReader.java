@@ -70,7 +70,13 @@ final class GrafanaReader {
     }
     long interval = GroupReader.duration(fields, "interval", true);
     return new RuleGroup(
-        file, name, interval == 0 ? dialect.intervalMillis() : interval, 0, 0, rules);
+        file,
+        name,
+        interval == 0 ? dialect.intervalMillis() : interval,
+        0,
+        0,
+        rules,
+        interval != 0);
   }
 
   private Rule rule(YamlValue rule, String folder) {

@@ -152,7 +152,8 @@ final class GroupReader {
         interval == 0 ? dialect.intervalMillis() : interval,
         duration(fields, offset),
         limit(fields),
-        rules(fields));
+        rules(fields),
+        interval != 0);
   }
 
   private List<Rule> rules(Map<String, YamlValue> group) {

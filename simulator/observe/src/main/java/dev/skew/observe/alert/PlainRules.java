@@ -43,7 +43,8 @@ public final class PlainRules {
               group.intervalMillis(),
               group.queryOffsetMillis(),
               group.limit(),
-              group.rules()));
+              group.rules(),
+              group.statesInterval()));
     }
     return unique;
   }

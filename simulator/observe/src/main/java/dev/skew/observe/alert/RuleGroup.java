@@ -10,6 +10,7 @@ import java.util.function.Predicate;
  * @param intervalMillis the evaluation interval
  * @param queryOffsetMillis how far in the past it evaluates
  * @param limit the maximum number of alerts or series per rule; 0 for no limit
+ * @param statesInterval false if the file sets no interval, so that the group has a default one
  */
 public record RuleGroup(
     String file,
@@ -17,13 +18,25 @@ public record RuleGroup(
     long intervalMillis,
     long queryOffsetMillis,
     int limit,
-    List<Rule> rules) {
+    List<Rule> rules,
+    boolean statesInterval) {
 
   public RuleGroup {
     if (intervalMillis <= 0) {
       throw new IllegalArgumentException("interval must be positive, got " + intervalMillis);
     }
     rules = List.copyOf(rules);
+  }
+
+  /** Creates a group that states its interval. */
+  public RuleGroup(
+      String file,
+      String name,
+      long intervalMillis,
+      long queryOffsetMillis,
+      int limit,
+      List<Rule> rules) {
+    this(file, name, intervalMillis, queryOffsetMillis, limit, rules, true);
   }
 
   /** Returns a copy with a different interval. */
@@ -38,6 +51,7 @@ public record RuleGroup(
 
   /** Returns a copy with different rules. */
   public RuleGroup with(List<Rule> otherRules) {
-    return new RuleGroup(file, name, intervalMillis, queryOffsetMillis, limit, otherRules);
+    return new RuleGroup(
+        file, name, intervalMillis, queryOffsetMillis, limit, otherRules, statesInterval);
   }
 }

@@ -100,9 +100,10 @@ final class AuditedServer implements ServerFacts {
     return intervals.hasAllJobs();
   }
 
+  /** A group that states no interval is read with the default, whatever the server sets. */
   @Override
   public boolean usesIntervalOf(RuleGroup group) {
-    return ScrapeIntervals.isStatedBy(group);
+    return group.statesInterval();
   }
 
   @Override

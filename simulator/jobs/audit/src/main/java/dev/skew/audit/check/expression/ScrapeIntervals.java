@@ -9,7 +9,6 @@ import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.rules.RuleUnit;
 import dev.skew.monitoring.scrape.ScrapeConfig;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import java.util.Collections;
@@ -47,16 +46,13 @@ final class ScrapeIntervals {
   private void addRecords(RuleUnit unit) {
     for (RuleGroup group : unit.rules().groups()) {
       long millis =
-          isStatedBy(group) && !unit.file().isTemplate() ? group.intervalMillis() : UNSTATED_MILLIS;
+          group.statesInterval() && !unit.file().isTemplate()
+              ? group.intervalMillis()
+              : UNSTATED_MILLIS;
       group.rules().stream()
           .filter(Rule.Recording.class::isInstance)
           .forEach(rule -> byRecord.merge(rule.name(), millis, Math::min));
     }
-  }
-
-  /** A group that states no interval is read with the default, whatever the server sets. */
-  static boolean isStatedBy(RuleGroup group) {
-    return group.intervalMillis() != RuleFile.Dialect.DEFAULT.intervalMillis();
   }
 
   private static long millisOf(ScrapeConfig job) {

@@ -37,6 +37,8 @@ class ServerFactsTest {
       textBlock =
           """
           ''            | ''
+          interval: 0s, | ''
+          interval: 1m, | error short-window
           interval: 5m, | error short-window
           """)
   void aRecordedSeriesHasTheIntervalOfItsGroup(String interval, String defects) {
@@ -102,5 +104,22 @@ class ServerFactsTest {
                 "groups: [{ name: a, interval: '${EVERY}', rules: [{ record: 'job:queue:max', expr: max(queue) }] }]");
 
     assertThat(team.findings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          more.yml      | ''                    | false
+          more.yml      | interval: 1m,         | true
+          more.yml.tmpl | interval: "${EVERY}", | false
+          """)
+  void onlyAStatedIntervalRoundsUpADuration(String file, String interval, boolean isRounded) {
+    String rules =
+        "groups: [{ name: a, %s rules: [{ alert: Slow, expr: node_load1 > 9, for: 90s }] }]";
+    Team team = Team.ON_COMPOSE.adding("ops/alerts/" + file, rules.formatted(interval));
+
+    assertThat(team.findings().contains("rounded-for")).isEqualTo(isRounded);
   }
 }
