@@ -3,6 +3,7 @@ package dev.skew.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,37 @@ class StockExportersTest {
     assertThat(team.replacing("67.0.0", "45.0.0").findings()).doesNotContain("missing-series");
     assertThat(team.adding("install.sh", " --set kube-state-metrics.image.tag=v2.9.2").findings())
         .doesNotContain("missing-series");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          kube_pod_labels                        | metricLabelsAllowlist: ["nodes=[*]"]                  | pods
+          kube_pod_labels{label_app="a"}         | metricLabelsAllowlist: ["nodes=[app]", "pods=[team]"] | label_app for pods
+          kube_pod_labels{label_app="a"}         | metricLabelsAllowlist: ["*=[team]"]                   | label_app for pods
+          kube_pod_annotations{annotation_a="a"} | metricAnnotationsAllowList: ["pods=[b]"]              | annotation_a for pods
+          kube_pod_labels                        | extraArgs: ["--metric-labels-allowlist=nodes=[a]"]    | pods
+          kube_pod_labels{label_app!="a"}        | metricLabelsAllowlist: ["pods=[team]"]                |
+          kube_pod_labels{label_app="a"}         | metricLabelsAllowlist: ["nodes=[a],pods=[b,app]"]     |
+          kube_pod_labels{label_app="a"}         | metricLabelsAllowlist: ["*=[*]"]                      |
+          kube_pod_labels{label_a_io_my_app="a"} | metricLabelsAllowlist: ["pods=[a.io/myApp]"]          |
+          kube_pod_labels{label_app="a"}         | metricLabelsAllowlist: ["pods=[${LABELS}]"]           |
+          kube_pod_labels{label_app="a"}         | metricLabelsAllowlist: ["nodes=[a]", "${MORE}"]       |
+          kube_pod_labels{label_app="a"}         | extraArgs: ["--metric-labels-allowlist=pods=[app]"]   |
+          kube_pod_labels{label_app="a"}         | extraArgs: [--config=more.yaml]                       |
+          """)
+  void anAllowlistCoversOnlyWhatItLists(String selector, String values, @Nullable String lacking) {
+    Team team =
+        onStack(selector + " > 0")
+            .adding("install.sh", " -f values.yaml")
+            .adding(
+                "values.yaml",
+                Team.WITHOUT_CONTROL_PLANE + "kube-state-metrics: { " + values + " }");
+
+    assertThat(team.outcome().messagesOf("missing-series"))
+        .matches(lacking == null ? "" : "error: .* lacks " + lacking);
   }
 
   @Test

@@ -98,9 +98,9 @@ record StateMetricsFlags(List<String> words, Origin origin, List<Fact> assumptio
     return kind.endsWith("s") ? kind + "es" : kind.replaceFirst("y$", "ie") + "s";
   }
 
-  /** Empty if it may export the metric. A configuration file overrides the flags. */
+  /** Empty if it may export the metric. */
   Optional<Exclusion> exclusionOf(String metric, String resource) {
-    if (words.stream().anyMatch(word -> word.startsWith("--config") || isOpen(word))) {
+    if (words.stream().anyMatch(StateMetricsFlags::mayOverride)) {
       return Optional.empty();
     }
     List<String> resources = listAt(RESOURCES);
@@ -129,9 +129,9 @@ record StateMetricsFlags(List<String> words, Origin origin, List<Fact> assumptio
         : Optional.empty();
   }
 
-  /** Whether a placeholder can stand for further flags. */
-  private static boolean isOpen(String word) {
-    return Placeholders.areIn(word.split("=", -1)[0]);
+  /** A configuration file overrides the flags, and a placeholder can stand for further ones. */
+  static boolean mayOverride(String word) {
+    return word.startsWith("--config") || Placeholders.areIn(word.split("=", -1)[0]);
   }
 
   private List<String> listAt(String flag) {

@@ -1,6 +1,7 @@
 package dev.skew.audit.trace;
 
 import dev.skew.audit.finding.Level;
+import dev.skew.audit.trace.MetadataAllowlist.Kind;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.chart.ExporterCharts;
 import dev.skew.monitoring.evidence.Spellings;
@@ -60,27 +61,46 @@ public record StockExporters(PrometheusServer server, Wiring wiring) {
     if (!metadata.matches() || !isOfCurrentStack()) {
       return Optional.empty();
     }
-    String kind = metadata.group(1);
-    String key = kind.equals("label") ? "metricLabelsAllowlist" : "metricAnnotationsAllowList";
-    if (stacks().anyMatch(each -> mayAllow(each, key))) {
-      return Optional.empty();
-    }
+    String metric = selector.metric();
+    Kind kind = metadata.group(1).equals(Kind.LABEL.word) ? Kind.LABEL : Kind.ANNOTATION;
+    List<MetadataAllowlist> lists = stacks().map(each -> MetadataAllowlist.of(each, kind)).toList();
+    boolean mayBeListed = lists.stream().anyMatch(list -> list.mayCover(metric));
+    boolean hasEntries = lists.stream().anyMatch(list -> !list.entries().isEmpty());
     return selector.matchers().stream()
-        .filter(
-            each -> each.name().startsWith(kind + "_") && !each.matches("") && !mayAdd(each.name()))
+        .filter(each -> each.name().startsWith(kind.word + "_") && !each.matches(""))
         .map(LabelMatcher::name)
+        .filter(label -> lists.stream().noneMatch(list -> list.mayCover(metric, label)))
+        .filter(label -> !mayAdd(label))
         .findFirst()
-        .or(() -> Optional.of(selector.metric()).filter(any -> omitsMetadata()))
-        .map(
-            name ->
-                Presence.missing(
-                    new Presence.Gap(
-                        Presence.Cause.MISSING_SERIES,
-                        knowsAllStateMetrics() ? Level.ERROR : Level.WARNING,
-                        "kube-state-metrics exports no %s without an allowlist".formatted(name),
-                        "list the %s under kube-state-metrics.%s in the values of the chart"
-                            .formatted(kind, key)),
-                    stacks().map(stack -> stack.origin().says("sets no " + key)).toList()));
+        .or(() -> Optional.of(metric).filter(any -> !mayBeListed && omitsMetadata()))
+        .map(name -> hasEntries ? unlisted(name, metric, kind) : withoutAllowlist(name, kind));
+  }
+
+  private Presence withoutAllowlist(String name, Kind kind) {
+    return unexported(
+        "kube-state-metrics exports no %s without an allowlist".formatted(name),
+        kind,
+        "sets no " + kind.chartKey);
+  }
+
+  private Presence unlisted(String name, String metric, Kind kind) {
+    String resource = StateMetricsFlags.resourceOf(metric).orElse(metric);
+    String lacking = name.equals(metric) ? resource : name + " for " + resource;
+    return unexported(
+        "the allowlist of %ss of kube-state-metrics lacks %s".formatted(kind.word, lacking),
+        kind,
+        "does not allow the %ss that the rule reads".formatted(kind.word));
+  }
+
+  private Presence unexported(String reason, Kind kind, String ofStack) {
+    return Presence.missing(
+        new Presence.Gap(
+            Presence.Cause.MISSING_SERIES,
+            knowsAllStateMetrics() ? Level.ERROR : Level.WARNING,
+            reason,
+            "list the %s under kube-state-metrics.%s in the values of the chart"
+                .formatted(kind.word, kind.chartKey)),
+        stacks().map(stack -> stack.origin().says(ofStack)).toList());
   }
 
   /**
@@ -112,15 +132,6 @@ public record StockExporters(PrometheusServer server, Wiring wiring) {
         && wiring.cluster().workloads().stream()
             .noneMatch(
                 each -> !each.isGenerated() && each.file().mentions(ExporterCharts.STATE_METRICS));
-  }
-
-  private static boolean mayAllow(Release stack, String key) {
-    ConfigFile values = stack.values();
-    return stack.provenance().doubt().isPresent()
-        || values.isFalse("kubeStateMetrics", "enabled")
-        || Stream.of(key, "extraArgs")
-            .anyMatch(
-                each -> !values.itemsOrPlaceholder(ExporterCharts.STATE_METRICS, each).isEmpty());
   }
 
   /** Whether the metrics of containers come from a current kubelet, with only its labels. */
