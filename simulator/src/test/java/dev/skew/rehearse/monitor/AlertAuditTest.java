@@ -47,4 +47,23 @@ class AlertAuditTest {
     assertThat(audit.alarms()).hasSize(pages);
     assertThat(run.alerts(config.routingOutsideDrill(scenario), endNanos).pages()).hasSize(pages);
   }
+
+  @ParameterizedTest
+  @CsvSource({"Watchdog, 6, 0", "DeadMansSwitch, 6, 0", "Up, 6, 1", "Watchdog, 5, 1"})
+  void aHeartbeatThatReadsSeriesIsNoPage(String name, int model, int pages)
+      throws BadFileException {
+    Scenario scenario = TestScenarios.read(SCENARIO.formatted("eu") + "model: " + model);
+    String text = RULES.replace("alert: Up", "alert: " + name);
+    List<RuleGroup> rules =
+        RuleFile.read("rules.yml", text, scenario.monitoring().dialect()).groups();
+    AlertingConfig config =
+        new AlertingConfig(rules, List.of(), Optional.of(Routing.read("am.yml", ROUTING)));
+    Monitoring run = ScrapedScenario.of(scenario, rules).monitoring();
+
+    AlertAudit audit =
+        new AlertAudit(run, config, new RuleErrors(run), scenario.duration().toNanos());
+
+    assertThat(audit.pagingRules()).hasSize(pages);
+    assertThat(audit.alarms()).hasSize(pages);
+  }
 }

@@ -14,6 +14,7 @@ import dev.skew.observe.pager.Reach;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Alarm;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunDates;
@@ -212,7 +213,11 @@ public final class AlertAudit {
   }
 
   private boolean isSignal(Rule.Alerting rule) {
-    return !config.ignored().contains(rule.name()) && rule.expression().readsSeries();
+    boolean isHeartbeat =
+        ModelFeature.HEARTBEATS_NEVER_PAGE.isIn(monitoring.scenario().model())
+            ? rule.isHeartbeat()
+            : !rule.expression().readsSeries();
+    return !isHeartbeat && !config.ignored().contains(rule.name());
   }
 
   /** The delivered pages, each from its notification to its resolution. */

@@ -180,6 +180,8 @@ public enum ModelFeature {
 
   /** Without a routing, the same alerts page in a run and its expectations as in a tuning. */
   SHARED_DEFAULT_ROUTING(Model.V6),
+  /** The firing of a heartbeat is no page, even if its expression reads series. */
+  HEARTBEATS_NEVER_PAGE(Model.V6),
   /** In an exam, detection ends with the first located fault, and any help rules out the pass. */
   EXAM_SCORING(Model.V6),
   /** The ambiguous claim of a script or a program is refused, like that of a person. */
