@@ -6,7 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.alerts.report.TuneFormat;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.history.PressHistory;
+import dev.skew.history.load.HistoryRequest;
+import dev.skew.history.threshold.SearchPolicy;
+import dev.skew.judge.evidence.Episode;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.observe.time.TimeRange;
 import dev.skew.runs.job.RunCache;
 import dev.skew.runs.job.TestCaller;
 import java.io.IOException;
@@ -14,6 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rules whose metrics Skew could simulate, on a history and without a system. */
 class HistoryOnlyTest {
@@ -81,6 +87,26 @@ class HistoryOnlyTest {
     assertThat(simulates(clock(maintenance).require("p95-delay<=2m"))).isTrue();
     assertThat(simulates(clock(PressHistory.INCIDENTS).require("recall>=1"))).isFalse();
     assertThat(simulates(clock(List.of()).require("false-pages<=1/week"))).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PAGED, true", "HARMFUL, false"})
+  void theEntriesOfAPagerExportDoNotReplaceTheRuns(Episode.Kind kind, boolean simulates)
+      throws IOException {
+    HistoryRequest plain = CLOCK.request(List.of());
+    Episode entry = Episode.listed(new TimeRange(0, 60_000), List.of(), "Late", kind);
+    HistoryRequest documented =
+        new HistoryRequest(
+            plain.source(),
+            plain.from(),
+            plain.to(),
+            plain.zone(),
+            new HistoryRequest.Incidents(List.of(), List.of(entry), List.of(), List.of()),
+            false,
+            plain.style());
+    TuneCase tuning = files.tune("rules.yml").history(documented, SearchPolicy.DEFAULT);
+
+    assertThat(simulates(tuning.require("recall>=1"))).isEqualTo(simulates);
   }
 
   @Test

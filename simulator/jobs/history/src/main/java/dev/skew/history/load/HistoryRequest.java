@@ -79,9 +79,9 @@ public record HistoryRequest(
         style);
   }
 
-  /** Whether it names any incident, apart from maintenance. */
+  /** Whether it names any incident, apart from maintenance and the entries of a pager's log. */
   public boolean listsIncidents() {
-    return !incidents.documented().isEmpty()
+    return incidents.documented().stream().anyMatch(Episode::isHarmful)
         || !incidents.lines().stream().allMatch(IncidentLines::isMaintenance);
   }
 
