@@ -6,6 +6,7 @@ import dev.skew.history.backtest.EvaluationSettings;
 import dev.skew.history.backtest.History;
 import dev.skew.history.load.HistoryReader;
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.runs.input.BadInputException;
@@ -30,10 +31,12 @@ public final class BacktestJob {
     Optional<RuleFile.Dialect> chosen = request.profile().map(MonitoringProfile::dialect);
     HistoryReader reader =
         HistoryReader.open(
-            request.history(),
-            chosen.map(RuleFile.Dialect::mode),
-            request.intervalMillis().or(() -> chosen.map(RuleFile.Dialect::intervalMillis)),
-            context);
+                request.history(),
+                chosen.map(RuleFile.Dialect::mode),
+                request.intervalMillis().or(() -> chosen.map(RuleFile.Dialect::intervalMillis)),
+                context)
+            .withDefaultLabels(
+                request.profile().map(MonitoringProfile::externalLabels).orElse(Labels.EMPTY));
     RuleFile rules = parse(request.rules(), reader.settings(), context.observer());
     History history = reader.read(rules.groups());
     Backtest backtest = context.workers().run(() -> evaluate(history, rules, context.observer()));

@@ -10,7 +10,8 @@ import java.util.Optional;
  * Asks when alert rules would have fired on recorded history.
  *
  * @param routing present to list the notifications too
- * @param profile sets the PromQL mode and the evaluation interval instead of the history's server
+ * @param profile sets the PromQL mode and the evaluation interval instead of the history's server,
+ *     and the external labels that the server does not report
  * @param intervalMillis for groups that set none, instead of the profile's
  */
 public record BacktestRequest(

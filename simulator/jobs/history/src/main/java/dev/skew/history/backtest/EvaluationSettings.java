@@ -5,6 +5,7 @@ import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.runs.job.MemoryLimit;
+import java.util.Map;
 
 /**
  * The settings of the Prometheus server that a backtest imitates.
@@ -25,6 +26,14 @@ public record EvaluationSettings(
   EvaluationSettings withLookback(long millis) {
     return new EvaluationSettings(
         mode, intervalMillis, millis, externalLabels, evaluatesRecordingRules);
+  }
+
+  /** Adds those of some external labels that the server does not set. */
+  public EvaluationSettings withDefaultLabels(Labels defaults) {
+    Map<String, String> labels = defaults.toMap();
+    externalLabels.forEach(labels::put);
+    return new EvaluationSettings(
+        mode, intervalMillis, lookbackMillis, Labels.of(labels), evaluatesRecordingRules);
   }
 
   public PromqlEngine engine(MemoryLimit memory) {

@@ -6,6 +6,7 @@ import dev.skew.history.backtest.ReadPlan;
 import dev.skew.monitoring.api.ServerSettings;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Mode;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.observe.time.TimeRange;
 import dev.skew.observe.time.TimeRanges;
@@ -53,6 +54,11 @@ public record HistoryReader(
             reported.externalLabels(),
             !request.usesRecorded());
     return new HistoryReader(request, settings, context);
+  }
+
+  /** Adds those of some external labels that the source does not report. */
+  public HistoryReader withDefaultLabels(Labels defaults) {
+    return new HistoryReader(request, settings.withDefaultLabels(defaults), context);
   }
 
   /** Loads what the rules read, and passes the warnings about it to the observer. */

@@ -67,7 +67,7 @@ public final class BacktestCommand extends CliCommand {
       paramLabel = "FILE",
       description =
           "Monitoring profile or built-in name that sets the PromQL mode and the evaluation"
-              + " interval (default: the server's settings).")
+              + " interval (default: the server's settings), and adds external labels.")
   private @Nullable Path profile;
 
   @Option(
