@@ -5,6 +5,7 @@ import static dev.skew.rehearse.drill.SmallDrill.play;
 import static dev.skew.rehearse.drill.SmallDrill.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.scenario.Scenario;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,5 +42,21 @@ class ErasureTest {
     } else {
       assertThat(harm.damage()).isEmpty();
     }
+  }
+
+  /** The leader refuses to replace its own data. */
+  @ParameterizedTest
+  @CsvSource({"postgres-0, 1, 0", "postgres-1, 0, 1"})
+  void aRefusedErasureIsNoDamage(String member, int refusals, int damages) throws Exception {
+    String system =
+        """
+        model: 6
+        topology: { nodes: [{ role: postgres, count: 2 }, { role: etcd, count: 3 }] }
+        """;
+    Scenario drill = scenario(COURSE + system, "2s node crash --kind kill --nodes etcd-2");
+
+    Harm harm = play(drill, "6s chaos patroni reinit --nodes " + member, 9, refusals).harm();
+
+    assertThat(harm.damage()).hasSize(damages);
   }
 }

@@ -52,6 +52,12 @@ record SmallDrill(DrillMonitor monitor, Report report, DrillLog log) {
    */
   static SmallDrill play(Scenario scenario, String script, int seconds)
       throws DrillSyntaxException {
+    return play(scenario, script, seconds, 0);
+  }
+
+  /** The same for a script of which this many commands are refused. */
+  static SmallDrill play(Scenario scenario, String script, int seconds, int refusals)
+      throws DrillSyntaxException {
     DrillScript parsed = DrillScript.read("script", script.replace(';', '\n'), scenario);
     List<TimedCommand> commands =
         parsed.typed().stream().map(each -> new TimedCommand(each.atNanos(), each.line())).toList();
@@ -61,7 +67,7 @@ record SmallDrill(DrillMonitor monitor, Report report, DrillLog log) {
     parsed.log().claims().forEach(monitor::onClaim);
     try (Run run = Run.begin(request, monitor)) {
       run.advanceTo(run.endNanos());
-      assertThat(run.refusals()).isEmpty();
+      assertThat(run.refusals()).hasSize(refusals);
       return new SmallDrill(monitor, run.report(), parsed.log());
     }
   }
