@@ -89,12 +89,9 @@ public final class SandboxCommands {
     return run.commands().subList(0, run.performedCount());
   }
 
-  /** The executed commands, and those that the trainer has scheduled. */
+  /** The executed commands, and those that are scheduled or inherited for a later time. */
   List<TimedCommand> planned() {
-    return IntStream.range(0, byTrainer.size())
-        .filter(index -> index < run.performedCount() || byTrainer.get(index))
-        .mapToObj(run::command)
-        .toList();
+    return List.copyOf(run.commands());
   }
 
   /** The name in the trace of the command or timeline entry with an ID. */

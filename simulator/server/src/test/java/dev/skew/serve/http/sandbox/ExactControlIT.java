@@ -387,6 +387,21 @@ class ExactControlIT {
   }
 
   @Test
+  void aForkOfABranchKeepsTheCommandsThatTheBranchHasInherited() {
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
+    box.schedule("errors", "20s", FAIL);
+    box.schedule("crash", "40s", CRASH);
+    ControlledSandbox branch =
+        ControlledSandbox.of(server, box.post("/forks", "{'without': ['crash']}"));
+
+    JsonNode comparison = branch.post("/forks", "{'without': ['errors']}").get("comparison");
+
+    assertThat(branch.get("/forks").findValuesAsText("command")).containsExactly(FAIL);
+    assertThat(comparison.at("/base/verdict").asText()).isEqualTo("failed");
+    assertThat(comparison.at("/forked/verdict").asText()).isEqualTo("passed");
+  }
+
+  @Test
   void aReportHasNoPageForASilencedAlert() {
     ControlledSandbox box = silencedAt50Seconds(SYSTEM);
 
