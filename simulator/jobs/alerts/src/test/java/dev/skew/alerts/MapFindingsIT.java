@@ -143,7 +143,8 @@ class MapFindingsIT {
                 .faults("app-backends-down-payments")
                 .print()
                 .text())
-        .contains("The only failure that hurts users pages.", "all but warnings count as pages");
+        .contains(
+            "The only failure that hurts users pages.", "all but minor alerts count as pages");
     assertThat(
             files
                 .tune("warn.yml")

@@ -18,7 +18,7 @@ public final class DefaultRouting {
 
   /** What to tell a user for whose rules pages are presumed. */
   public static final String PRESUMPTION =
-      "No alert has the severity critical or page, so all but warnings count as pages; give a routing to use your own routes";
+      "No alert has the severity critical or page, so all but minor alerts count as pages; give a routing to use your own routes";
 
   private static final String TEMPLATE =
       """

@@ -111,7 +111,8 @@ class RuleCheckIT {
 
     assertThat(result(check, "Own")).startsWith("paged");
     assertThat(result(check, "Mild")).startsWith("fired");
-    assertThat(check.warnings()).anyMatch(each -> each.contains("all but warnings count as pages"));
+    assertThat(check.warnings())
+        .anyMatch(each -> each.contains("all but minor alerts count as pages"));
     assertThat(result(check(incident, own, MOST_FAIL), "Own")).startsWith("fired");
   }
 

@@ -346,7 +346,7 @@ class ImportCommandIT {
             "--rules=" + file("rules.yml", rules),
             "--save-check=" + directory.resolve("check.yaml"));
 
-    assertThat(saved.err()).contains("all but warnings count as pages", "wrote the check");
+    assertThat(saved.err()).contains("all but minor alerts count as pages", "wrote the check");
   }
 
   private String file(String name, String text) throws IOException {
