@@ -1,5 +1,5 @@
 name: byzantine-node
-teaches: "a store node that corrupts 10% of its responses is detected and quarantined within 30 s"
+teaches: "a store node that corrupts 10% of its responses to peer reads is quarantined within 30 s of its detection"
 description: >
   A Byzantine store node is detected and quarantined. It answers 10% of peer reads with a corrupted
   value, or a stale value under the newest timestamp, and reports false row digests. A quorum read

@@ -1,5 +1,5 @@
 name: conflict-backlog
-teaches: "both sides of a partition accept writes; a merge policy resolves 99% of the conflicts and an operator the rest"
+teaches: "both sides of a partition accept writes; a merge policy resolves at least 99% of the conflicts and an operator the rest"
 description: >
   A partition builds a backlog of write conflicts. A quorum store with sloppy quorums accepts writes
   on both sides for a minute, and siblings accumulate. Every second, each node merges the siblings

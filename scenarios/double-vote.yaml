@@ -1,5 +1,5 @@
 name: double-vote
-teaches: "in a four-member cluster, a double vote elects no second leader, and the Byzantine member is removed within 30 s"
+teaches: "in a four-member cluster, a double vote elects no second leader, and the Byzantine member is removed within 30 s of its detection"
 description: >
   A Byzantine etcd member votes twice in a term and is removed. It double-votes at 90% of its
   opportunities. Pre-vote is off, links are slow and the leader crashes repeatedly, so elections are

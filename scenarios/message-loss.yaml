@@ -1,5 +1,5 @@
 name: message-loss
-teaches: "with 10% packet loss on every node, retries succeed and there are no phantom writes"
+teaches: "with 10% packet loss on every node, TCP retransmissions let nearly all writes succeed, and there are no phantom writes"
 description: >
   Every node drops 10% of incoming packets. TCP retransmits them, so tail latency grows, but there
   are no lost or phantom writes.

@@ -1,5 +1,5 @@
 name: partition-tolerance
-teaches: "when two of five members are partitioned, the minority becomes read-only"
+teaches: "when two of five members are partitioned, the minority serves only serializable reads"
 description: >
   Two of five etcd members are partitioned for a minute. The majority stays available; the minority
   serves only serializable (possibly stale) reads.

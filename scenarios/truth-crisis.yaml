@@ -1,10 +1,10 @@
 name: truth-crisis
-teaches: "under a 40% partition, clock skew, version skew and a Byzantine node, no data is lost, the minority accepts no writes, and recovery takes at most 5 minutes"
+teaches: "under a 40% partition, clock skew, version skew and a Byzantine node, no data is lost, the etcd minority accepts no writes, and recovery takes at most 5 minutes"
 description: >
   A partition, clock skew, version skew and a Byzantine node at once. Half of the store nodes
   restart with a release that hashes rows differently, 40% of all nodes are partitioned, 20% of the
   clocks jump five minutes ahead, and one store node answers 10% of peer reads with corrupted or
-  stale values. The majority must stay available, and the minority must not accept writes. Version
+  stale values. The etcd majority must stay available, and its minority must accept no writes. Version
   beacons spread the release, a majority of store nodes quarantines the Byzantine node once they can
   communicate, and NTP steps the clocks back within five minutes. The cluster must recover within
   five minutes after the network heals.

@@ -1,5 +1,5 @@
 name: unfinished-deploy
-teaches: "a stalled rollout causes no errors; an alert reports the version skew after 30 minutes"
+teaches: "a stalled rollout of a compatible release causes no errors; an alert reports the version skew after 30 minutes"
 description: >
   A stalled rollout leaves two versions running until an alert fires. One of four store nodes is
   upgraded. The releases are compatible, so users are unaffected. VersionSkew fires after 30

@@ -1,5 +1,5 @@
 name: multiple-leaders-drill
-teaches: a partitioned leader does not step down; compare terms and stop the stale leader
+teaches: "without check-quorum, a partitioned leader does not step down; compare terms and stop the stale leader"
 description: >
   Two etcd members report being leader. CheckQuorum is disabled, so a partitioned leader keeps its
   role in the old term while the majority elects a new leader. The partition heals after 90 seconds.

@@ -1,5 +1,5 @@
 name: blocking-defrag
-teaches: "a member serves nothing during its defrag, although it stays up and in the quorum"
+teaches: "a member answers no reads or writes during its defrag, although it stays up and in the quorum"
 description: >
   A defrag blocks one etcd member for ten seconds. The member has 1 GB in use. It keeps voting and
   replicating, so there is no election, but the requests that clients send to it time out.

@@ -3,7 +3,7 @@ description: >
   Leadership transfer with etcdctl move-leader. Reproduces the recorded experiment move_leader_5ms,
   with 5 ms one-way latency. The command takes one heartbeat interval, because the server polls for
   the new leader at that interval. Clients do not wait for an election timeout.
-teaches: "leadership transfer takes one heartbeat interval; a transfer to an unreachable member leaves the leader unchanged"
+teaches: "etcdctl move-leader returns after one heartbeat interval; a transfer to an unreachable member leaves the leader unchanged"
 duration: 60s
 
 topology:

@@ -1,9 +1,9 @@
 name: fidelity-packet-loss-10
-teaches: "packet loss between members raises tail latency but changes neither the median nor the leader"
+teaches: "10% packet loss between members raises the tail latency of puts through the leader far more than their median; elections are rare"
 description: >
   etcd write latency with 10% packet loss between members. Reproduces a recorded experiment. The
-  quorum keeps the median stable, TCP retransmissions lengthen the tail, and the leader does not
-  change.
+  quorum keeps the median of puts through the leader nearly stable, and TCP retransmissions lengthen
+  the tail. An election starts in a few seeds.
 duration: 60s
 
 topology:

@@ -1,5 +1,5 @@
 name: fidelity-partition-followers
-teaches: "partitioned followers serve stale reads and force an election when they rejoin"
+teaches: "partitioned followers serve only serializable reads and, without pre-vote, force an election when they rejoin"
 description: >
   Two followers of a five-member etcd cluster are partitioned for 20 s. Reproduces the recorded
   experiment part5_followers_20s. The majority is unaffected, while the minority starts a failed

@@ -1,5 +1,5 @@
 name: github-2018
-teaches: "a 43 s partition triggers a cross-region failover; the sides diverge, and failing back without reconciliation loses writes"
+teaches: "a 43 s partition triggers a cross-region failover; the sides diverge, and rebuilding the old primary without reconciliation loses writes"
 # grade: P, owner; the time compression is a modeling choice
 description: >
   GitHub, 21 October 2018: a 43-second partition causes MySQL split brain. Maintenance disconnects

@@ -1,5 +1,5 @@
 name: guidecx-2025
-teaches: "a full cache shows up as a slow database, unless an alert watches its memory"
+teaches: "a full cache that rejects writes shows up as a slow database, unless an alert watches its memory"
 # grade: P, owner
 description: >
   GUIDEcx, 1 December 2025: a full Redis cache overloads the database. The alert on the cache's

@@ -1,5 +1,5 @@
 name: yeller-2014
-teaches: "in a three-way partition no side has a majority, so only data with a sloppy quorum stays writable"
+teaches: "in a three-way partition, data that needs a majority of all nodes cannot be written, but data with a sloppy quorum can"
 # grade: P, owner; the timeouts and the time of the repair are from postmortems
 description: >
   Yeller, 29 July 2014: network maintenance splits a cluster in three. Exceptions can still be

@@ -1,5 +1,5 @@
 name: failing-cron-job
-teaches: "a cron job that hangs never fails, so alert on the time since its last success"
+teaches: "a cron job without a deadline can hang and never fail, so alert on the time since its last success"
 description: >
   A new image makes a backup hang. Its concurrency policy skips all later runs, so no job ever fails.
   A second cron job crashes, and fails once its retries are used up. Only the missing success shows both.

@@ -1,5 +1,5 @@
 name: node-lost
-teaches: "Kubernetes reports a dead node as ready for 40 seconds, and evicts its pod 5 minutes later"
+teaches: "Kubernetes reports a dead node as ready until a grace period ends, and evicts its pod 5 minutes later"
 description: >
   A node loses power, and Kubernetes is the last to notice. Its scrapes fail at once, but the node
   stays Ready for the grace period. Its pod stays in the phase Running and is evicted five minutes

@@ -1,5 +1,5 @@
 name: oom-loop
-teaches: "a slow leak passes its rollout, and then all replicas reach their memory limit together"
+teaches: "a slow leak passes its rollout, and then the replicas reach their memory limit one after another"
 description: >
   A release leaks memory. Its pods are ready long enough for the rollout to finish, and are then killed
   one after another. As the back-off grows, there are more and more moments without any pod.

@@ -1,5 +1,5 @@
 name: primary-lost
-teaches: "a failover takes as long as the leader key lives, and loses what the standbys had not received"
+teaches: "after a power loss, a failover waits for the leader key to expire, and loses what the standbys had not received"
 description: >
   The primary loses its links to the standbys, and its power five seconds later. Its leader key
   expires, a standby is promoted, and the commits of those five seconds are gone. When the old

@@ -1,5 +1,5 @@
 name: synchronous-standby-lost
-teaches: "synchronous mode trades a pause in commits for a failover that loses nothing"
+teaches: "strict synchronous mode trades a pause in commits for a failover that loses no acknowledged commit"
 description: >
   Both standbys become unreachable, and strict synchronous mode makes commits wait. The primary then
   fails during the partition. Only its synchronous standby may take over, and that has every

@@ -1,5 +1,5 @@
 name: wraparound
-teaches: "a forgotten transaction stops all writes once it is two billion transactions old"
+teaches: "a forgotten transaction stops all writes once it is about 2.14 billion transactions old"
 description: >
   A transaction was prepared long ago and never finished, so vacuum cannot freeze any later row. A
   batch job uses up the remaining transaction IDs, and the server refuses to write. VACUUM helps

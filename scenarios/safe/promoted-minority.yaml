@@ -1,5 +1,5 @@
 name: promoted-minority
-teaches: "promoting two of five members is refused, and no data is lost"
+teaches: "promoting two of five members without --force is refused, and no data is lost"
 description: >
   Promoting an etcd minority without --force is refused. Two of five members are partitioned. An
   operator, unaware that the majority is still serving, tries to promote them. They have no quorum,

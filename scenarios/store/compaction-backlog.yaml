@@ -1,5 +1,5 @@
 name: compaction-backlog
-teaches: "throttled compaction slows reads and fills the disk, and both recover when the throttle is lifted"
+teaches: "throttled compaction lets SSTables accumulate and slows reads, until the throttle is lifted"
 description: >
   Compaction is throttled, so SSTables accumulate and reads slow down. Each flush adds an SSTable
   that holds the hot keys, and a read has to visit all of them. After eight minutes an operator

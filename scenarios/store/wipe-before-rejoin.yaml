@@ -1,5 +1,5 @@
 name: wipe-before-rejoin
-teaches: "a replica that was down for longer than gc grace is safe to start once its data is deleted"
+teaches: "a replica that was down for longer than gc grace brings no deleted rows back if it is wiped before it starts"
 description: >
   A replica is wiped before it rejoins, so deleted rows stay deleted. The outage is the same as in
   deleted-rows-return. A repair refills the empty node from the other replicas. A Cassandra node must

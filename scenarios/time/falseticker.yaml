@@ -1,5 +1,5 @@
 name: falseticker
-teaches: "three time sources outvote a wrong one, under ntpd and chrony"
+teaches: "two correct time sources outvote a wrong one, under ntpd and chrony"
 description: >
   One of three NTP servers is 30 seconds ahead. Both daemons mark it as a falseticker, and every
   clock stays correct. Only chrony exports the state of its sources, so the alert names no ntpd node.

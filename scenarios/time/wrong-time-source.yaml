@@ -1,5 +1,5 @@
 name: wrong-time-source
-teaches: "a single wrong time source moves every clock, and each node reports that it is synchronized"
+teaches: "when the only time source is wrong, it moves every clock, and each node reports that it is synchronized"
 description: >
   The only NTP server is 30 seconds ahead. chronyd slews every clock to its time, so the nodes agree
   with each other and with their source. Operators replace the server and restart the daemons, which

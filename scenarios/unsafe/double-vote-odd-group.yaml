@@ -1,5 +1,5 @@
 name: double-vote-odd-group
-teaches: "with five members, a double vote elects two leaders in some seeds; they step down, and the Byzantine member is removed within 30 s"
+teaches: "with five members, a double vote elects two leaders in some seeds; they step down, and the Byzantine member is removed within 30 s of its detection"
 description: >
   A double vote briefly elects two leaders in a five-member cluster. Unlike in
   double-vote-undetected, members compare votes, but only after the election. If two majorities
