@@ -15,7 +15,7 @@ public final class InvalidIgnoreCheck implements Check {
       CheckInfo.of(
           "invalid-ignore",
           List.of(),
-          "A [`skew ignore` comment](../alerts/audit.md#silence-a-finding) that lacks its check or its reason.");
+          "A [`skew ignore` comment](../alerts/audit.md#silence-a-finding) that is incomplete, such as one that names a check but no reason. Skew does not report a misspelled check.");
 
   @Override
   public CheckInfo info() {

@@ -24,7 +24,7 @@ final class WrongAddressCheck implements Check {
       CheckInfo.of(
           "wrong-address",
           List.of(Stage.SCRAPE, Stage.DELIVER),
-          "A target, Alertmanager or receiver that cannot be reached. Its host, namespace, port or path prefix is wrong, it is `localhost` inside a container, or the two containers share no network, as with `network_mode: host`. Also a program that listens only on the loopback address of its container. Also a Service that does not select its pods or names a port that they lack, and a receiver in a reserved domain such as `example.com` or with a sample value such as `your-password`.");
+          "A target, Alertmanager or receiver that cannot be reached. Examples are a wrong host or port, `localhost` for another container, two containers that share no network, a Service that does not select its pods, and a receiver with a sample value such as `your-password`.");
 
   /** Those of PostgreSQL, MySQL, Redis, MongoDB, AMQP and Memcached, which do not speak HTTP. */
   private static final List<String> STORE_PORTS =

@@ -16,7 +16,7 @@ final class WrongPathCheck implements Check {
       CheckInfo.of(
           "wrong-path",
           List.of(Stage.SCRAPE),
-          "A metrics path that is misspelled, or that leads to a web server's status page. Also a path or scheme that the target does not serve, such as `/metrics` on Spring Boot Actuator. Skew knows the paths of common exporters, and reads the annotations of pods.");
+          "A metrics path that is misspelled, or that leads to a web server's status page. Also a path or scheme that the target does not serve, such as `/metrics` on Spring Boot Actuator.");
 
   @Override
   public CheckInfo info() {

@@ -28,7 +28,7 @@ public final class InhibitedPageCheck implements Check {
       CheckInfo.of(
           "inhibited-page",
           List.of(Stage.DELIVER),
-          "An inhibition by which a heartbeat, a warning or an unrelated alert mutes urgent alerts.");
+          "An inhibition by which a heartbeat mutes alerts, or by which a warning or an unrelated alert mutes urgent ones.");
 
   @Override
   public CheckInfo info() {

@@ -13,7 +13,7 @@ public final class NoPagerCheck implements Check {
       CheckInfo.of(
           "no-pager",
           List.of(),
-          "A routing that gets urgent alerts, but has only chat, email or tickets.");
+          "A routing that delivers urgent alerts, but has no receiver that [counts as a pager](../alerts/rules.md#what-counts-as-a-page).");
 
   @Override
   public CheckInfo info() {

@@ -20,7 +20,7 @@ public final class NotDeliveredCheck implements Check {
       CheckInfo.of(
           "not-delivered",
           List.of(Stage.DELIVER),
-          "An alert that relabeling drops, that lacks the `namespace` label that its AlertmanagerConfig needs, or whose receiver has no integration such as `slack_configs`. Also a route that is always muted, is never active, or delays pages by an hour or more, and an integration that calls an undefined template or function.");
+          "An alert that fires, but is lost or held up on its way. Examples are a receiver without an integration, a missing `namespace` label that an AlertmanagerConfig needs, a route that is always muted, and a call of an undefined template.");
 
   private static final long HOUR_MILLIS = 3_600_000;
 

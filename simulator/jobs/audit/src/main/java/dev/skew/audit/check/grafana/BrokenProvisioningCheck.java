@@ -23,7 +23,7 @@ public final class BrokenProvisioningCheck implements Check {
       CheckInfo.of(
           "broken-provisioning",
           List.of(Stage.LOAD, Stage.DELIVER),
-          "In Grafana, a data source, contact point or mute timing that is not provisioned, two rules with one `uid`, a condition that cannot be evaluated, email without SMTP, or alerts that end at the default contact point.");
+          "A defect in the provisioning of Grafana, such as a missing data source or contact point, two rules with one `uid`, or email without SMTP.");
 
   @Override
   public CheckInfo info() {

@@ -39,7 +39,7 @@ public final class InvalidFileCheck implements Check {
       CheckInfo.of(
           "invalid-file",
           List.of(Stage.LOAD, Stage.SCRAPE, Stage.DELIVER),
-          "A configuration, rule file or resource that Prometheus, Alertmanager or the operator refuses, in the version that your files name. One invalid rule file keeps the Prometheus that loads it from starting.");
+          "A configuration, rule file or resource that a program such as Prometheus or Alertmanager would refuse. One invalid rule file keeps the Prometheus that loads it from starting.");
 
   private static final int MAX_PROBLEMS = 5;
   private static final Pattern MONITORING =

@@ -23,7 +23,7 @@ public final class NotLoadedCheck implements Check {
       CheckInfo.of(
           "not-loaded",
           List.of(Stage.LOAD),
-          "Rules that no `rule_files` pattern, `prometheus_alert_rules_files` pattern or `ruleSelector` matches, or that their kustomization omits. Also a PrometheusRule that is kept with a Prometheus that has no operator.");
+          "Rules that no server loads, for example because no `rule_files` pattern or `ruleSelector` matches them, or because their kustomization omits them.");
 
   private static final RemoteRuler.Omission UNSELECTED =
       new RemoteRuler.Omission(

@@ -32,7 +32,7 @@ public final class NotReadCheck implements Check {
       CheckInfo.of(
           "not-read",
           List.of(),
-          "Something that Skew could not audit: an encrypted file, an unrendered chart, a template that it cannot parse, or a rule in another query language.");
+          "Something that Skew could not audit, such as an encrypted file, an unrendered chart or a rule in another query language.");
 
   private record RuleInFile(String file, String name) {}
 

@@ -18,7 +18,7 @@ public final class UnknownKeyCheck implements Check {
       CheckInfo.of(
           "unknown-key",
           List.of(Stage.LOAD, Stage.SCRAPE, Stage.DELIVER),
-          "A misspelled or misplaced key in `prometheus.yml`, a routing, a monitor or the values of kube-prometheus-stack, or a key or flag that the version in use lacks. A key that Skew does not know is a note, and makes the answers unknown.");
+          "A misspelled or misplaced key, such as one in `prometheus.yml`, or a key or flag that the version in use lacks. A key that may be valid, although Skew does not know it, gets a note.");
 
   @Override
   public CheckInfo info() {

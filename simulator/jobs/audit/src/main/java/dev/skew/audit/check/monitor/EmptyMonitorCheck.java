@@ -17,7 +17,7 @@ public final class EmptyMonitorCheck implements Check {
       CheckInfo.of(
           "empty-monitor",
           List.of(Stage.SCRAPE),
-          "A monitor that finds no target, because its labels, namespace, port or relabeling do not match the Service or the pods, or because the `targetPort` of the Service names no port of the pods.");
+          "A monitor that finds no target, for example because its labels, namespace or port do not match the Service or the pods.");
 
   @Override
   public CheckInfo info() {

@@ -21,7 +21,7 @@ public final class NotSelectedCheck implements Check {
       CheckInfo.of(
           "not-selected",
           List.of(Stage.LOAD, Stage.SCRAPE, Stage.DELIVER),
-          "A monitor or an AlertmanagerConfig that no server selects. If the selector is not in your files, also a PrometheusRule or monitor with a label, such as `release`, that differs from all your other such resources.");
+          "A monitor or an AlertmanagerConfig that no server selects. Also a PrometheusRule or monitor that probably misses its selector, such as the only one with a different `release` label.");
 
   @Override
   public CheckInfo info() {

@@ -21,7 +21,7 @@ public final class SeriesChecks {
               CheckInfo.of(
                   "not-exported",
                   List.of(Stage.SCRAPE),
-                  "A metric that the source code of your application does not name, whose library it does not use, or that its exporter does not have. It is at most a note if a dependency may define the metric, or if the code may compute the name.")),
+                  "A metric that the source code of your application does not name, whose library it does not use, or that its exporter does not have.")),
           new MissingSeriesCheck(
               Presence.Cause.DROPPED_METRIC,
               CheckInfo.of(
@@ -39,13 +39,13 @@ public final class SeriesChecks {
               CheckInfo.of(
                   "missing-series",
                   List.of(Stage.SCRAPE),
-                  "A metric, label or value that the server lacks. Without a server, also a misspelled metric of a common exporter, or labels that kube-state-metrics exports only with an allowlist. What may still appear gets the note `no-series-yet` instead.")),
+                  "A metric, label or value that the server lacks. From files, Skew reports cases such as a misspelled metric of a common exporter, or labels that kube-state-metrics exports only with an allowlist.")),
           new MissingSeriesCheck(
               Presence.Cause.VANISHED_SERIES,
               CheckInfo.of(
                   "vanished-series",
                   List.of(Stage.SCRAPE),
-                  "Series that the server had, but not in the last two hours.")));
+                  "Series that the server had in the last seven days, but not in the last two hours.")));
 
   private SeriesChecks() {}
 }

@@ -25,7 +25,7 @@ final class AboveMaximumCheck implements ServerCheck {
       CheckInfo.of(
           "above-maximum",
           List.of(Stage.MATCH),
-          "A quantile that must exceed the highest finite bucket on the server, or a ratio that is compared with a percentage.");
+          "A threshold that the value cannot cross. For example, a quantile cannot exceed the highest finite bucket on the server, and a ratio between 0 and 1 cannot exceed 90.");
 
   /** Some ratios, such as that of fragmentation, can exceed 1 several times. */
   private static final double LOWEST_PERCENTAGE = 20;

@@ -25,7 +25,7 @@ final class EmptyJoinCheck implements ServerCheck {
       CheckInfo.of(
           "empty-join",
           List.of(Stage.MATCH),
-          "An operation whose operands both have series on the server, none of which match.");
+          "A join, such as a division of two metrics, whose operands both have series on the server, none of which match.");
 
   @Override
   public CheckInfo info() {

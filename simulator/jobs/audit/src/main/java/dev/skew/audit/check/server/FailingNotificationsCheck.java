@@ -26,7 +26,7 @@ final class FailingNotificationsCheck implements ServerCheck {
       CheckInfo.of(
           "failing-notifications",
           List.of(Stage.DELIVER),
-          "An integration for which more than 1% of the last hour's notifications failed, according to the metrics of Alertmanager. Also an Alertmanager to which as many sends failed, according to those of Prometheus. That is an error if no Alertmanager got any alert, and a note if another one works.");
+          "Notifications of an integration, or sends from Prometheus to an Alertmanager, of which more than 1% failed in the last hour. Skew sees this only if the server scrapes the metrics of the sender.");
 
   @Override
   public CheckInfo info() {

@@ -22,7 +22,7 @@ final class TargetDownCheck implements ServerCheck {
       CheckInfo.of(
           "target-down",
           List.of(Stage.SCRAPE),
-          "A target whose last scrape failed. It is a warning if all targets of a job are down, and an alert selects their metrics by the label `job`.");
+          "A target whose last scrape failed. It is only a note while another target of the same job works.");
   private static final int MAX_ERRORS = 3;
 
   @Override
