@@ -178,6 +178,9 @@ public enum ModelFeature {
   /** A sandbox also lists the faults that started at the same time as an operator action. */
   SIMULTANEOUS_FAULTS(Model.V6),
 
+  /** The proxy of PostgreSQL refuses its clients while it has dropped every server. */
+  PROXY_REFUSALS(Model.V6),
+
   /** Without a routing, the same alerts page in a run and its expectations as in a tuning. */
   SHARED_DEFAULT_ROUTING(Model.V6),
   /** The firing of a heartbeat is no page, even if its expression reads series. */

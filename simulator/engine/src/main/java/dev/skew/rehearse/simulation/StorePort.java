@@ -103,7 +103,8 @@ public final class StorePort {
                 cluster.queue(),
                 cluster.history(target.name()),
                 cluster.writeGate().before(port, target.name(), cluster.queue(), () -> this::post),
-                endpoints.withLeader(() -> Optional.ofNullable(pinned).or(endpoints::leader)),
+                endpoints.withLeader(
+                    () -> Optional.ofNullable(pinned).or(endpoints::leader), () -> pinned != null),
                 counters),
             context);
     host.bind(command -> client.handle((ClientActor.Command) Objects.requireNonNull(command)));

@@ -11,6 +11,7 @@ import dev.skew.world.kv.Weight;
 import dev.skew.world.topology.NodeId;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ final class ClientDriver {
 
   /** How often a request without a connection checks for one. */
   private static final long WAIT_FOR_READY_NANOS = 100_000_000;
+
+  /** The round trip to a proxy that refuses a request. */
+  private static final long REFUSAL_NANOS = 1_000_000;
 
   private final ClientSetup setup;
   private final RequestPolicy policy;
@@ -214,11 +218,18 @@ final class ClientDriver {
     return previous == null ? targets.next(operation) : targets.nextOtherThan(operation, previous);
   }
 
+  /** Ends the wait of an attempt that no node has: sends it, or fails it if it was refused. */
   void onResend(PendingOperation operation) {
     // The attempt may have ended at the same virtual time.
-    if (operation.isWaiting) {
-      operation.isWaiting = false;
+    if (!operation.isWaiting) {
+      return;
+    }
+    operation.isWaiting = false;
+    if (operation.refusal.isEmpty()) {
       transmit(operation, choose(operation.invocation.operation(), operation.node));
+    } else {
+      long id = operation.requestId;
+      onResponse(id, new ClientResponse(id, Outcome.FAILED, List.of(), "", 0, operation.refusal));
     }
   }
 
@@ -325,6 +336,11 @@ final class ClientDriver {
     }
     Invocation invocation = operation.invocation;
     operation.node = node;
+    operation.refusal = targets.refusal(invocation.operation()).orElse("");
+    if (!operation.refusal.isEmpty()) {
+      resendAfter(operation, REFUSAL_NANOS);
+      return;
+    }
     setup
         .port()
         .send(

@@ -3,6 +3,7 @@ package dev.skew.world.workload;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A client's view of the store's nodes, which may be out of date. */
@@ -22,8 +23,27 @@ public interface Endpoints {
     return Optional.empty();
   }
 
+  /**
+   * The error with which a proxy in front of the nodes refuses a request now; empty if it forwards
+   * the request, or there is no proxy.
+   *
+   * @param needsLeader whether the request is for the leader, instead of for one of {@link #all}
+   */
+  default Optional<String> refusal(boolean needsLeader) {
+    return Optional.empty();
+  }
+
   /** The same nodes with another belief about the leader. */
   default Endpoints withLeader(Supplier<Optional<NodeId>> leader) {
+    return withLeader(leader, () -> false);
+  }
+
+  /**
+   * The same for a client that may know the leader's own address.
+   *
+   * @param isDirect whether its requests for the leader bypass a proxy
+   */
+  default Endpoints withLeader(Supplier<Optional<NodeId>> leader, BooleanSupplier isDirect) {
     Endpoints nodes = this;
     return new Endpoints() {
       @Override
@@ -44,6 +64,13 @@ public interface Endpoints {
       @Override
       public Optional<Failover> failover() {
         return nodes.failover();
+      }
+
+      @Override
+      public Optional<String> refusal(boolean needsLeader) {
+        return needsLeader && isDirect.getAsBoolean()
+            ? Optional.empty()
+            : nodes.refusal(needsLeader);
       }
     };
   }

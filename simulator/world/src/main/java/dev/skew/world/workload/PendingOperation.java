@@ -35,6 +35,9 @@ final class PendingOperation {
   /** Whether the current attempt is at no server, and waits for {@link #resendHandle}. */
   boolean isWaiting;
 
+  /** The error with which a proxy has refused the attempt; empty if it has not. */
+  String refusal = "";
+
   long resendHandle;
   int attempts = 1;
 

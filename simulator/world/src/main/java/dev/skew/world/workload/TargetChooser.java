@@ -21,10 +21,22 @@ final class TargetChooser {
   }
 
   NodeId next(Operation operation) {
+    return next(policyFor(operation));
+  }
+
+  /** The error with which a proxy refuses a request now. A fixed node is reached without it. */
+  Optional<String> refusal(Operation operation) {
+    TargetPolicy chosenPolicy = policyFor(operation);
+    return chosenPolicy instanceof TargetPolicy.Fixed
+        ? Optional.empty()
+        : endpoints.refusal(chosenPolicy instanceof TargetPolicy.Leader);
+  }
+
+  private TargetPolicy policyFor(Operation operation) {
     if (policy instanceof TargetPolicy.SplitReads split) {
-      return next(operation.isWrite() ? new TargetPolicy.Leader() : split.reads());
+      return operation.isWrite() ? new TargetPolicy.Leader() : split.reads();
     }
-    return next(policy);
+    return policy;
   }
 
   /** The node for a retry, preferably not that of the previous attempt. */

@@ -1,8 +1,10 @@
 package dev.skew.system.postgres.cluster;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.postgres.engine.Errors;
 import dev.skew.system.postgres.engine.Postgres;
 import dev.skew.system.postgres.server.DatabaseHost;
 import dev.skew.world.topology.NodeId;
@@ -25,6 +27,7 @@ final class PostgresEndpoints implements Endpoints {
   private final Servers servers;
   private final Topology.Node client;
   private final boolean isProxied;
+  private final boolean canRefuse;
 
   /** By member: whether the proxy uses it, and how many checks in a row have disagreed. */
   private final boolean[] isUp;
@@ -38,6 +41,7 @@ final class PostgresEndpoints implements Endpoints {
     this.servers = servers;
     this.client = client;
     this.isProxied = isProxied;
+    this.canRefuse = isProxied && ModelFeature.PROXY_REFUSALS.isIn(cluster.scenario().model());
     this.writer = servers.newest();
     this.isUp = new boolean[servers.members().size()];
     this.disagreeing = new int[isUp.length];
@@ -45,7 +49,10 @@ final class PostgresEndpoints implements Endpoints {
     isUp[servers.members().indexOf(writer)] = true;
   }
 
-  /** A client stays with its server while that works, and also while no other does. */
+  /**
+   * A client stays with its server while that works. While no other does, this is still the former
+   * one, but see {@link #refusal}.
+   */
   @Override
   public Optional<NodeId> leader() {
     if (isProxied) {
@@ -57,8 +64,23 @@ final class PostgresEndpoints implements Endpoints {
     return Optional.of(writer);
   }
 
+  /** A proxy without a primary refuses the requests for it, including reads without a standby. */
+  @Override
+  public Optional<String> refusal(boolean needsLeader) {
+    boolean isRefused =
+        canRefuse
+            && (needsLeader || standbys().isEmpty())
+            && leader().filter(this::isWriter).isEmpty();
+    return isRefused ? Optional.of(Errors.REFUSED) : Optional.empty();
+  }
+
   @Override
   public List<NodeId> all() {
+    List<NodeId> standbys = standbys();
+    return standbys.isEmpty() ? leader().stream().toList() : cluster.balanced(standbys);
+  }
+
+  private List<NodeId> standbys() {
     List<NodeId> standbys = new ArrayList<>(isUp.length);
     for (NodeId each : servers.members()) {
       if (reachable(each)
@@ -68,7 +90,7 @@ final class PostgresEndpoints implements Endpoints {
         standbys.add(each);
       }
     }
-    return standbys.isEmpty() ? leader().stream().toList() : cluster.balanced(standbys);
+    return standbys;
   }
 
   @Override
