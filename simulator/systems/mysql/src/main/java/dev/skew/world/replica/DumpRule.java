@@ -29,11 +29,11 @@ final class DumpRule {
     long messages;
     long lastSentNanos;
 
-    Dump(DumpRequest request, Connection connection, long nextIndex) {
+    Dump(DumpRequest request, Connection connection, long nextIndex, boolean isSemiSync) {
       this.connection = connection;
       this.session = request.session();
       this.replicaGtids = request.had();
-      this.isSemiSync = request.isSemiSync();
+      this.isSemiSync = isSemiSync;
       this.nextIndex = nextIndex;
     }
   }
@@ -67,7 +67,7 @@ final class DumpRule {
     connection.state = ServerThread.State.DUMPING;
     LogPosition from = request.from();
     long first = from == null ? state.log.firstMissing(request.had()) : state.log.indexAt(from);
-    Dump dump = new Dump(request, connection, first);
+    Dump dump = new Dump(request, connection, first, request.isSemiSync() && offersSemiSync());
     if (dump.isSemiSync) {
       semiSync.onAcknowledged(Math.min(first - 1, state.syncedIndex), state.log.startOf(first));
     }
@@ -75,10 +75,20 @@ final class DumpRule {
     context.send(
         replica,
         new ReplicaMessage.DumpStarted(
-            request.session(), context.wallNanos(), state.log.startOf(first)));
+            request.session(), context.wallNanos(), state.log.startOf(first), dump.isSemiSync));
     dump.lastSentNanos = context.localNanos();
     send(replica, dump);
     scheduleHeartbeat();
+  }
+
+  /**
+   * A replica looks for the plugin's variable when it connects, and falls back to asynchronous
+   * replication if the source lacks it ({@code repl_semi_slave_request_dump}). Its value is not
+   * checked.
+   */
+  private boolean offersSemiSync() {
+    return !context.settings.server().negotiatesSemiSync()
+        || state.configuration.has(ServerVariable.RPL_SEMI_SYNC_SOURCE_ENABLED);
   }
 
   void onAcknowledged(NodeId replica, ReplicaMessage.Acknowledged ack) {

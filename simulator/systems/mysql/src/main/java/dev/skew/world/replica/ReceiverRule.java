@@ -41,6 +41,10 @@ final class ReceiverRule {
   private boolean isRetrying;
 
   private boolean isReconnecting;
+
+  /** The setting when the thread started, which each connection requests. */
+  private boolean wantsSemiSync;
+
   private boolean isSemiSync;
   private int failedAttempts;
   private long requestedNanos;
@@ -107,7 +111,8 @@ final class ReceiverRule {
       isRetrying = false;
       isReconnecting = false;
       failedAttempts = 0;
-      isSemiSync = context.variable(ServerVariable.RPL_SEMI_SYNC_REPLICA_ENABLED) == 1;
+      wantsSemiSync = context.variable(ServerVariable.RPL_SEMI_SYNC_REPLICA_ENABLED) == 1;
+      isSemiSync = wantsSemiSync;
       sinceNanos = context.localNanos();
       if (state.channel.user().isEmpty()) {
         stopWith(SqlError.emptyUser());
@@ -130,6 +135,7 @@ final class ReceiverRule {
       return;
     }
     io = IoState.YES;
+    isSemiSync = started.isSemiSync();
     messages = 0;
     state.isChannelNew = false;
     failedAttempts = 0;
@@ -267,7 +273,8 @@ final class ReceiverRule {
     LogPosition read = applier.readPosition();
     LogPosition from = state.position != null && read.file() > 0 ? read : state.position;
     context.send(
-        source(), new ReplicaMessage.DumpRequest(session, known, state.channel, from, isSemiSync));
+        source(),
+        new ReplicaMessage.DumpRequest(session, known, state.channel, from, wantsSemiSync));
   }
 
   private NodeId source() {

@@ -100,8 +100,14 @@ public sealed interface ReplicaMessage extends WireMessage {
    *
    * @param wallNanos the source's clock, from which the replica computes the clock difference once
    * @param position the start of the stream in the source's log
+   * @param isSemiSync whether the source has accepted a request for semisynchronous replication
    */
-  record DumpStarted(long session, long wallNanos, LogPosition position) implements ReplicaMessage {
+  record DumpStarted(long session, long wallNanos, LogPosition position, boolean isSemiSync)
+      implements ReplicaMessage {
+
+    public DumpStarted(long session, long wallNanos, LogPosition position) {
+      this(session, wallNanos, position, false);
+    }
 
     public DumpStarted(long session, long wallNanos) {
       this(session, wallNanos, LogPosition.UNKNOWN);

@@ -56,6 +56,8 @@ public record ReplicaSettings(
    *     counted, and errors have short texts
    * @param semiSync whether the replica set starts semisynchronous
    * @param semiSyncTimeoutNanos {@code rpl_semi_sync_source_timeout}
+   * @param negotiatesSemiSync whether a connection is semisynchronous only if the source has the
+   *     plugin when it opens
    */
   public record Server(
       int maxConnections,
@@ -66,7 +68,32 @@ public record ReplicaSettings(
       boolean managedConfiguration,
       boolean legacyProtocol,
       boolean semiSync,
-      long semiSyncTimeoutNanos) {
+      long semiSyncTimeoutNanos,
+      boolean negotiatesSemiSync) {
+
+    /** A server whose replicas alone decide whether they are semisynchronous. */
+    public Server(
+        int maxConnections,
+        long connectionLifetimeNanos,
+        long waitTimeoutNanos,
+        long lockWaitTimeoutNanos,
+        long longQueryNanos,
+        boolean managedConfiguration,
+        boolean legacyProtocol,
+        boolean semiSync,
+        long semiSyncTimeoutNanos) {
+      this(
+          maxConnections,
+          connectionLifetimeNanos,
+          waitTimeoutNanos,
+          lockWaitTimeoutNanos,
+          longQueryNanos,
+          managedConfiguration,
+          legacyProtocol,
+          semiSync,
+          semiSyncTimeoutNanos,
+          false);
+    }
 
     /** An asynchronous server with managed configuration and the legacy protocol. */
     public Server(

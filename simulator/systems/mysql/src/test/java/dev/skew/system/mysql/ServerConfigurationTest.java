@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.system.mysql.server.OptionFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServerConfigurationTest {
 
@@ -85,6 +87,30 @@ class ServerConfigurationTest {
       assertThat(session.type("promql mysql_global_status_rpl_semi_sync_source_status"))
           .matches(".*mysql-0.* => 0");
       assertThat(session.errorLog(0)).contains("[Warning] [MY-011153]");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 1, ON", "6, 0, OFF"})
+  void aReplicaThatConnectsBeforeItsSourceHasThePluginStaysAsynchronous(
+      int model, int clients, String status) {
+    String reconnect = "STOP REPLICA IO_THREAD; START REPLICA IO_THREAD";
+    String clientsQuery = "SHOW STATUS LIKE 'Rpl_semi_sync_source_clients'";
+    String statusQuery = "SHOW STATUS LIKE 'Rpl_semi_sync_replica_status'";
+    try (MysqlTestSession session = new MysqlTestSession("model: " + model)) {
+      session.sql(1, "SET GLOBAL super_read_only = OFF");
+      session.sql(1, "INSTALL PLUGIN rpl_semi_sync_replica SONAME 'semisync_replica.so'");
+      session.sql(1, "SET GLOBAL rpl_semi_sync_replica_enabled = ON; " + reconnect);
+      session.type("sleep 1");
+      session.sql(0, "INSTALL PLUGIN rpl_semi_sync_source SONAME 'semisync_source.so'");
+      assertThat(session.sql(0, clientsQuery)).endsWith("\t" + clients);
+      assertThat(session.sql(1, statusQuery)).endsWith("\t" + status);
+
+      session.sql(1, reconnect);
+      session.type("sleep 1");
+
+      assertThat(session.sql(0, clientsQuery)).endsWith("\t1");
+      assertThat(session.sql(1, statusQuery)).endsWith("\tON");
     }
   }
 

@@ -11,6 +11,7 @@ import dev.skew.rehearse.meter.MeterContext;
 import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.ReplicationSettings;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.SystemSchema;
@@ -117,7 +118,7 @@ public final class MysqlDeployment extends Deployment implements WriteSource {
     return software;
   }
 
-  private static ReplicaSettings settings(ReplicationSettings scenario) {
+  private ReplicaSettings settings(ReplicationSettings scenario) {
     ReplicationSettings.Server server = scenario.server();
     return new ReplicaSettings(
         LinkProfiles.latency(scenario.applyTime()),
@@ -138,7 +139,8 @@ public final class MysqlDeployment extends Deployment implements WriteSource {
             server.managedConfiguration(),
             server.legacyProtocol(),
             server.semiSync(),
-            server.semiSyncTimeout().toNanos()));
+            server.semiSyncTimeout().toNanos(),
+            ModelFeature.NEGOTIATED_SEMI_SYNC.isIn(cluster.scenario().model())));
   }
 
   @Override
