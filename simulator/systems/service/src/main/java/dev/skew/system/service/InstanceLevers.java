@@ -54,7 +54,19 @@ record InstanceLevers(CallGraph.Service service, FaultHit hit, Scenario scenario
     if (hit.strain() == Strain.LOADED && kind() instanceof Kind.Plain) {
       levers.addAll(workers());
     }
+    levers.add(own("concurrency", "queue").linkedIf(returnsToSurge()));
     return levers;
+  }
+
+  /** Retries and expired cache entries load a service that returns, so its capacity matters. */
+  private boolean returnsToSurge() {
+    return (hit.strain() == Strain.DOWN || hit.strain() == Strain.WAITING)
+        && kind() instanceof Kind.Plain
+        && graph().edges().stream()
+            .filter(edge -> edge.to().equals(service.name()))
+            .anyMatch(
+                edge ->
+                    edge.retry().attempts() > 0 || edge.cache().mode() != CallGraph.CacheMode.OFF);
   }
 
   private List<Lever> instances() {

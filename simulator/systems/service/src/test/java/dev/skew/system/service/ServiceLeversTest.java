@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.lever.TestLevers;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceLeversTest {
   private static final String SYSTEM =
@@ -38,6 +40,20 @@ class ServiceLeversTest {
     assertThat(TestLevers.of(SYSTEM, "chaos service slow --service api --factor 20").keys())
         .contains("services.edges[web:api].timeout")
         .doesNotContain("topology.nodes[api].count", "services.edges[web:api].pool");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'retry: { attempts: 2 }', chaos network partition --nodes api-0, true",
+    "'cache: { mode: on }', chaos node crash --nodes api-0, true",
+    "'retry: { attempts: 0 }', chaos network partition --nodes api-0, false",
+    "'retry: { attempts: 2 }', chaos service fail --service api, false"
+  })
+  void workersAreLinkedToAnOutageThatEndsInASurge(String edge, String fault, boolean isLinked) {
+    TestLevers levers = TestLevers.of(SYSTEM.replace("pool: 8", edge), fault);
+
+    assertThat(levers.keys().contains("services.graph[api].concurrency")).isEqualTo(isLinked);
+    assertThat(levers.choices()).noneMatch(choice -> choice.contains("concurrency"));
   }
 
   @Test
