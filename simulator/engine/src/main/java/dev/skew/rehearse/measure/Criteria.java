@@ -7,6 +7,7 @@ import dev.skew.rehearse.simulation.Criterion.Judgement;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 
 /**
  * Evaluates the five success criteria of a chaos experiment: no permanent data loss, automatic
@@ -122,6 +123,23 @@ final class Criteria {
         figures);
   }
 
+  /**
+   * A loss of writes withdraws a recovery, but does not show when the real one came.
+   *
+   * @param losingSeconds for how long a cluster that looked healthy is known to have lost writes
+   */
+  static Criterion recovery(Recovery recovery, OptionalDouble losingSeconds) {
+    Criterion apparent = recovery(recovery);
+    if (losingSeconds.isEmpty() || apparent.judgement() != Judgement.MET) {
+      return apparent;
+    }
+    double seconds = losingSeconds.getAsDouble();
+    return recoveryCriterion(
+        seconds < RECOVERY_SECONDS ? Judgement.NOT_APPLICABLE : Judgement.NOT_MET,
+        format("not recovered %.1f s after a fault: writes were still being lost", seconds),
+        Map.of("bound-seconds", RECOVERY_SECONDS));
+  }
+
   static Criterion recovery(Recovery recovery) {
     Map<String, Number> figures = new LinkedHashMap<>();
     boolean recovered = recovery.hadFault() && Double.isFinite(recovery.seconds());
@@ -148,6 +166,11 @@ final class Criteria {
           format("not recovered %.1f s after a fault", recovery.unhealthySeconds())
               + (tooEarly ? "; the run ended too early to evaluate" : "");
     }
+    return recoveryCriterion(judgement, detail, figures);
+  }
+
+  private static Criterion recoveryCriterion(
+      Judgement judgement, String detail, Map<String, Number> figures) {
     return new Criterion(
         "automatic-recovery", "automatic recovery in 5 min", judgement, detail, figures);
   }

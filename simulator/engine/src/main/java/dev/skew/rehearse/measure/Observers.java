@@ -236,7 +236,8 @@ public final class Observers implements StepObserver, HistoryObserver {
             degradation.activeSeconds(),
             degradation.degradedSeconds(),
             degradation.failedSeconds()),
-        Criteria.recovery(recovery.recovery(atNanos)),
+        Criteria.recovery(
+            recovery.recovery(atNanos), recovery.losingSeconds(verdicts.lastLostWriteNanos())),
         Criteria.audit(audit.compare(nemesis.auditLog(), dueCommands)));
   }
 

@@ -4,8 +4,10 @@ import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.monitor.AutoRemediator;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.fault.TimeFault;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.node.NodeHandle;
@@ -14,6 +16,7 @@ import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -31,6 +34,8 @@ public final class RecoveryMeter {
   private final RecoveryTime health = new RecoveryTime();
   private final RecoveryTime convergence = new RecoveryTime();
   private boolean neededOperator;
+  private boolean hadClockFault;
+  private long lastActionNanos = -1;
   private boolean hadRequests;
   private boolean hadSuccess; // since a fault last started or ended
 
@@ -60,6 +65,9 @@ public final class RecoveryMeter {
     boolean ends = event instanceof FaultEvent.Cleared;
     FaultEvent fault = (FaultEvent) event;
     if (fault.command().fault().isOperatorAct()) {
+      if (!ends && !fault.command().fault().isTelemetryOnly()) {
+        lastActionNanos = atNanos;
+      }
       neededOperator |=
           !ends
               && !fault.command().fault().isTelemetryOnly()
@@ -67,6 +75,7 @@ public final class RecoveryMeter {
               && !AutoRemediator.isRemediation(fault);
       return;
     }
+    hadClockFault |= fault.command().fault() instanceof TimeFault;
     boolean wasActive = ends || isFaultActive.getAsBoolean();
     health.onChange(atNanos, ends, wasActive);
     convergence.onChange(atNanos, ends, wasActive);
@@ -117,6 +126,22 @@ public final class RecoveryMeter {
         recoverySeconds(),
         health.isRecovered() ? storm.unhealthySeconds(atNanos) : health.unhealthySeconds(atNanos),
         neededOperator);
+  }
+
+  /**
+   * For how long the cluster lost writes, if it still did when it looked healthy after a clock
+   * fault. This is a lower bound, because a later write to the same key hides a loss. A write that
+   * precedes an operator action does not count, as that action may have lost it.
+   *
+   * @param lastLostNanos when the last lost write started
+   */
+  OptionalDouble losingSeconds(long lastLostNanos) {
+    return hadClockFault
+            && ModelFeature.RECOVERY_WITHOUT_LOSS.isIn(cluster.scenario().model())
+            && health.hasRecoveredBefore(lastLostNanos)
+            && lastLostNanos > lastActionNanos
+        ? OptionalDouble.of(health.unhealthySeconds(lastLostNanos))
+        : OptionalDouble.empty();
   }
 
   private boolean isRecovered() {

@@ -61,6 +61,11 @@ final class RecoveryTime {
     return changedNanos == NOT_YET || recoveredNanos != NOT_YET;
   }
 
+  /** Whether it had recovered from the latest change before a time. */
+  boolean hasRecoveredBefore(long atNanos) {
+    return recoveredNanos != NOT_YET && recoveredNanos < atNanos;
+  }
+
   /** The longest recovery time in seconds; infinite if not recovered, 0 without a fault. */
   double seconds() {
     if (changedNanos == NOT_YET) {

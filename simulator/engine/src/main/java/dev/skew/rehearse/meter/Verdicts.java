@@ -76,6 +76,11 @@ public final class Verdicts {
     return all == 0 ? 0 : measure("acknowledged-writes", "lost") / all;
   }
 
+  /** When the last write that is known to be lost started; negative if there is none. */
+  public long lastLostWriteNanos() {
+    return suites.values().stream().mapToLong(CheckSuite::lastLostWriteNanos).max().orElse(-1);
+  }
+
   /**
    * The worst verdict on an invariant.
    *

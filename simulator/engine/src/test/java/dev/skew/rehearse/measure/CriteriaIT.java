@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CriteriaIT {
 
@@ -73,6 +75,19 @@ class CriteriaIT {
           target: replicas
           open: { rate: 50/s, sessions: 5 }
           mix: { one: 50, write: 50 }
+      """;
+
+  private static final String WRONG_CLOCK =
+      """
+      name: wrong-clock
+      model: %d
+      duration: 40s
+      topology: { nodes: [{ role: store, count: 3 }, { role: client }] }
+      store: { keyspaces: [{ name: posts, versioning: %s }] }
+      workloads:
+        - { name: posts, target: store, open: { rate: 10/s }, keys: { keyspace: posts, count: 5 }, mix: { write: 1 }, stop: 35s }
+      timeline: [{ at: 10s, fault: chaos time jump --by +5m --nodes store-0 }]
+      expect: [{ invariant: acknowledged-writes, verdict: open }]
       """;
 
   private static final NodeId NODE = new NodeId(0, "etcd-0");
@@ -132,6 +147,20 @@ class CriteriaIT {
     assertThat(judgement(report, "degradation-not-failure")).isEqualTo(Judgement.NOT_MET);
     assertThat(judgement(report, "automatic-recovery")).isEqualTo(Judgement.MET);
     assertThat(judgement(report, "audit-trail")).isEqualTo(Judgement.MET);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "6, last-write-wins, NOT_MET, NOT_APPLICABLE",
+    "6, hlc, MET, MET",
+    "5, last-write-wins, NOT_MET, MET"
+  })
+  void aClusterThatLosesWritesToAWrongClockHasNotRecovered(
+      int model, String versioning, Judgement loss, Judgement recovery) throws ScenarioException {
+    Report report = run(WRONG_CLOCK.formatted(model, versioning), List.of());
+
+    assertThat(judgement(report, "no-data-loss")).isEqualTo(loss);
+    assertThat(judgement(report, "automatic-recovery")).isEqualTo(recovery);
   }
 
   @Test

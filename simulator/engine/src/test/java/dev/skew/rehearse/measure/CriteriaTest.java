@@ -6,6 +6,7 @@ import dev.skew.rehearse.measure.Criteria.Loss;
 import dev.skew.rehearse.measure.Criteria.Recovery;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -112,6 +113,16 @@ class CriteriaTest {
 
     assertThat(audit.judgement()).isEqualTo(judgement);
     assertThat(audit.detail()).contains(detail);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 299, NOT_APPLICABLE", "false, 300, NOT_MET", "true, 20, NOT_MET"})
+  void lostWritesWithdrawARecovery(
+      boolean neededOperator, double losingSeconds, Judgement judgement) {
+    Recovery apparent = new Recovery(true, true, 1, 0, neededOperator);
+
+    assertThat(Criteria.recovery(apparent, OptionalDouble.of(losingSeconds)).judgement())
+        .isEqualTo(judgement);
   }
 
   @Test

@@ -45,6 +45,17 @@ final class AcknowledgedTimes {
     return count;
   }
 
+  /** When the last of the settled writes started; negative if there is none. */
+  long lastStartNanos(LongPredicate isSettled) {
+    long last = -1;
+    for (int i = 0; i < size; i++) {
+      if (isSettled.test(endTimesNanos[i])) {
+        last = Math.max(last, startTimesNanos[i]);
+      }
+    }
+    return last;
+  }
+
   /** Drops the writes that started after the given time. */
   void removeAfter(long nanos) {
     int kept = 0;

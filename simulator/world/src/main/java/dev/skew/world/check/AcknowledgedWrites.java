@@ -35,6 +35,7 @@ final class AcknowledgedWrites implements Checker {
   private long retained;
   private long lost;
   private long unresolved;
+  private long lastLostNanos = -1;
 
   /**
    * @param isRegister whether a deletion removes any value
@@ -117,6 +118,10 @@ final class AcknowledgedWrites implements Checker {
     findings.measure("unresolved", (double) unresolved);
   }
 
+  long lastLostNanos() {
+    return lastLostNanos;
+  }
+
   private void checkKey(
       WriteLog.KeyWrites writes, AcknowledgedTimes times, FinalValues values, long atNanos) {
     if (!values.isCheckable()) {
@@ -151,6 +156,7 @@ final class AcknowledgedWrites implements Checker {
     }
     if (missing > 0) {
       lost += missing;
+      lastLostNanos = Math.max(lastLostNanos, times.lastStartNanos(isSettled));
       findings.violation(atNanos, detail(writes, missing), evidence(writes, values, settledNanos));
     }
   }

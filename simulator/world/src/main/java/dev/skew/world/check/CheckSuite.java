@@ -182,6 +182,11 @@ public final class CheckSuite implements HistoryObserver {
     }
   }
 
+  /** When the last write that is known to be lost started; negative if there is none. */
+  public long lastLostWriteNanos() {
+    return options.includes(CheckKind.LOST_WRITES) ? acknowledged.lastLostNanos() : -1;
+  }
+
   /** One report for each check, always in the same order. */
   public List<CheckReport> reports() {
     checkers.forEach(Checker::measure);
