@@ -8,6 +8,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.host.Filesystem;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.node.NodeHandle;
+import dev.skew.world.topology.NodeAddresses;
 import dev.skew.world.topology.NodeId;
 
 /**
@@ -136,7 +137,7 @@ public final class KubeNode {
 
   /** The address of a machine. */
   public static String address(NodeId node) {
-    return "10.0.0." + (node.index() + 10);
+    return NodeAddresses.ofMachine(node);
   }
 
   public Status status(Condition condition) {

@@ -8,6 +8,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.NodeProcess;
 import dev.skew.world.node.ServiceUnit;
+import dev.skew.world.topology.NodeAddresses;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 import java.util.Map;
@@ -137,7 +138,7 @@ public final class KubePod {
   }
 
   public String address() {
-    return "10.244.0." + (id().index() + 10);
+    return NodeAddresses.ofPod(id());
   }
 
   public long createdNanos() {

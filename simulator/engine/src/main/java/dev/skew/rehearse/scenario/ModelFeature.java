@@ -178,6 +178,9 @@ public enum ModelFeature {
   /** A sandbox also lists the faults that started at the same time as an operator action. */
   SIMULTANEOUS_FAULTS(Model.V6),
 
+  /** A store node that refuses to start logs a valid address, also from the 247th node on. */
+  VALID_ADDRESSES(Model.V6),
+
   /** After a clock fault, a later lost write keeps {@code automatic-recovery} from being met. */
   RECOVERY_WITHOUT_LOSS(Model.V6),
 

@@ -5,6 +5,7 @@ import dev.skew.rehearse.monitor.Premises;
 import dev.skew.world.host.Packet;
 import dev.skew.world.network.Channel;
 import dev.skew.world.node.NodeHandle;
+import dev.skew.world.topology.NodeAddresses;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +115,7 @@ public final class Hosts {
 
   /** The address of a node's interface, as Kubernetes reports it. */
   public static String address(NodeId node) {
-    return "10.0.0." + (node.index() + 10);
+    return NodeAddresses.ofMachine(node);
   }
 
   /** The same for a machine or a pod. */
@@ -123,7 +124,7 @@ public final class Hosts {
   }
 
   public static String podAddress(NodeId node) {
-    return "10.244.0." + (node.index() + 10);
+    return NodeAddresses.ofPod(node);
   }
 
   /** Whether a name or address belongs to a node. */

@@ -35,6 +35,7 @@ import dev.skew.world.quorum.StoreEvent;
 import dev.skew.world.quorum.StoreInput;
 import dev.skew.world.quorum.StoreLies;
 import dev.skew.world.quorum.StoreNode;
+import dev.skew.world.topology.NodeAddresses;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Revision;
 import dev.skew.world.version.Version;
@@ -167,13 +168,18 @@ final class StoreDeployment extends Deployment implements DeployTargets, WriteSo
                     cluster.seed().fork("beacons", id.name()).random()));
     boolean hasOptions =
         isLikeCassandra() || ModelFeature.NODE_REPLACEMENT.isIn(cluster.scenario().model());
+    String address =
+        ModelFeature.VALID_ADDRESSES.isIn(cluster.scenario().model())
+            ? NodeAddresses.ofMachine(id)
+            : NodeAddresses.withoutCarry(id);
     StoreSoftware software =
         new StoreSoftware(
             image -> cluster.newDisk(id, image),
             initial,
             new StoreInstallation(
                 isLikeCassandra(),
-                hasOptions ? StoreInstallation.optionsOf(id) : null,
+                address,
+                hasOptions ? StoreInstallation.optionsOf(id, address) : null,
                 this::timestampOf));
     cluster
         .clocks()

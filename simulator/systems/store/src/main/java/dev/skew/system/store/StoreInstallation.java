@@ -1,7 +1,7 @@
 package dev.skew.system.store;
 
-import dev.skew.rehearse.monitor.KubeNode;
 import dev.skew.world.node.ConfigFile;
+import dev.skew.world.topology.NodeAddresses;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -12,18 +12,23 @@ import org.jspecify.annotations.Nullable;
  * How the process of a node starts, stops and stamps requests.
  *
  * @param isLikeCassandra whether it announces its shutdown, and refuses to join without its data
+ * @param address its own, as it logs it
  * @param options its JVM options; null in a model without that file
  * @param timestamps gives the timestamp of a client's next write, or 0 if clients send none
  */
 record StoreInstallation(
-    boolean isLikeCassandra, @Nullable ConfigFile options, ToLongFunction<NodeId> timestamps) {
+    boolean isLikeCassandra,
+    String address,
+    @Nullable ConfigFile options,
+    ToLongFunction<NodeId> timestamps) {
 
   private static final String OPTIONS_PATH = "/etc/cassandra/jvm-server.options";
   private static final String REPLACE = "-Dcassandra.replace_address_first_boot=";
 
   /** The only option that is simulated makes a node replace itself. */
-  static ConfigFile optionsOf(NodeId node) {
-    List<String> supported = List.of(REPLACE + node.name(), REPLACE + KubeNode.address(node));
+  static ConfigFile optionsOf(NodeId node, String address) {
+    List<String> supported =
+        List.of(REPLACE + node.name(), REPLACE + address, REPLACE + NodeAddresses.ofMachine(node));
     return new ConfigFile(
         OPTIONS_PATH,
         "# Options of the JVM, one per line.\n",

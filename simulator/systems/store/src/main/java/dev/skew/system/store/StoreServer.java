@@ -1,7 +1,6 @@
 package dev.skew.system.store;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.monitor.KubeNode;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.WireMessage;
@@ -86,7 +85,7 @@ final class StoreServer implements NodeProcess {
   @Override
   public void onStart() {
     if (software.isStranger()) {
-      context.panic(StoreReason.ADDRESS_EXISTS.with(KubeNode.address(context.self())).text());
+      context.panic(StoreReason.ADDRESS_EXISTS.with(software.installation().address()).text());
       return;
     }
     isJoining = software.mustStream();

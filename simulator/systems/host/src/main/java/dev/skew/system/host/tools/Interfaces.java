@@ -10,6 +10,7 @@ import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.host.NetworkCounters;
 import dev.skew.world.host.NetworkInterface;
+import dev.skew.world.topology.NodeAddresses;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 
@@ -80,9 +81,10 @@ final class Interfaces {
   }
 
   private static String ethernet(Node node, boolean isAddress, Arguments args) {
-    int host = node.id().index() + 10;
+    int host = NodeAddresses.hostNumber(node.id());
     String mac = Text.format("02:00:0a:00:%02x:%02x", host >> 8, host & 255);
-    String address = Hosts.address(node.id()) + "/24";
+    NodeAddresses.Subnet subnet = subnet(node);
+    String address = Hosts.address(node.id()) + "/" + subnet.prefixBits();
     String flags = "<BROADCAST,MULTICAST,UP,LOWER_UP>";
     if (args.has("-br")) {
       return Text.format(
@@ -97,7 +99,7 @@ final class Interfaces {
         + "    link/ether "
         + mac
         + " brd ff:ff:ff:ff:ff:ff\n"
-        + (isAddress ? inet(address + " brd 10.0.0.255 scope global eth0") : "")
+        + (isAddress ? inet(address + " brd " + subnet.broadcast() + " scope global eth0") : "")
         + (args.has("-s") ? statistics(node.os().network()) : "");
   }
 
@@ -137,7 +139,17 @@ final class Interfaces {
     if (!SHOW.containsAll(args.operandsFrom(1))) {
       throw args.error("only route show and route get are supported");
     }
-    return Turn.print("10.0.0.0/24 dev eth0 proto kernel scope link src " + own);
+    NodeAddresses.Subnet subnet = subnet(node);
+    return Turn.print(
+        subnet.address()
+            + "/"
+            + subnet.prefixBits()
+            + " dev eth0 proto kernel scope link src "
+            + own);
+  }
+
+  private static NodeAddresses.Subnet subnet(Node node) {
+    return NodeAddresses.subnet(node.hosts().premises().machines().size());
   }
 
   private static Turn ethtool(Node node, Arguments args) {

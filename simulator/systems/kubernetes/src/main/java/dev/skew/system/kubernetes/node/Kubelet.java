@@ -14,6 +14,7 @@ import dev.skew.world.host.Neighbor;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.host.Tenants;
 import dev.skew.world.node.NodeHandle;
+import dev.skew.world.topology.NodeAddresses;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -176,7 +177,7 @@ public final class Kubelet implements Tenants {
     Resources capacity = new Resources(host.spec().cores() * 1000L, host.spec().memoryBytes());
     node.setStatus(
         new Node.Status(
-            "10.0.0." + (machine.id().index() + 10),
+            NodeAddresses.ofMachine(machine.id()),
             capacity,
             new Resources(
                 capacity.milliCpu(),
