@@ -3,7 +3,6 @@ package dev.skew.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.audit.check.CheckInfo;
-import dev.skew.audit.finding.Stage;
 import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,12 +31,11 @@ class CheckReferenceTest {
 
   /** The links of a help text are relative to {@code docs/checks/wiring.md}. */
   private static String section(CheckInfo check) {
-    String stages = check.stages().stream().map(Stage::label).collect(Collectors.joining(", "));
     return "\n## "
         + check.name()
         + "\n\n"
         + check.help()
-        + "\n\n"
-        + (stages.isEmpty() ? "Reports only notes.\n" : "Can break: " + stages + ".\n");
+        + "\n"
+        + (check.stages().isEmpty() ? "\nReports only notes.\n" : "");
   }
 }
