@@ -1,16 +1,21 @@
 package dev.skew.rehearse.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.UnsentRules;
+import dev.skew.observe.pager.UnsentRules.Entry;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -65,5 +70,43 @@ class AlertAuditTest {
 
     assertThat(audit.pagingRules()).hasSize(pages);
     assertThat(audit.alarms()).hasSize(pages);
+  }
+
+  @Test
+  void onlyTheUnsentOneOfTwoRulesWithOneNameReachesNobody() throws BadFileException {
+    Scenario scenario = TestScenarios.read(SCENARIO.formatted("eu"));
+    String text =
+        """
+        groups:
+        - name: a
+          interval: 5s
+          rules:
+          - { alert: Up, expr: count(up) > 0 }
+          - { alert: Up, expr: count by (job) (up) > 0 }
+        """;
+    List<RuleGroup> rules =
+        RuleFile.read("rules.yml", text, scenario.monitoring().dialect()).groups();
+    List<Rule.Alerting> alerts = AlertingConfig.of(rules).alerts();
+    UnsentRules unsent =
+        new UnsentRules(
+            List.of(Entry.sent(alerts.get(0)), Entry.unsent(alerts.get(1), "not loaded")));
+    Routing routing = Routing.read("am.yml", ROUTING).withUnsent(unsent);
+    Monitoring run = ScrapedScenario.of(scenario, rules).monitoring();
+
+    AlertAudit audit =
+        new AlertAudit(
+            run,
+            new AlertingConfig(rules, List.of(), Optional.of(routing)),
+            new RuleErrors(run),
+            scenario.duration().toNanos());
+
+    assertThat(audit.deliveries())
+        .map(
+            each ->
+                tuple(
+                    each.episode().labels().has("job"),
+                    each.notifiedMillis().isPresent(),
+                    each.problem()))
+        .containsOnly(tuple(false, true, ""), tuple(true, false, "not loaded"));
   }
 }

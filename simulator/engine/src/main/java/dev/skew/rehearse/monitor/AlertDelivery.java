@@ -1,16 +1,12 @@
 package dev.skew.rehearse.monitor;
 
 import dev.skew.observe.alert.AlertEpisode;
-import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Downtime;
-import dev.skew.observe.alert.Firing;
 import dev.skew.observe.pager.Deliveries;
 import dev.skew.observe.pager.Delivery;
-import dev.skew.observe.pager.Dispatch;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Reach;
 import dev.skew.observe.pager.Routing;
-import dev.skew.observe.pager.Silence;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
@@ -31,20 +27,6 @@ public record AlertDelivery(
   /** Without routing, an alert is delivered when it fires. */
   static AlertDelivery immediate(AlertEpisode episode) {
     return new AlertDelivery(episode, episode.firedAtMillis(), "", false);
-  }
-
-  static Deliveries dispatch(
-      Routing routing,
-      List<Silence> silences,
-      List<AlertTransition> transitions,
-      Downtime downtime,
-      long endMillis) {
-    List<Firing> firings =
-        firedAmong(AlertEpisode.of(transitions)).stream().map(Firing::of).toList();
-    return new Dispatch(routing, downtime)
-        .addSilences(silences)
-        .add(firings, downtime.asReceived(transitions, endMillis))
-        .until(endMillis);
   }
 
   static List<AlertEpisode> firedAmong(List<AlertEpisode> episodes) {

@@ -82,7 +82,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
 
   private final long runSeed;
   private final List<Consumer<AlertTransition>> subscribers = new ArrayList<>();
-  private final List<AlertTransition> transitions = new ArrayList<>();
+  private final AlertLog log = new AlertLog();
   private final Scenario scenario;
   private final ScrapeManager manager;
   private final ExternalScrapes external;
@@ -437,13 +437,12 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
 
   /** What a routing delivers until a time, for the {@link #episodes} that fired, in their order. */
   public Deliveries deliveries(Routing routing, long atNanos) {
-    return AlertDelivery.dispatch(routing, List.of(), transitions, downtime(), millisAt(atNanos));
+    return log.dispatch(routing, List.of(), downtime(), millisAt(atNanos));
   }
 
   /** The same with silences applied. */
   public AlertHistory alerts(Routing routing, List<Silence> silences, long atNanos) {
-    Deliveries deliveries =
-        AlertDelivery.dispatch(routing, silences, transitions, downtime(), millisAt(atNanos));
+    Deliveries deliveries = log.dispatch(routing, silences, downtime(), millisAt(atNanos));
     return AlertHistory.of(dates, episodes(), deliveries);
   }
 
@@ -453,7 +452,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
 
   /** All alerts so far, in start order. */
   public List<AlertEpisode> episodes() {
-    return AlertEpisode.of(transitions);
+    return log.episodes();
   }
 
   RunDates dates() {
@@ -482,8 +481,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     @Override
     public void look(long atNanos) {
       rules.setDowntime(downtime());
-      List<AlertTransition> changed = rules.evaluate(millisAt(atNanos));
-      transitions.addAll(changed);
+      List<AlertTransition> changed = log.evaluate(rules, millisAt(atNanos));
       changed.forEach(each -> transitionBytes += bytesOf(each));
       subscribers.forEach(changed::forEach);
     }

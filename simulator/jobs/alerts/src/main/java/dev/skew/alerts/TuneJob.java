@@ -24,11 +24,13 @@ import dev.skew.map.trial.RunSources;
 import dev.skew.map.trial.Seeds;
 import dev.skew.map.trial.TrialOutcome;
 import dev.skew.map.trial.TuningTrial;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.UnsentRules;
 import dev.skew.observe.promql.Mode;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.PlannedScenario;
@@ -44,7 +46,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -80,8 +81,7 @@ public final class TuneJob {
     this.request = request;
     this.wiring = WiringReport.of(request.monitoring());
     this.rules =
-        ruleSet(request.rules(), request.effectiveRouting())
-            .withUnsent(wiring.map(WiringReport::unsentAlerts).orElse(Map.of()));
+        ruleSet(request.rules(), wiring.map(WiringReport::unsentRules).orElse(UnsentRules.NONE));
     this.against = request.against().map(this::earlierRules);
     this.setup = withComparisonAndNoise(faultSetup(cache));
     this.earlierSetup =
@@ -227,9 +227,9 @@ public final class TuneJob {
     return seeds.last() - seeds.first() + 1;
   }
 
-  private static RuleSet ruleSet(RuleFile file, Routing routing) {
+  private RuleSet ruleSet(RuleFile file, UnsentRules unsent) {
     try {
-      return RuleSet.of(file, routing);
+      return RuleSet.of(file, request.effectiveRouting().withUnsent(unsent));
     } catch (BadFileException e) {
       throw new BadInputException(e.problems());
     }
@@ -240,13 +240,11 @@ public final class TuneJob {
    * one.
    */
   private RuleSet earlierRules(RuleFile file) {
-    RuleSet earlier = ruleSet(file, request.effectiveRouting());
-    Map<String, String> unsent = new TreeMap<>(rules.unsent());
-    earlier.alerts().stream()
-        .filter(each -> unsent.containsKey(each.name()) && !RuleSet.contains(rules.groups(), each))
-        .toList()
-        .forEach(each -> unsent.remove(each.name()));
-    return earlier.withUnsent(unsent);
+    List<Rule.Alerting> changed =
+        AlertingConfig.of(file.groups()).alerts().stream()
+            .filter(each -> !RuleSet.contains(rules.groups(), each))
+            .toList();
+    return ruleSet(file, rules.routing().unsent().except(changed));
   }
 
   private TuningSetup faultSetup(RunCache cache) {

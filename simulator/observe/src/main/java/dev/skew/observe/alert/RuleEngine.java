@@ -51,7 +51,8 @@ public final class RuleEngine {
     return transitions;
   }
 
-  void evaluate(long atMillis, TransitionSink sink) {
+  /** The same, but passes each transition with its rule to a sink. */
+  public void evaluate(long atMillis, TransitionSink sink) {
     for (GroupEvaluator each : groups) {
       if (each.nextMillis() <= atMillis) {
         each.evaluate(atMillis, downtime.isDown(Downtime.Server.PROMETHEUS, atMillis), sink);

@@ -37,6 +37,10 @@ public final class DeliveryCheck {
 
   /** Why no alert of a rule is delivered in a run; empty if one may be. */
   public Optional<String> whyUndeliveredDuring(Rule.Alerting rule, long fromMillis, long toMillis) {
+    Optional<String> unsent = routing.whyUnsent(rule);
+    if (unsent.isPresent()) {
+      return unsent;
+    }
     Set<Labels> alerts = alerts(rule);
     Set<String> unknown = undecidedLabels(alerts);
     if (coverage.labels(rule).isPresent()) {

@@ -4,6 +4,7 @@ import dev.skew.observe.alert.Firing;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.time.TimeRange;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -16,15 +17,22 @@ public final class Deliveries {
   private final Routing routing;
   private final NotificationLog log;
   private final List<Firing> firings;
+  private final IdentityHashMap<Firing, String> unsent; // never iterated
   private final long endMillis;
 
   /** The firings that touch each hour, filled on demand. A long history has too many to search. */
   private final Map<Long, List<Firing>> firingsByHour = new HashMap<>(); // never iterated
 
-  Deliveries(Routing routing, NotificationLog log, List<Firing> firings, long endMillis) {
+  Deliveries(
+      Routing routing,
+      NotificationLog log,
+      List<Firing> firings,
+      IdentityHashMap<Firing, String> unsent,
+      long endMillis) {
     this.routing = routing;
     this.log = log;
     this.firings = firings;
+    this.unsent = unsent;
     this.endMillis = endMillis;
   }
 
@@ -52,6 +60,10 @@ public final class Deliveries {
    * has started, or else earlier. Empty if a notification only had to become due.
    */
   public List<Undelivered> obstaclesTo(Firing firing) {
+    String whyUnsent = unsent.get(firing);
+    if (whyUnsent != null) {
+      return List.of(new Undelivered(Undelivered.Cause.NOT_SENT, "", whyUnsent));
+    }
     long first = firing.fromMillis();
     long last = Math.min(firing.untilMillis() - 1, endMillis);
     return LongStream.of(last, (first + last) / 2, first)
@@ -75,6 +87,9 @@ public final class Deliveries {
 
   private List<Firing> firingsIn(long hour) {
     TimeRange range = new TimeRange(hour * HOUR_MILLIS, (hour + 1) * HOUR_MILLIS);
-    return firings.stream().filter(each -> each.range().millisWithin(range) > 0).toList();
+    return firings.stream()
+        .filter(each -> !unsent.containsKey(each))
+        .filter(each -> each.range().millisWithin(range) > 0)
+        .toList();
   }
 }

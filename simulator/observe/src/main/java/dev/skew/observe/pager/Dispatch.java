@@ -7,6 +7,7 @@ import dev.skew.observe.alert.Firing;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ public final class Dispatch {
   private final Routing routing;
   private final Downtime downtime;
   private final List<Firing> firings = new ArrayList<>();
+  private final IdentityHashMap<Firing, String> unsent = new IdentityHashMap<>(); // never iterated
   private final List<Input> inputs = new ArrayList<>();
   private final List<Silence> silences = new ArrayList<>();
 
@@ -50,6 +52,13 @@ public final class Dispatch {
     return this;
   }
 
+  /** Adds firings that never arrive at Alertmanager; see {@link Routing#whyUnsent}. */
+  public Dispatch addUnsent(List<Firing> added, String reason) {
+    firings.addAll(added);
+    added.forEach(each -> unsent.put(each, reason));
+    return this;
+  }
+
   /** Adds firings of another rule, which can inhibit the others but notify nobody. */
   public Dispatch addInhibitors(List<Firing> added, long intervalMillis) {
     transitionsOf(added, intervalMillis).forEach(each -> inputs.add(new Input(each, true)));
@@ -63,10 +72,11 @@ public final class Dispatch {
 
   /** What is delivered up to and including a time. */
   public Deliveries until(long endMillis) {
-    NotificationLog log = new NotificationLog(routing, firings);
+    NotificationLog log =
+        new NotificationLog(
+            routing, firings.stream().filter(each -> !unsent.containsKey(each)).toList());
     Pager pager = new Pager(routing, downtime, log);
     silences.forEach(pager::silence);
-    inputs.removeIf(each -> routing.whyUnsent(each.transition.labels()).isPresent());
     inputs.sort(Comparator.comparingLong(each -> each.transition.atMillis()));
     for (Input each : inputs) {
       if (each.transition.atMillis() > endMillis) {
@@ -81,7 +91,8 @@ public final class Dispatch {
       }
     }
     pager.advance(endMillis);
-    return new Deliveries(routing, log, List.copyOf(firings), endMillis);
+    return new Deliveries(
+        routing, log, List.copyOf(firings), new IdentityHashMap<>(unsent), endMillis);
   }
 
   /** An alert that a gap cuts off is never resolved. It expires, unless it fires again in time. */

@@ -3,6 +3,7 @@ package dev.skew.observe.pager;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problem;
 import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.pager.Undelivered.Cause;
 import dev.skew.observe.promql.Quotes;
 import dev.skew.observe.telemetry.Labels;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * @param receivers by name, in the order of the file
  * @param notes warnings about the file
  * @param externalLabels those that Prometheus adds to the alerts that lack them
- * @param unsent by the name of each alert that Prometheus does not load or send, the reason
+ * @param unsent the rules that Prometheus does not load, or whose alerts it does not send
  */
 public record Routing(
     Route root,
@@ -34,7 +34,7 @@ public record Routing(
     Map<String, Receiver> receivers,
     List<Problem> notes,
     Labels externalLabels,
-    Map<String, String> unsent) {
+    UnsentRules unsent) {
 
   /** Pages go to the person on call, all else to the team's queue; a page inhibits its warning. */
   private static final String BUILT_IN =
@@ -64,7 +64,6 @@ public record Routing(
     inhibitions = List.copyOf(inhibitions);
     receivers = Collections.unmodifiableMap(new LinkedHashMap<>(receivers));
     notes = List.copyOf(notes);
-    unsent = Collections.unmodifiableMap(new TreeMap<>(unsent));
   }
 
   /** Without external labels. */
@@ -73,20 +72,20 @@ public record Routing(
       List<Inhibition> inhibitions,
       Map<String, Receiver> receivers,
       List<Problem> notes) {
-    this(root, inhibitions, receivers, notes, Labels.EMPTY, Map.of());
+    this(root, inhibitions, receivers, notes, Labels.EMPTY, UnsentRules.NONE);
   }
 
   public Routing withExternalLabels(Labels labels) {
     return new Routing(root, inhibitions, receivers, notes, labels, unsent);
   }
 
-  public Routing withUnsent(Map<String, String> reasons) {
-    return new Routing(root, inhibitions, receivers, notes, externalLabels, reasons);
+  public Routing withUnsent(UnsentRules rules) {
+    return new Routing(root, inhibitions, receivers, notes, externalLabels, rules);
   }
 
-  /** Why an alert never arrives at Alertmanager; empty if it does. */
-  Optional<String> whyUnsent(Labels alert) {
-    return Optional.ofNullable(unsent.get(alert.get(AlertTransition.ALERT_NAME)));
+  /** Why the alerts of a rule never arrive at Alertmanager; empty if they do. */
+  public Optional<String> whyUnsent(Rule.Alerting rule) {
+    return unsent.reasonFor(rule);
   }
 
   /** The routes that an alert takes. */
@@ -232,10 +231,6 @@ public record Routing(
    * @param firing the alerts that fire at that time
    */
   public List<Undelivered> undelivered(Labels alert, long atMillis, Collection<Labels> firing) {
-    Optional<String> notSent = whyUnsent(alert);
-    if (notSent.isPresent()) {
-      return List.of(new Undelivered(Cause.NOT_SENT, "", notSent.get()));
-    }
     List<Undelivered> reasons = new ArrayList<>();
     for (Route route : routesOf(alert)) {
       Optional<Undelivered> reason =

@@ -235,12 +235,15 @@ class DispatchTest {
 
   @Test
   void anAlertThatPrometheusDoesNotSendReachesNobody() throws BadFileException {
-    Routing routing = routing("receiver: pager").withUnsent(Map.of("A", "no Alertmanager"));
+    Routing routing = routing("receiver: pager");
     Firing unsent = firing("A", 0, 600);
     Firing sent = firing("B", 0, 600);
 
     Deliveries deliveries =
-        new Dispatch(routing).add(List.of(unsent, sent), 15 * SECOND).until(900 * SECOND);
+        new Dispatch(routing)
+            .addUnsent(List.of(unsent), "no Alertmanager")
+            .add(List.of(sent), 15 * SECOND)
+            .until(900 * SECOND);
 
     assertThat(deliveries.of(unsent).receipts()).isEmpty();
     assertThat(deliveries.obstaclesTo(unsent))

@@ -10,20 +10,14 @@ import dev.skew.observe.template.AlertTemplate;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
  * Rules that are evaluated together, with their routing.
  *
  * @param alerts the alerting rules, in group order
- * @param unsent by the name of each alert that never arrives at Alertmanager, the reason
  */
-public record RuleSet(
-    List<RuleGroup> groups,
-    Routing routing,
-    List<Rule.Alerting> alerts,
-    Map<String, String> unsent) {
+public record RuleSet(List<RuleGroup> groups, Routing routing, List<Rule.Alerting> alerts) {
 
   private static final int MAX_ALERTS = 5_000;
 
@@ -52,11 +46,12 @@ public record RuleSet(
   }
 
   public static RuleSet of(List<RuleGroup> groups, Routing routing) {
-    return new RuleSet(groups, routing, AlertingConfig.of(groups).alerts(), Map.of());
+    return new RuleSet(groups, routing, AlertingConfig.of(groups).alerts());
   }
 
-  public RuleSet withUnsent(Map<String, String> reasons) {
-    return new RuleSet(groups, routing, alerts, reasons);
+  /** Whether the alerts of a rule arrive at Alertmanager. */
+  public boolean isSent(Rule.Alerting rule) {
+    return routing.whyUnsent(rule).isEmpty();
   }
 
   /** Whether groups have a rule with the same name and expression. */

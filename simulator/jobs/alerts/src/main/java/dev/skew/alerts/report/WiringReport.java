@@ -19,20 +19,32 @@ import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.monitoring.rules.RuleUnit;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleSource;
+import dev.skew.observe.pager.UnsentRules;
+import dev.skew.observe.pager.UnsentRules.Entry;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.document.Limit;
 import dev.skew.runs.document.Paragraph;
 import dev.skew.runs.document.Section;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The part of an audit that another report adds to its own findings about expressions. */
-public record WiringReport(Audit audit) {
+/**
+ * The part of an audit that another report adds to its own findings about expressions.
+ *
+ * @param units the rules that it has read
+ */
+public record WiringReport(Audit audit, List<RuleUnit> units) {
   private static final Limit MAX_FINDINGS = new Limit(10);
 
   /** Audits files; empty if they have nothing but rules, about which an audit adds nothing. */
@@ -40,7 +52,8 @@ public record WiringReport(Audit audit) {
     if (files.isEmpty()) {
       return Optional.empty();
     }
-    WiringReport report = new WiringReport(Auditor.ofFiles(Wiring.read(files)));
+    Wiring wiring = Wiring.read(files);
+    WiringReport report = new WiringReport(Auditor.ofFiles(wiring), wiring.units());
     return report.audit.servers().isEmpty() && report.findings().isEmpty()
         ? Optional.empty()
         : Optional.of(report);
@@ -75,20 +88,43 @@ public record WiringReport(Audit audit) {
   }
 
   /**
-   * Why an alert never arrives at Alertmanager, by its name. Rules can share a name, which is then
-   * listed only if none of them arrives. What becomes of the others is left to the routing of a
-   * run.
+   * The rules whose alerts never arrive at Alertmanager. What becomes of the others is left to the
+   * routing of a run.
    */
-  public Map<String, String> unsentAlerts() {
-    Map<String, String> reasons = new TreeMap<>();
+  public UnsentRules unsentRules() {
+    Map<AlertName, String> reasons = reasonsByAlert();
+    Set<String> names =
+        reasons.keySet().stream()
+            .map(AlertName::name)
+            .collect(Collectors.toSet()); // never iterated
+    Set<AlertName> unread = new LinkedHashSet<>(reasons.keySet());
+    List<Entry> entries = new ArrayList<>();
+    for (RuleUnit unit : units) {
+      for (Rule.Alerting rule : unit.alerts()) {
+        if (names.contains(rule.name())) {
+          AlertName alert = new AlertName(rule.name(), unit.originOf(rule));
+          String reason = reasons.get(alert);
+          entries.add(reason == null ? Entry.sent(rule) : Entry.unsent(rule, reason));
+          unread.remove(alert);
+        }
+      }
+    }
+    for (AlertName each : unread) {
+      entries.add(new Entry(each.name(), Optional.empty(), Optional.ofNullable(reasons.get(each))));
+    }
+    return new UnsentRules(entries);
+  }
+
+  private Map<AlertName, String> reasonsByAlert() {
+    Map<AlertName, String> reasons = new LinkedHashMap<>();
     for (AuditFinding finding : findings()) {
       for (AlertName alert : stoppedBy(finding)) {
-        reasons.putIfAbsent(alert.name(), finding.place() + ": " + finding.message());
+        reasons.putIfAbsent(alert, finding.place() + ": " + finding.message());
       }
     }
     audit.alerts().stream()
         .filter(each -> each.isWired().isPossible())
-        .forEach(each -> reasons.remove(each.alert().name()));
+        .forEach(each -> reasons.remove(each.alert()));
     return reasons;
   }
 

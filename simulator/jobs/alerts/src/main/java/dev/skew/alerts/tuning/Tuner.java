@@ -30,6 +30,7 @@ import dev.skew.map.trial.TrialRunner;
 import dev.skew.map.trial.TuningTrial;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.pager.UnsentRules;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.adopt.RuleView;
 import dev.skew.rehearse.simulation.SimulationRunner;
@@ -93,7 +94,7 @@ public final class Tuner {
     evaluators.add(evaluator(setup.ruleSet(), true, setup.untested(), setup.adopted()));
     evaluators.add(
         evaluator(
-            RuleSet.of(builtIn, setup.ruleSet().routing()),
+            RuleSet.of(builtIn, setup.ruleSet().routing().withUnsent(UnsentRules.NONE)),
             false,
             rule -> Optional.empty(),
             Optional.empty()));

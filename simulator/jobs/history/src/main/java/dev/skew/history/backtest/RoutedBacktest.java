@@ -31,10 +31,10 @@ public final class RoutedBacktest {
   public RoutedBacktest(Backtest backtest, RuleSet ruleSet) {
     this.backtest = backtest;
     this.ruleSet = ruleSet;
-    this.deliveries = backtest.deliveries(ruleSet.routing(), this::isSent);
+    this.deliveries = backtest.deliveries(ruleSet.routing(), ruleSet::isSent);
     this.inhibitors =
         backtest.results().stream()
-            .filter(each -> isSent(each.rule()))
+            .filter(each -> ruleSet.isSent(each.rule()))
             .map(this::asInhibitor)
             .toList();
     this.episodes = RuleResult::episodes;
@@ -51,10 +51,6 @@ public final class RoutedBacktest {
   /** Scores each rule by episodes of its own, instead of all listed incidents. */
   public RoutedBacktest judgedBy(Function<RuleResult, RuleEpisodes> own) {
     return new RoutedBacktest(this, own);
-  }
-
-  private boolean isSent(Rule.Alerting rule) {
-    return !ruleSet.unsent().containsKey(rule.name());
   }
 
   private Inhibitor asInhibitor(RuleResult result) {
@@ -81,7 +77,7 @@ public final class RoutedBacktest {
   /** Whether a rule is not sent, or has fired without ever notifying anyone. */
   public boolean reachesNobody(RuleResult result) {
     List<Firing> firings = result.firings();
-    return !isSent(result.rule())
+    return !ruleSet.isSent(result.rule())
         || (!firings.isEmpty()
             && firings.stream().allMatch(each -> deliveries.of(each).receipts().isEmpty()));
   }

@@ -14,13 +14,17 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.template.AlertTemplate;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Routes the alerts of a fault. */
 final class OverlayRouting {
 
   /** Alerts that fire at the end of a fault are given this long to pass {@code group_wait}. */
   private static final long WAIT_MILLIS = 15 * 60_000;
+
+  record RuleAlerts(Rule.Alerting rule, List<AlertTransition> transitions) {}
 
   private final RuleSet rules;
   private final Routing routing;
@@ -30,19 +34,27 @@ final class OverlayRouting {
     this.routing = history.withExternalLabels(rules.routing());
   }
 
-  /** Takes the transitions of all rules in a fault, in time order. */
-  Delays of(Episode fault, List<AlertTransition> alerts) {
-    List<Firing> firings = Firing.in(alerts);
+  /** Takes the transitions in a fault of each rule. */
+  Delays of(Episode fault, List<RuleAlerts> byRule) {
+    List<AlertTransition> alerts = inTimeOrder(byRule.stream());
     List<AlertTransition> sent =
-        alerts.stream().filter(each -> !rules.unsent().containsKey(each.alertName())).toList();
+        inTimeOrder(byRule.stream().filter(each -> rules.isSent(each.rule)));
+    List<Firing> firings = Firing.in(alerts);
     long lastMillis = alerts.stream().mapToLong(AlertTransition::atMillis).max().orElse(0);
     return Delays.of(
         fault, new Dispatch(routing).add(firings, sent).until(lastMillis + WAIT_MILLIS).list());
   }
 
+  private static List<AlertTransition> inTimeOrder(Stream<RuleAlerts> byRule) {
+    return byRule
+        .flatMap(each -> each.transitions.stream())
+        .sorted(Comparator.comparingLong(AlertTransition::atMillis))
+        .toList();
+  }
+
   /** False only if no alert of the rule can page, whatever the labels of its series. */
   boolean mayPage(Rule.Alerting rule) {
-    if (ExpressionTraits.isHeartbeat(rule) || rules.unsent().containsKey(rule.name())) {
+    if (ExpressionTraits.isHeartbeat(rule) || !rules.isSent(rule)) {
       return false;
     }
     AlertTemplate severity = rule.labels().get("severity");

@@ -1,12 +1,11 @@
 package dev.skew.history.overlay;
 
+import dev.skew.history.overlay.OverlayRouting.RuleAlerts;
 import dev.skew.judge.evidence.Episode;
 import dev.skew.judge.score.Delays;
-import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Firing;
 import dev.skew.rehearse.tune.rule.Severity;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -110,10 +109,9 @@ record ServiceTrials(
     return delivery.of(Episode.fault(startMillis, Firing.OPEN), alertsAt(startMillis, size));
   }
 
-  private List<AlertTransition> alertsAt(long startMillis, double size) {
+  private List<RuleAlerts> alertsAt(long startMillis, double size) {
     return rules.stream()
-        .flatMap(each -> each.alertsAt(startMillis, size).stream())
-        .sorted(Comparator.comparingLong(AlertTransition::atMillis))
+        .map(each -> new RuleAlerts(each.rule().rule(), each.alertsAt(startMillis, size)))
         .toList();
   }
 }

@@ -11,10 +11,10 @@ import dev.skew.history.overlay.RuleResponse.Reach;
 import dev.skew.history.overlay.Traffic.Tried;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.pager.UnsentRules;
 import dev.skew.observe.time.TimeRanges;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -86,8 +86,11 @@ class OverlaysTest {
   void anAlertThatIsNotSentFiresWithoutANotification() throws Exception {
     RuleSet rules = Traffic.rules(alert(RATIO + " > 0.3"));
 
+    UnsentRules unsent =
+        new UnsentRules(List.of(UnsentRules.Entry.unsent(rules.alerts().get(0), "dropped")));
+
     Overlay overlay =
-        web.overlay(rules.withUnsent(Map.of(rules.alerts().get(0).name(), "dropped"))).overlay();
+        web.overlay(RuleSet.of(rules.groups(), rules.routing().withUnsent(unsent))).overlay();
 
     assertThat(overlay.fired()).isEqualTo(overlay.trials());
     assertThat(overlay.notified()).isZero();

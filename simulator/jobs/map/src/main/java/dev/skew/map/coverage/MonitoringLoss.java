@@ -16,7 +16,7 @@ public final class MonitoringLoss {
   /** The longest time until a missed heartbeat pages; empty if none does within a run. */
   public static OptionalLong pagesWithinMillis(RuleSet rules) {
     return Heartbeat.among(rules.alerts(), rules.routing()).stream()
-        .filter(each -> !rules.unsent().containsKey(each.name()))
+        .filter(each -> rules.isSent(rules.alerts().get(each.rule())))
         .filter(each -> each.periodMillis() <= MAX_PERIOD_MILLIS)
         .mapToLong(Heartbeat::longestDelayMillis)
         .min();

@@ -8,6 +8,7 @@ import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.DefaultRouting;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.UnsentRules;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
@@ -79,14 +80,12 @@ public final class TeamRules {
     boolean isDropped =
         delivery.timeLimits(rule).isEmpty()
             && delivery.whyUndeliveredDuring(rule, 0, 0).isPresent();
-    return PagingPolicy.hasPager(current().routing())
-        && !isDropped
-        && !current().unsent().containsKey(rule.name());
+    return PagingPolicy.hasPager(current().routing()) && !isDropped && current().isSent(rule);
   }
 
   /** Whether the team gave no routing, so that its severities are all that is known. */
   public boolean hasDefaultRouting() {
-    return current().routing().equals(DefaultRouting.of(allAlerts()));
+    return current().routing().withUnsent(UnsentRules.NONE).equals(DefaultRouting.of(allAlerts()));
   }
 
   /** Whether alerts of one version page only because no version has an urgent severity. */

@@ -59,9 +59,11 @@ final class Notifications {
       List<AlertTransition> received = downtime.asReceived(evaluated.get(rule), endMillis);
       List<Firing> own = Firing.in(received);
       firings.add(ruleSet.alerts().get(rule).isHeartbeat() ? List.of() : own);
-      if (whyUnsent(rule).isEmpty()) {
-        dispatch.add(own, received);
-      }
+      ruleSet
+          .routing()
+          .whyUnsent(ruleSet.alerts().get(rule))
+          .ifPresentOrElse(
+              reason -> dispatch.addUnsent(own, reason), () -> dispatch.add(own, received));
     }
     this.deliveries = dispatch.until(endMillis);
     this.hasDowntime = !downtime.equals(Downtime.NONE);
@@ -71,10 +73,6 @@ final class Notifications {
         heartbeat.missed(sent, downtime, endMillis).forEach(each -> addMissed(heartbeat, each));
       }
     }
-  }
-
-  private Optional<String> whyUnsent(int rule) {
-    return Optional.ofNullable(ruleSet.unsent().get(ruleSet.alerts().get(rule).name()));
   }
 
   private void addMissed(Heartbeat heartbeat, AlertEpisode missed) {
@@ -139,14 +137,13 @@ final class Notifications {
         inRun(delivery.millisOf(Reach.NOTIFIED)),
         inRun(delivery.millisOf(Reach.PAGED)),
         page.map(each -> each.receiver() + each.group()).orElse(""),
-        endedBeforeDue(rule, delivery));
+        endedBeforeDue(delivery));
   }
 
-  private boolean endedBeforeDue(int rule, Delivery delivery) {
+  private boolean endedBeforeDue(Delivery delivery) {
     return delivery.receipts().isEmpty()
         && delivery.firing().untilMillis() != Firing.OPEN
         && !hasDowntime
-        && whyUnsent(rule).isEmpty()
         && deliveries.obstaclesTo(delivery.firing()).isEmpty();
   }
 
@@ -156,14 +153,11 @@ final class Notifications {
 
   /** Why alerts of a rule reached nobody. */
   List<Undelivered> problems(int rule) {
-    Optional<List<Undelivered>> unsent =
-        whyUnsent(rule)
-            .map(reason -> List.of(new Undelivered(Undelivered.Cause.NOT_SENT, "", reason)));
     return deliveriesOf(rule)
         .filter(each -> each.receipts().isEmpty())
         .map(Delivery::firing)
         .sorted(Comparator.comparingLong(Firing::untilMillis))
-        .flatMap(each -> unsent.orElseGet(() -> deliveries.obstaclesTo(each)).stream())
+        .flatMap(each -> deliveries.obstaclesTo(each).stream())
         .distinct()
         .toList();
   }

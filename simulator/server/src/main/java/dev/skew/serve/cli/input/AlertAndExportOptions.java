@@ -3,6 +3,7 @@ package dev.skew.serve.cli.input;
 import dev.skew.alerts.report.WiringReport;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.UnsentRules;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Measure;
@@ -19,7 +20,6 @@ import dev.skew.setup.project.Project;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -55,8 +55,8 @@ public final class AlertAndExportOptions {
 
   private boolean isImplied;
 
-  /** By the name of each alert that the project's Prometheus does not load or send, the reason. */
-  private Map<String, String> unsent = Map.of();
+  /** The rules that the project's Prometheus does not load, or whose alerts it does not send. */
+  private UnsentRules unsent = UnsentRules.NONE;
 
   private RuleFiles ruleFiles = RuleFiles.NONE;
   private AlertingConfig config = AlertingConfig.of(List.of());
@@ -105,8 +105,8 @@ public final class AlertAndExportOptions {
     if (!hasRules() && !hasRouting() && !project.rules().isEmpty()) {
       unsent =
           WiringReport.of(project.monitoringFiles())
-              .map(WiringReport::unsentAlerts)
-              .orElse(Map.of());
+              .map(WiringReport::unsentRules)
+              .orElse(UnsentRules.NONE);
     }
     options.defaultTo(project);
     alerts |= hasRules() || hasRouting();
@@ -129,7 +129,7 @@ public final class AlertAndExportOptions {
             ruleFiles.merged().skipped(),
             options.routing(console),
             Set.copyOf(ignored));
-    if (!unsent.isEmpty()) {
+    if (!unsent.equals(UnsentRules.NONE)) {
       Routing wired = config.routing().orElseGet(() -> routing(scenario)).withUnsent(unsent);
       config =
           new AlertingConfig(

@@ -1,0 +1,76 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Downtime;
+import dev.skew.observe.alert.Firing;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleEngine;
+import dev.skew.observe.pager.Deliveries;
+import dev.skew.observe.pager.Dispatch;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.Silence;
+import dev.skew.observe.telemetry.Labels;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The alert transitions of a run in time order, each with the rule that made it. */
+final class AlertLog {
+
+  /** Identifies a firing. */
+  private record Start(Labels labels, long firedMillis) {}
+
+  private final List<AlertTransition> transitions = new ArrayList<>();
+  private final List<Rule.Alerting> rules = new ArrayList<>();
+
+  /** Evaluates the rules that are due, and returns their transitions. */
+  List<AlertTransition> evaluate(RuleEngine engine, long atMillis) {
+    int known = transitions.size();
+    engine.evaluate(
+        atMillis,
+        (rule, transition) -> {
+          rules.add(rule);
+          transitions.add(transition);
+        });
+    return List.copyOf(transitions.subList(known, transitions.size()));
+  }
+
+  List<AlertEpisode> episodes() {
+    return AlertEpisode.of(transitions);
+  }
+
+  /** What a routing delivers of the episodes that fired, in their order. */
+  Deliveries dispatch(Routing routing, List<Silence> silences, Downtime downtime, long endMillis) {
+    List<AlertTransition> sent = new ArrayList<>();
+    Map<Start, Optional<String>> reasons = new HashMap<>(); // never iterated
+    for (int i = 0; i < transitions.size(); i++) {
+      AlertTransition each = transitions.get(i);
+      Optional<String> reason = routing.whyUnsent(rules.get(i));
+      if (reason.isEmpty()) {
+        sent.add(each);
+      }
+      if (each.to() == AlertState.FIRING) {
+        // Two rules can fire the same alert at once, and it is enough that one is sent.
+        reasons.merge(
+            new Start(each.labels(), each.atMillis()),
+            reason,
+            (first, next) -> next.isEmpty() ? next : first);
+      }
+    }
+
+    Dispatch dispatch = new Dispatch(routing, downtime).addSilences(silences);
+    for (AlertEpisode episode : AlertDelivery.firedAmong(episodes())) {
+      List<Firing> firing = List.of(Firing.of(episode));
+      Start start = new Start(episode.labels(), episode.firedAtMillis().orElseThrow());
+      reasons
+          .getOrDefault(start, Optional.empty())
+          .ifPresentOrElse(
+              reason -> dispatch.addUnsent(firing, reason), () -> dispatch.add(firing, List.of()));
+    }
+    return dispatch.add(List.of(), downtime.asReceived(sent, endMillis)).until(endMillis);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.skew.observe.pager;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.template.AlertTemplate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The alerting rules whose alerts never arrive at Alertmanager.
+ *
+ * <p>A rule is evaluated from another copy of its file than the audited one, and often in a variant
+ * with other settings. It therefore has the fate of the entry of its name that it resembles most.
+ *
+ * @param entries the unsent rules, and the rules that share a name with one
+ */
+public record UnsentRules(List<Entry> entries) {
+
+  public static final UnsentRules NONE = new UnsentRules(List.of());
+
+  /** What tells rules of one name apart. */
+  public record Definition(Map<String, String> labels, Expr expression, long forMillis) {
+    public static Definition of(Rule.Alerting rule) {
+      return new Definition(
+          AlertTemplate.texts(rule.labels()), rule.expression(), rule.forMillis());
+    }
+  }
+
+  /**
+   * The fate of one rule.
+   *
+   * @param definition empty for a rule that could not be read
+   * @param whyUnsent empty if it is sent
+   */
+  public record Entry(String name, Optional<Definition> definition, Optional<String> whyUnsent) {
+
+    public static Entry sent(Rule.Alerting rule) {
+      return new Entry(rule.name(), Optional.of(Definition.of(rule)), Optional.empty());
+    }
+
+    public static Entry unsent(Rule.Alerting rule, String reason) {
+      return new Entry(rule.name(), Optional.of(Definition.of(rule)), Optional.of(reason));
+    }
+
+    private Likeness likenessTo(Definition rule) {
+      return definition.map(own -> Likeness.of(own, rule)).orElse(Likeness.UNREAD);
+    }
+  }
+
+  /** From the closest. Labels outrank the expression, because relabeling decides by them. */
+  private enum Likeness {
+    SAME,
+    UNREAD,
+    LABELS_AND_EXPRESSION,
+    LABELS,
+    EXPRESSION,
+    NAME;
+
+    static Likeness of(Definition one, Definition other) {
+      boolean hasSameExpression = one.expression.equals(other.expression);
+      if (!one.labels.equals(other.labels)) {
+        return hasSameExpression ? EXPRESSION : NAME;
+      }
+      if (!hasSameExpression) {
+        return LABELS;
+      }
+      return one.forMillis == other.forMillis ? SAME : LABELS_AND_EXPRESSION;
+    }
+  }
+
+  public UnsentRules {
+    entries = List.copyOf(entries);
+  }
+
+  /** Why the alerts of a rule never arrive; empty if they do, or those of a copy of it. */
+  public Optional<String> reasonFor(Rule.Alerting rule) {
+    List<Entry> closest = closestTo(rule);
+    return closest.stream().allMatch(each -> each.whyUnsent.isPresent())
+        ? closest.stream().findFirst().flatMap(Entry::whyUnsent)
+        : Optional.empty();
+  }
+
+  private List<Entry> closestTo(Rule.Alerting rule) {
+    List<Entry> namesakes = entries.stream().filter(each -> each.name.equals(rule.name())).toList();
+    if (namesakes.size() <= 1) {
+      return namesakes;
+    }
+    Definition definition = Definition.of(rule);
+    Likeness best =
+        namesakes.stream()
+            .map(each -> each.likenessTo(definition))
+            .min(Likeness::compareTo)
+            .orElseThrow();
+    return namesakes.stream().filter(each -> each.likenessTo(definition) == best).toList();
+  }
+
+  /** The same, but these rules are sent whatever they resemble. */
+  public UnsentRules except(List<Rule.Alerting> sent) {
+    List<Entry> all = new ArrayList<>(entries);
+    sent.stream().filter(each -> reasonFor(each).isPresent()).map(Entry::sent).forEach(all::add);
+    return new UnsentRules(all);
+  }
+}
