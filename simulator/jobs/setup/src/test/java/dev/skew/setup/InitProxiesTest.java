@@ -210,6 +210,32 @@ class InitProxiesTest {
     assertThat(result.report().firstQuestions().get(0).text()).contains(reason);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "bitnami/pgpool, postgres, postgres",
+    "ghcr.io/postgresml/pgcat, postgres, postgres",
+    "proxysql/proxysql, mysql, mysql",
+    "mariadb/maxscale, mariadb, mysql",
+    "mysql/mysql-router, mysql, mysql"
+  })
+  void aProxyOfADatabaseLeadsToItsServers(String proxy, String server, String role)
+      throws Exception {
+    repository.write(
+        "compose.yaml",
+        """
+        services:
+          web: { build: ., ports: ["80:80"], environment: { DATABASE_URL: "%3$s://pool/shop" } }
+          pool: { image: %1$s, scale: 3 }
+          db-0: { image: %2$s }
+          db-1: { image: %2$s }
+        """
+            .formatted(proxy, server, role));
+
+    assertThat(repository.writeProject().draft().scenario())
+        .contains("{ role: %s, count: 2 }".formatted(role), "from: web, to: " + role)
+        .doesNotContain("pgbouncer", "plain services stand in");
+  }
+
   @Test
   void theCorrectionsOfTwoPartsOfADatabaseOutlastLaterDrafts() throws Exception {
     repository.write(

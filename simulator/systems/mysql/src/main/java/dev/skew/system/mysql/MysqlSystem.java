@@ -75,6 +75,12 @@ public final class MysqlSystem implements SimulatedSystem, CauseSource, MysqlTun
     return true;
   }
 
+  /** The other products are proxies in front of the servers. */
+  @Override
+  public Servers servers(Map<String, Integer> instances) {
+    return new Servers(instances.getOrDefault(name(), 1), Map.of(), Map.of());
+  }
+
   @Override
   public Optional<ConnectionLimit> connectionLimit(Map<String, Integer> instances) {
     return Optional.of(

@@ -23,7 +23,7 @@ final class PostgresDraft {
             List.of(PostgresSettings.ROLE, "parameters", "max_connections"));
   }
 
-  /** Patroni and PgBouncer run on the database hosts, so only one product counts as servers. */
+  /** Only one product counts as servers. The others run on their hosts, or in front of them. */
   static InitSupport.Servers servers(Map<String, Integer> instances) {
     boolean hasPatroni = instances.containsKey("Patroni");
     Map<String, Object> settings =
