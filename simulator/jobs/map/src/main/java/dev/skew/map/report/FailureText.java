@@ -56,11 +56,13 @@ public record FailureText(CoverageMap map) {
 
   private String effect(Failure failure) {
     if (failure.isConditional()) {
-      return harm(failure.harmAtStake(), "may fail", "may be slow") + " without a page";
+      return about(failure, failure.harmAtStake())
+          + harm(failure.harmAtStake(), "may fail", "may be slow")
+          + " without a page";
     }
     String damage =
         failure.hurts()
-            ? harm(failure.harm())
+            ? about(failure, failure.harm()) + harm(failure.harm())
             : failure.risk().orElse("no lasting harm to requests");
     return damage + ", and " + response(failure) + ConditionText.remark(failure);
   }
@@ -70,6 +72,10 @@ public record FailureText(CoverageMap map) {
       return MapText.responseAsAssumed(failure);
     }
     return map.untested().isEmpty() ? "nobody is paged" : "no tested alert pages";
+  }
+
+  private static String about(Failure failure, Harm harm) {
+    return MapText.isExtrapolated(failure) && !isTotal(harm) ? "about " : "";
   }
 
   private static String harm(Harm harm) {

@@ -280,15 +280,15 @@ public final class MapText {
 
   /** Why a share can differ from the size of its fault; empty unless one is extrapolated. */
   static String estimates(List<Failure> failures) {
-    boolean hasEstimate =
-        failures.stream()
-            .anyMatch(
-                each ->
-                    each.simulatedMillis() < each.millis()
-                        && Math.round(100 * each.harm().share()) < 100);
-    return hasEstimate
+    return failures.stream()
+            .anyMatch(each -> isExtrapolated(each) && Math.round(100 * each.harm().share()) < 100)
         ? "The shares of requests are estimated from a part of each run, so they can differ from a fault's size by a few points; --exhaustive counts whole runs."
         : "";
+  }
+
+  /** Whether a quick map computed the end of its run. */
+  static boolean isExtrapolated(Failure failure) {
+    return failure.simulatedMillis() < failure.millis();
   }
 
   static String percent(double share) {

@@ -88,6 +88,21 @@ class MapActionTest {
   }
 
   @Test
+  void aSentenceDoesNotStateAnExtrapolatedShareAsExact() {
+    assertThat(sentenceOnAQuickMap(0.05)).contains(": about 5 % of requests fail");
+    assertThat(sentenceOnAQuickMap(1)).contains(": every request fails");
+  }
+
+  private String sentenceOnAQuickMap(double share) {
+    Failure failure =
+        Failure.observed(
+            fault("app-errors-web"),
+            new Failure.Impact(new Harm(Harm.Level.LASTING, share, false), 600_000, 120_000),
+            new Failure.Alerting(1, 0, List.of(), 0));
+    return new FailureText(map(FaultResult.measured(failure))).sentence(failure);
+  }
+
+  @Test
   void everyHeadlineHasTheValuesOfItsTarget() {
     assertThat(faults)
         .map(ApplicableFault::headline)
