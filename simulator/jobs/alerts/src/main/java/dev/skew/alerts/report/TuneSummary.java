@@ -40,6 +40,9 @@ public final class TuneSummary {
       tuning.history().map(HistorySections::summary).ifPresent(lines::addAll);
     }
     report.wiring().flatMap(WiringReport::headline).ifPresent(line -> lines.add(0, line));
+    if (tuning.map().isPresent()) {
+      report.wiring().flatMap(WiringReport::assumption).ifPresent(lines::add);
+    }
     if (!report.gateResults().isEmpty()) {
       lines.add(report.isMet() ? 1 : 0, requirements(report.gateResults()));
     }

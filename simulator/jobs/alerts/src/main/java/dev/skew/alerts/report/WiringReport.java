@@ -159,6 +159,21 @@ public record WiringReport(Audit audit, List<RuleUnit> units) {
                 .formatted(Sentences.count(findings().size(), "finding")));
   }
 
+  /** What a map assumes about the alerts whose way from a known server is unknown, if any. */
+  public Optional<String> assumption() {
+    long undecided =
+        audit.alerts().stream()
+            .filter(each -> each.isWired() == Answer.UNKNOWN)
+            .filter(each -> each.loaded().and(each.arrives()).answer() == Answer.UNKNOWN)
+            .count();
+    if (undecided == 0 || audit.servers().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The map assumes that Prometheus loads and sends %,d of %s, which the files do not show; see skew audit."
+            .formatted(undecided, Sentences.count(audit.alerts().size(), "alert")));
+  }
+
   /** Each finding with its evidence and fix. */
   public Section section(boolean isDetailed) {
     List<AuditFinding> all = findings();

@@ -49,16 +49,20 @@ class WiringReportTest {
     return new RepositoryFile(name, "", () -> text);
   }
 
-  /** Prometheus loads the first two files only. */
   private static UnsentRules unsent(String first, String second, String unloaded) {
+    return report(first, second, unloaded + OTHER_RULE).unsentRules();
+  }
+
+  /** Prometheus loads the first two files only. */
+  private static WiringReport report(String first, String second, String unloaded) {
     List<RepositoryFile> files =
         List.of(
             file("prometheus.yml", PROMETHEUS),
             file("alertmanager.yml", ALERTMANAGER),
             file("a.rules.yml", first),
             file("b.rules.yml", second),
-            file("c.rules.yml", unloaded + OTHER_RULE));
-    return WiringReport.of(files).orElseThrow().unsentRules();
+            file("c.rules.yml", unloaded));
+    return WiringReport.of(files).orElseThrow();
   }
 
   private static UnsentRules threeRulesOfOneName() {
@@ -88,6 +92,17 @@ class WiringReportTest {
 
     assertThat(unsent(down("up == 0", "1m", "x"), copied, copied).reasonFor(rule(copied)))
         .isEmpty();
+  }
+
+  @Test
+  void aRuleThatMayNotBeLoadedIsAStatedAssumption() {
+    String first = down("up == 0", "1m", "z");
+    String second = down("up < 1", "1h", "z");
+    String unloaded = down("up < 1", "1m", "z");
+
+    assertThat(report(first, second, unloaded).assumption().orElseThrow())
+        .contains("loads and sends 1 of 3 alerts");
+    assertThat(report(first, second, unloaded + OTHER_RULE).assumption()).isEmpty();
   }
 
   @Test

@@ -93,7 +93,7 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
         MapChange.between(baseline.orElseThrow(), map).stream()
             .filter(change -> change.kind().opensGap())
             .map(MapChange::after)
-            .filter(each -> !each.isConditional() || !isCovered(each));
+            .filter(each -> !(each.isConditional() || each.stopsWork()) || !isCovered(each));
     Stream<Failure> unnoticed = unnoticedWork(map).stream().filter(this::wasFine);
     return Stream.concat(unpaged, unnoticed).distinct().toList();
   }

@@ -51,6 +51,22 @@ public final class Maps {
     return otherDamage("the job does no work", /* stopsWork= */ true, pagedSeconds);
   }
 
+  /** A fault that stops a job, and raises only a warning. */
+  public static Failure stoppedWorkWithWarning() {
+    Failure.Alert warning =
+        new Failure.Alert(
+            "Backlog",
+            Failure.Response.WARNS,
+            60_000,
+            true,
+            OptionalLong.empty(),
+            false,
+            new Failure.Firings(1, false));
+    Failure silent = stoppedWork(NEVER);
+    return Failure.observed(
+        silent.fault(), silent.impact(), new Failure.Alerting(1, 0, List.of(warning), 0));
+  }
+
   /** A fault that harms no request, but does some other damage. */
   public static Failure otherDamage(String damage, boolean stopsWork, long pagedSeconds) {
     ApplicableFault plain = fault("worker");

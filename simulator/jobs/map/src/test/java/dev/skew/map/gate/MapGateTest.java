@@ -159,4 +159,13 @@ class MapGateTest {
     assertThat(result(requirement, noticed, without, false, false).status()).isEqualTo(Status.MET);
     assertThat(status("new-gaps<=0", silent, false)).isEqualTo(Status.MET);
   }
+
+  @Test
+  void stoppedWorkThatWarnsInsteadOfPagingIsNoNewGap() {
+    CoverageMap paged = map(failure(OUTAGE, 60), FaultResult.measured(Maps.stoppedWork(60)));
+    CoverageMap warned =
+        map(failure(OUTAGE, 60), FaultResult.measured(Maps.stoppedWorkWithWarning()));
+
+    assertThat(result("new-gaps<=0", warned, paged, false, false).status()).isEqualTo(Status.MET);
+  }
 }

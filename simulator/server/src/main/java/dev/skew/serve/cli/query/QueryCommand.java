@@ -172,6 +172,9 @@ public final class QueryCommand extends CliCommand {
       throw new BadInputException(
           "--server cannot be combined with --scenario, --recording or --openmetrics");
     }
+    if (mode != null) {
+      console.note("--mode has no effect with --server; the sandbox's profile sets the semantics");
+    }
     RemoteSandbox sandbox = remote.open(console);
 
     for (String each : queries) {
