@@ -126,13 +126,16 @@ record UserLosses(Report report, RunOverview overview) {
     };
   }
 
+  /** Only final values are checked, so a later write to the same key hides a loss. */
   private static String count(Criterion loss) {
+    long lost = figure(loss, "lost");
     long unchecked = figure(loss, "unjudged");
     return String.format(
         Locale.ROOT,
-        "Lost writes: %,d of the %,d that were acknowledged%s.",
-        figure(loss, "lost"),
+        "Lost writes: %,d of the %,d that were acknowledged%s%s.",
+        lost,
         figure(loss, "acknowledged"),
+        lost == 0 ? ", unless overwritten" : "",
         unchecked == 0 ? "" : String.format(Locale.ROOT, "; %,d could not be checked", unchecked));
   }
 

@@ -78,6 +78,7 @@ class RunSummaryIT {
             "MemberWithoutLeader",
             "What users lost\n",
             "Lost writes: 0 of the",
+            "unless overwritten.",
             "Verdict: passed\n  No expectation was checked")
         .containsPattern("writes  0:00 {4}█{7}.?▁{24}")
         .doesNotContain("reads", "chaos");
