@@ -30,7 +30,7 @@ class ApplicationDrillIT {
           configure --service web --set ORDERS_TIMEOUT=1ms         | bad-setting web        | chaos service timeout --edge web:orders --to 2s
           release --service mailer --version v9.0.0 --fail 100%    | bad-release mailer     | kubectl rollout undo deploy/mailer
           pool-leak --service orders --share 100%                  | pool-exhaustion orders | chaos escalate --team application --nodes orders-0 --evidence connections
-          dns --name orders                                        | dns                    | chaos escalate --team network --nodes web-0 --evidence lookup
+          dns --name orders                                        | dns orders             | chaos escalate --team network --nodes web-0 --evidence lookup
           """)
   void theRepairResolvesIt(String fault, String claim, String repair) throws Exception {
     PlayedDrill drill =
