@@ -46,7 +46,7 @@ public enum Measure implements MeasureType, Labelled.ByName {
           + " everywhere, replicas converge and service requests succeed (cluster)"),
   CONVERGENCE_TIME(
       Unit.DURATION,
-      "longest time from the end of a fault until all replicas of every key match (cluster)"),
+      "longest time from the end of a fault until the quorum store's replicas of every key match; other systems always count as matching (cluster)"),
   WRITE_AVAILABILITY(Unit.SHARE, "write success rate (operations)"),
   WRITE_AVAILABILITY_MAJORITY(
       Unit.SHARE,
