@@ -139,6 +139,22 @@ class InitMonitoringCorrectionsTest {
         .anyMatch(each -> each.check().equals("no-pager"));
   }
 
+  @Test
+  void saysThatAWebhookCannotBeMadeNoPager() throws BadFileException, IOException {
+    repository.write(
+        "alertmanager.yml",
+        """
+        route: { receiver: relay }
+        receivers: [{ name: relay, webhook_configs: [{ url: "https://relay.example.com" }] }]
+        """);
+
+    InitRepository.Result result = repository.corrected("receiver/relay=no-pager").read();
+
+    assertThat(decisions(result, Decision.Kind.CORRECTION))
+        .extracting(Decision::prompt)
+        .anyMatch(prompt -> prompt.contains("makes it a pager"));
+  }
+
   private static boolean hasPager(Project project) {
     return PagingPolicy.hasPager(RuleFiles.routing(project.routingText().orElseThrow()));
   }

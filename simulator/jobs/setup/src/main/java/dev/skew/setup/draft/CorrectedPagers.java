@@ -1,8 +1,10 @@
 package dev.skew.setup.draft;
 
 import dev.skew.kernel.text.Listing;
+import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Receiver;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.setup.draft.MonitoringCorrection.Pager;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ public final class CorrectedPagers {
 
   private CorrectedPagers() {}
 
-  /** Their names as the team's routing spells them. Asks about the corrections that fit none. */
+  /** Their names as the team's routing spells them. Asks about the corrections without effect. */
   public static List<String> of(Corrections corrections, Optional<Routing> routing, Notes notes) {
     List<String> receivers =
         routing.stream()
@@ -35,8 +37,15 @@ public final class CorrectedPagers {
         MonitoringQuestions.askAboutMisfit(stated, reason, notes);
       } else if (stated.isPager()) {
         pagers.addAll(named);
+      } else if (named.stream().anyMatch(name -> pages(routing.orElseThrow(), name))) {
+        MonitoringQuestions.askAboutMisfit(
+            stated, "its integration or a comment in the routing makes it a pager", notes);
       }
     }
     return pagers;
+  }
+
+  private static boolean pages(Routing routing, String receiver) {
+    return PagingPolicy.isPaging(routing, receiver, Labels.of("severity", "critical"));
   }
 }
