@@ -17,7 +17,7 @@ public final class ExampleProject {
     ProjectWriter project = new ProjectWriter(directory);
     project.requireAbsent(Stream.concat(FILES.stream(), Stream.of(Workflow.FILE)).toList());
     FILES.forEach(name -> project.put(name, BundledText.read(ExampleProject.class, name)));
-    project.put(Workflow.FILE, Workflow.text("", /* hasRules= */ true));
+    Workflow.addTo(project, /* hasRules= */ true);
     return project.write();
   }
 }

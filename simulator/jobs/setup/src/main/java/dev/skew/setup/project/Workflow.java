@@ -47,7 +47,7 @@ public final class Workflow {
     return String.join("\n", lines) + "\n";
   }
 
-  /** The workflow of a draft. It is written once, and then belongs to the user. */
+  /** The workflow of a project. It is written once, and then belongs to the user. */
   public static void addTo(ProjectWriter project, boolean hasRules) {
     if (project.read(FILE).isPresent()) {
       return;

@@ -2,7 +2,11 @@ package dev.skew.setup.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class WorkflowTest {
   @Test
@@ -24,5 +28,16 @@ class WorkflowTest {
     assertThat(Workflow.text("", false))
         .contains("run: skew check", "run: skew run")
         .doesNotContain("skew tune", "Audit the change");
+  }
+
+  @Test
+  void theExampleProjectIsMappedInItsOwnDirectory(@TempDir Path root) throws IOException {
+    Files.createDirectory(root.resolve(".git"));
+
+    ExampleProject.writeTo(root.resolve("ops"));
+
+    assertThat(root.resolve("ops").resolve(Workflow.FILE))
+        .content()
+        .contains("Move this file", "working-directory: ops");
   }
 }
