@@ -143,10 +143,7 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
 
   private static HttpResponse response(String id, CommandResult result) {
     Optional<String> refusal =
-        result.outcome().stream()
-            .filter(FaultEvent.Refused.class::isInstance)
-            .map(event -> ((FaultEvent.Refused) event).reason())
-            .findFirst();
+        result.outcome().stream().flatMap(event -> refusalIn(event).stream()).findFirst();
     return Bodies.json(
         json -> {
           json.put("id", id)
@@ -161,6 +158,16 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
               result.outcome().stream()
                   .map(event -> new JsonObject.Raw(new TraceJson().fieldsOf(event).toString())));
         });
+  }
+
+  /** Why the simulation refused a command, or the simulated system an operator action. */
+  private static Optional<String> refusalIn(FaultEvent event) {
+    if (event instanceof FaultEvent.Refused refused) {
+      return Optional.of(refused.reason());
+    }
+    return event instanceof FaultEvent.Answered answered && !answered.done()
+        ? Optional.of(answered.answer())
+        : Optional.empty();
   }
 
   /** Cancels the command with an ID if it is scheduled, and otherwise ends what it has started. */

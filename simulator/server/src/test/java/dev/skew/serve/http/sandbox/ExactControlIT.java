@@ -402,6 +402,18 @@ class ExactControlIT {
   }
 
   @Test
+  void anActionThatTheSystemRejectsAtOnceIsRefused() {
+    String etcd = "name: etcd\nduration: 3m\ntopology: { nodes: [{ role: etcd, count: 3 }] }\n";
+    ControlledSandbox box = ControlledSandbox.create(server, etcd);
+    box.runUntil("10s");
+
+    JsonNode response = box.command("add", "chaos etcd member-add --node etcd-0");
+
+    assertThat(response.get("refused").asBoolean()).isTrue();
+    assertThat(response.get("reason").asText()).contains("Peer URLs already exists");
+  }
+
+  @Test
   void aReportHasNoPageForASilencedAlert() {
     ControlledSandbox box = silencedAt50Seconds(SYSTEM);
 
