@@ -21,6 +21,7 @@ final class AutoscalerV1 {
 
   static final String API_VERSION = "autoscaling/v1";
   static final String CPU_TARGET = "targetCPUUtilizationPercentage";
+  static final long DEFAULT_PERCENT = 80;
 
   private static final String CPU_CURRENT = "currentCPUUtilizationPercentage";
   private static final String METRICS = "autoscaling.alpha.kubernetes.io/metrics";
@@ -28,7 +29,6 @@ final class AutoscalerV1 {
   private static final String CONDITIONS = "autoscaling.alpha.kubernetes.io/conditions";
   private static final String BEHAVIOR = "autoscaling.alpha.kubernetes.io/behavior";
   private static final List<String> ANNOTATIONS = List.of("metadata", "annotations");
-  private static final long DEFAULT_PERCENT = 80;
 
   private AutoscalerV1() {}
 

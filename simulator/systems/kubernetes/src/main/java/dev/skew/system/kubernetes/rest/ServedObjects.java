@@ -59,15 +59,15 @@ final class ServedObjects {
     return String.valueOf(event.get("deprecatedFirstTimestamp")).replace("Z", ".000000Z");
   }
 
-  /** A manifest can have the CPU target of autoscaling/v1, which is a metric in v2. */
+  /**
+   * A manifest can have the CPU target of autoscaling/v1, or no target. Both are a metric in v2.
+   */
   private static Map<String, Object> inVersion2(Map<String, Object> autoscaler) {
     Object percent = Trees.get(autoscaler, "spec", AutoscalerV1.CPU_TARGET);
-    if (percent == null) {
-      return autoscaler;
-    }
     return withDefault(
         Trees.with(autoscaler, List.of("spec", AutoscalerV1.CPU_TARGET), null),
-        List.of(AutoscalerV1.metric("cpu", percent)),
+        List.of(
+            AutoscalerV1.metric("cpu", percent == null ? AutoscalerV1.DEFAULT_PERCENT : percent)),
         "spec",
         "metrics");
   }
