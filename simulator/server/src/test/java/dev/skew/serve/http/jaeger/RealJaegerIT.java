@@ -113,6 +113,8 @@ class RealJaegerIT {
           .isEqualTo(202);
     }
     Poll.until(() -> answer(real + "dependencies").equals(answer(skew + "dependencies")));
+    // Jaeger serves this route through its own gRPC port, to which it connects with a delay.
+    Poll.until(() -> get(real + "v3/services").statusCode() == 200);
     String id = all.get(all.size() / 2).findValue("traceId").asText();
     String time = JsonText.parse(get(skew + "traces/" + id).body()).findValue("startTime").asText();
     List<String> differences = new ArrayList<>();
