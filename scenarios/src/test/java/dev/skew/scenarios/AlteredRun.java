@@ -18,6 +18,7 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.rehearse.whatif.Takeover;
 import dev.skew.world.fault.TimelineEntry;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +50,9 @@ record AlteredRun(Scenario scenario, List<TimedCommand> commands) {
     if (!known.containsAll(unwanted)) {
       throw new IllegalArgumentException(
           "unknown timeline entries in %s; expected some of %s".formatted(unwanted, known));
+    }
+    if (!scenario.story().isEmpty()) { // The other steps keep their expectations.
+      return new AlteredRun(Takeover.without(scenario, List.of(ids)), commands);
     }
     return with(
         scenario.timeline().stream().filter(entry -> !unwanted.contains(entry.id())).toList(),
