@@ -82,12 +82,7 @@ class StockExportersTest {
           kube_pod_labels{label_app="a"}         | extraArgs: [--config=more.yaml]                       |
           """)
   void anAllowlistCoversOnlyWhatItLists(String selector, String values, @Nullable String lacking) {
-    Team team =
-        onStack(selector + " > 0")
-            .adding("install.sh", " -f values.yaml")
-            .adding(
-                "values.yaml",
-                Team.WITHOUT_CONTROL_PLANE + "kube-state-metrics: { " + values + " }");
+    Team team = withStateMetrics(selector + " > 0", values);
 
     assertThat(team.outcome().messagesOf("missing-series"))
         .matches(lacking == null ? "" : "error: .* lacks " + lacking);
@@ -127,12 +122,7 @@ class StockExportersTest {
           kube_pod_info      | metricAllowlist: [kube_node_info, kube_pod]        | false
           """)
   void theValuesOfStateMetricsCanLeaveOutAMetric(String metric, String values, boolean isDropped) {
-    Team team =
-        onStack(metric + " > 1")
-            .adding("install.sh", " -f values.yaml")
-            .adding(
-                "values.yaml",
-                Team.WITHOUT_CONTROL_PLANE + "kube-state-metrics: { " + values + " }");
+    Team team = withStateMetrics(metric + " > 1", values);
 
     assertThat(team.outcome().messagesOf("dropped-metric")).matches(isDropped ? "error: .*" : "");
   }
@@ -149,5 +139,13 @@ class StockExportersTest {
             .replacing("up{job=\"checkout\"}", "kube_pod_info");
 
     assertThat(team.outcome().defects()).isEqualTo(defects);
+  }
+
+  /** A stack whose chart passes these values to kube-state-metrics. */
+  private static Team withStateMetrics(String expression, String values) {
+    return onStack(expression)
+        .adding("install.sh", " -f values.yaml")
+        .adding(
+            "values.yaml", Team.WITHOUT_CONTROL_PLANE + "kube-state-metrics: { " + values + " }");
   }
 }
