@@ -32,6 +32,9 @@ class RuleLintTest {
           y > 1 or absent(x{code='5..'}); literal-regex ALWAYS_FIRES; y > 1 or absent(x{code=~"5.."})
           max(disk_ratio) > 90; unreachable-threshold note; max(disk_ratio) > 0.9
           a - b / a > 1; precedence NONE; (a - b) / a > 1
+          a - b / a * 100 > 90; precedence NONE; (a - b) / a * 100 > 90
+          100 * a - b / a > 90; precedence NONE; 100 * ((a - b) / a) > 90
+          8 * a - b / (8 * a) > 1; precedence NONE; (8 * a - b) / (8 * a) > 1
           x{a='1'} / x > 0.1; own-partner NOISY; sum(x{a="1"}) / sum(x) > 0.1
           100 * rate(x{a='1'}[1m]) / rate(x[1m]) < 99; own-partner CANNOT_FIRE; sum(100 * rate(x{a="1"}[1m])) / sum(rate(x[1m])) < 99
           sum by (a) (x{a='1'}) / sum by (a) (x) > 0.1; own-partner NOISY; aggregate both operands so that they drop a
@@ -104,6 +107,8 @@ class RuleLintTest {
         "x unless y",
         "node_load1 > 1 and ignoring (name, state, type) node_systemd_unit_state == 1",
         "(a - b) / a > 1",
+        "100 - b / a * 100 > 90",
+        "a - (b / a) * 100 > 90",
         "x{path='/.*'} > 1",
         "sum by (site) (up{site!=''}) == 0",
         "sum by (shard) (up) < sum by (shard) (members)",
@@ -128,6 +133,20 @@ class RuleLintTest {
         .containsExactly(
             "rules.yml:4:85: groups[0].rules[0].annotations.a: a word of the a and the b will be blank:"
                 + " the expression drops instance");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "{{ or $labels.pod `none` }}; ''",
+        "{{ $labels.pod | or `none` }}; ''",
+        "{{ $labels.pod | toUpper }}; lost-label NONE"
+      })
+  void aDroppedLabelWithAFallbackLeavesNoBlank(String template, String expected) {
+    String rule = "{alert: A, expr: 'max by (job) (x) > 1', annotations: {a: '%s'}}";
+
+    assertThat(summary(Linted.rules(rule.formatted(template)).findings())).isEqualTo(expected);
   }
 
   @ParameterizedTest

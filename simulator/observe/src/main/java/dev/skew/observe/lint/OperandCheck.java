@@ -30,22 +30,42 @@ final class OperandCheck implements RuleLint.Check {
     }
   }
 
-  /** {@code a - b / a} means {@code a - (b / a)}, which is almost always a bug. */
+  /**
+   * {@code a - b / a} means {@code a - (b / a)}, which is almost always a bug. A percentage has a
+   * factor before or after it.
+   */
   private static void checkPrecedence(Binary binary, FindingCollector findings) {
-    if (binary.operator() == BinaryOperator.SUBTRACT
-        && binary.right() instanceof Binary ratio
-        && ExprTrees.isDivision(ratio)
-        && ratio.right().readsSeries()
-        && ExprTrees.stripParens(ratio.right()).equals(ExprTrees.stripParens(binary.left()))) {
-      Binary difference = ExprEdits.binary(binary.left(), BinaryOperator.SUBTRACT, ratio.left());
+    if (binary.operator() != BinaryOperator.SUBTRACT
+        || !(withoutFactorAfter(binary.right()) instanceof Binary ratio)
+        || !ExprTrees.isDivision(ratio)
+        || !ratio.right().readsSeries()) {
+      return;
+    }
+    Expr divisor = ExprTrees.stripParens(ratio.right());
+    Expr whole =
+        divisor.equals(ExprTrees.stripParens(binary.left()))
+            ? binary.left()
+            : ExprTrees.withoutFactor(binary.left());
+    if (divisor.equals(ExprTrees.stripParens(whole))) {
+      Binary difference = ExprEdits.binary(whole, BinaryOperator.SUBTRACT, ratio.left());
+      Binary share = ExprEdits.binary(difference, BinaryOperator.DIVIDE, ratio.right());
+      Expr scaled = ExprEdits.replace(binary.right(), ratio, share);
       findings.add(
           LintKind.PRECEDENCE,
           Effect.NONE,
           binary,
           "division binds tighter than subtraction: a - b / a means a - (b / a)",
-          findings.replacing(
-              binary, ExprEdits.binary(difference, BinaryOperator.DIVIDE, ratio.right())));
+          findings.replacing(binary, ExprEdits.replace(binary.left(), whole, scaled)));
     }
+  }
+
+  /** Keeps parentheses, because they show that the order is intended. */
+  private static Expr withoutFactorAfter(Expr expression) {
+    return expression instanceof Binary product
+            && product.operator() == BinaryOperator.MULTIPLY
+            && !ExprTrees.isVector(product.right())
+        ? product.left()
+        : expression;
   }
 
   /**

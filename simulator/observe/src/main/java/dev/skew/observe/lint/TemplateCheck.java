@@ -20,7 +20,8 @@ final class TemplateCheck implements RuleLint.Check {
   private static final Pattern VALUE = Pattern.compile("\\$value\\b|(?<![\\w)])\\.Value\\b");
 
   /** An action that tests something or has a fallback, instead of printing it. */
-  private static final Pattern TEST = Pattern.compile("\\{\\{-?\\s*(if|else|with|or)\\b");
+  private static final Pattern TEST =
+      Pattern.compile("\\{\\{-?\\s*(if|else|with|or)\\b|\\|\\s*or\\b");
 
   /** A match in a template, and whether its action prints it. */
   private record Use(String key, YamlValue template, int offset, String label, boolean isPrinted) {}
@@ -102,7 +103,7 @@ final class TemplateCheck implements RuleLint.Check {
       while (start >= 0) {
         int end = text.indexOf("}}", start);
         end = end < 0 ? text.length() : end;
-        boolean isPrinted = !TEST.matcher(text).region(start, end).lookingAt();
+        boolean isPrinted = !TEST.matcher(text).region(start, end).find();
         Matcher match = pattern.matcher(text).region(start, end);
         while (match.find()) {
           uses.add(
