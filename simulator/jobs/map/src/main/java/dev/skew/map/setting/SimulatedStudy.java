@@ -10,6 +10,7 @@ import dev.skew.map.setting.SimulatedSettings.Change;
 import dev.skew.map.trial.RuleRuns;
 import dev.skew.map.trial.Score;
 import dev.skew.map.trial.TrialOutcome;
+import dev.skew.map.trial.TuningTrial;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.Candidates.RuleVariant;
@@ -120,13 +121,21 @@ public final class SimulatedStudy {
   private boolean isWindowUnfilled() {
     return runs.outcomes().stream()
             .filter(each -> !runs.alarms(each).isEmpty())
-            .flatMap(each -> each.event().stream())
-            .anyMatch(event -> event.fromMillis() < candidates.windowMillis())
+            .flatMap(each -> each.trial().stream())
+            .anyMatch(this::hasEventInUnfilledWindow)
         && candidates
             .threshold()
             .filter(each -> ExpressionTraits.isFractional(each.measured()))
             .isPresent()
         && !SimulatedSettings.hasRecordedNoise(rule.score());
+  }
+
+  private boolean hasEventInUnfilledWindow(TuningTrial trial) {
+    long historyMillis = trial.scenario().history().toMillis();
+    return trial
+        .event()
+        .filter(event -> historyMillis + event.fromMillis() < candidates.windowMillis())
+        .isPresent();
   }
 
   private Result resultOf(Decision<Change> decision, List<TrialOutcome> discarded) {

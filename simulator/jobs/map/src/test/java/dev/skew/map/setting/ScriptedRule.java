@@ -23,6 +23,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.world.fault.spi.FaultClass;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +61,16 @@ final class ScriptedRule {
 
   /** A routine event. If it lasts until the end, its value is still getting worse. */
   ScriptedRule deploy(double peak, int seconds) {
+    return deployAfter(Duration.ZERO, peak, seconds);
+  }
+
+  /** A routine event in a run that starts with healthy history. */
+  ScriptedRule deployAfter(Duration healthy, double peak, int seconds) {
     TuningTrial.Event event = new TuningTrial.Event("deploy", 1, START_MILLIS, List.of());
-    runs.add(new Run(trial(1, Optional.empty(), Optional.of(event)), peak, seconds));
+    TuningTrial trial =
+        new TuningTrial(
+            SCENARIO.withHistory(healthy), 1, false, Optional.empty(), Optional.of(event));
+    runs.add(new Run(trial, peak, seconds));
     return this;
   }
 

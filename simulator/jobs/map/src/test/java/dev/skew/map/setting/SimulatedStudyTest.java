@@ -10,6 +10,7 @@ import dev.skew.map.trial.Score;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -83,6 +84,17 @@ class SimulatedStudyTest {
 
     assertThat(result.proposals()).isEmpty();
     assertThat(result.whyNotLoosened().orElseThrow()).startsWith(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"53, false", "54, true"})
+  void aLongWindowIsLoosenedIfHistoryFillsItBeforeTheEvent(int minutes, boolean isLoosened) {
+    ScriptedRule rule =
+        new ScriptedRule("expr: 'rate(x[1h]) > 100'")
+            .deployAfter(Duration.ofMinutes(minutes), 120, 60)
+            .fault("crash", 900);
+
+    assertThat(search(rule).proposals().isEmpty()).isEqualTo(!isLoosened);
   }
 
   @ParameterizedTest
