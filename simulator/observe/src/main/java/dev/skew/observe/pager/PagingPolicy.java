@@ -131,8 +131,12 @@ public final class PagingPolicy {
   }
 
   public static boolean hasPager(Routing routing) {
-    return routing.receivers().keySet().stream()
-        .anyMatch(name -> isPaging(routing, name, Labels.of("severity", "critical")));
+    return routing.receivers().keySet().stream().anyMatch(name -> isPager(routing, name));
+  }
+
+  /** Whether the named receiver pages, at least for an urgent alert. */
+  public static boolean isPager(Routing routing, String name) {
+    return isPaging(routing, name, Labels.of("severity", "critical"));
   }
 
   /** Why none of an alert's receivers pages; empty if one does. */

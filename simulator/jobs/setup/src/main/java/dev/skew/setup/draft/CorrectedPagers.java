@@ -4,7 +4,6 @@ import dev.skew.kernel.text.Listing;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Receiver;
 import dev.skew.observe.pager.Routing;
-import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.setup.draft.MonitoringCorrection.Pager;
 import java.util.ArrayList;
@@ -37,15 +36,12 @@ public final class CorrectedPagers {
         MonitoringQuestions.askAboutMisfit(stated, reason, notes);
       } else if (stated.isPager()) {
         pagers.addAll(named);
-      } else if (named.stream().anyMatch(name -> pages(routing.orElseThrow(), name))) {
+      } else if (named.stream()
+          .anyMatch(name -> PagingPolicy.isPager(routing.orElseThrow(), name))) {
         MonitoringQuestions.askAboutMisfit(
             stated, "its integration or a comment in the routing makes it a pager", notes);
       }
     }
     return pagers;
-  }
-
-  private static boolean pages(Routing routing, String receiver) {
-    return PagingPolicy.isPaging(routing, receiver, Labels.of("severity", "critical"));
   }
 }

@@ -7,7 +7,9 @@ import java.util.TreeMap;
 
 /** A horizontal pod autoscaler on the utilization of CPU or memory. */
 public final class Autoscaler extends ApiObject<Autoscaler.Spec> {
-  private static final int DEFAULT_PERCENT = 80;
+  /** The CPU target of an autoscaler that states none. */
+  public static final int DEFAULT_PERCENT = 80;
+
   private static final long DEFAULT_DOWN_WINDOW_NANOS = 5 * SimTime.MINUTE;
 
   /**

@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes.rest;
 
 import dev.skew.kernel.text.YamlData;
+import dev.skew.system.kubernetes.api.Autoscaler;
 import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.system.kubernetes.kubectl.Documents;
 import dev.skew.system.kubernetes.kubectl.Kind;
@@ -21,7 +22,6 @@ final class AutoscalerV1 {
 
   static final String API_VERSION = "autoscaling/v1";
   static final String CPU_TARGET = "targetCPUUtilizationPercentage";
-  static final long DEFAULT_PERCENT = 80;
 
   private static final String CPU_CURRENT = "currentCPUUtilizationPercentage";
   private static final String METRICS = "autoscaling.alpha.kubernetes.io/metrics";
@@ -81,7 +81,7 @@ final class AutoscalerV1 {
     items(annotation(object, METRICS).orElse(null)).forEach(each -> metrics.add(newMetric(each)));
     Object percent = spec.remove(CPU_TARGET);
     if (percent != null || metrics.isEmpty()) {
-      metrics.add(metric("cpu", percent == null ? DEFAULT_PERCENT : percent));
+      metrics.add(cpuMetric(percent));
     }
     spec.put("metrics", metrics);
     annotation(object, BEHAVIOR)
@@ -96,8 +96,12 @@ final class AutoscalerV1 {
     return Trees.with(converted, ANNOTATIONS, annotations.isEmpty() ? null : annotations);
   }
 
+  static Object cpuMetric(@Nullable Object percent) {
+    return metric("cpu", percent == null ? (long) Autoscaler.DEFAULT_PERCENT : percent);
+  }
+
   /** A target of utilization in autoscaling/v2. */
-  static Object metric(Object resource, Object percent) {
+  private static Object metric(Object resource, Object percent) {
     Object target = Trees.map("type", "Utilization", "averageUtilization", percent);
     return Trees.map("type", "Resource", "resource", Trees.map("name", resource, "target", target));
   }

@@ -66,8 +66,7 @@ final class ServedObjects {
     Object percent = Trees.get(autoscaler, "spec", AutoscalerV1.CPU_TARGET);
     return withDefault(
         Trees.with(autoscaler, List.of("spec", AutoscalerV1.CPU_TARGET), null),
-        List.of(
-            AutoscalerV1.metric("cpu", percent == null ? AutoscalerV1.DEFAULT_PERCENT : percent)),
+        List.of(AutoscalerV1.cpuMetric(percent)),
         "spec",
         "metrics");
   }
