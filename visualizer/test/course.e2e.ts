@@ -57,7 +57,7 @@ soakTest("a surprise drill is anonymous, and its terminal has the usual keys", a
   const page = await open("/course");
   await page.getByRole("button", { name: "Surprise me" }).click();
   await page.getByRole("heading", { name: "Surprise drill" }).waitFor();
-  expect(await page.title()).toMatch(/^On call in \w+/);
+  expect(await page.title()).toBe("Surprise drill · Skew");
   await focusTerminal(page);
 
   await enter(page, "for i in 1 2; do", /^>\s*$/);

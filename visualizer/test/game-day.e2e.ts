@@ -181,7 +181,7 @@ soakTest(
     ]);
     await feedHas(trainer, /typed\s*bo promql/);
     await feedHas(trainer, /change\s*bo /);
-    await feedHas(trainer, /fault.*crash/);
+    await feedHas(trainer, /fault.*kill the server process/);
     const { acknowledged: pages } = await skew.asAdmin<Alerts>(
       "GET",
       `/api/sandboxes/${hosted.id}/alerts`,

@@ -101,7 +101,7 @@ soakTest("an answer decides a conditional failure", async ({ open }) => {
   await page.getByRole("button", { name: "orders's calls to stock never time out" }).click();
   expect(await a11yViolations(page)).toEqual([]);
   await page.getByRole("button", { name: "Evaluate" }).click();
-  await page.getByText("app-stalled-stock 100 % fail, and a run paged nobody").waitFor();
+  await page.getByText(/from stock take 35s: every request fails, and nobody is paged/).waitFor();
   await page.getByRole("button", { name: "Withdraw orders:stock.timeout=none" }).waitFor();
 });
 

@@ -42,7 +42,9 @@ test("the on-call engineer silences a page with the keyboard", async ({ open }) 
 soakTest(
   "silences show their matching alerts and duration, and can be expired",
   async ({ open }) => {
-    const page = await open(`/sandboxes/${crisis.id}/alerts`, { token: crisis.tokens.onCall });
+    const page = await open(`/sandboxes/${crisis.id}/drill`, { token: crisis.tokens.onCall });
+    await join(page, "ada");
+    await page.getByRole("link", { name: "Alerts", exact: true }).click();
     await waitForView(page);
     const panel = page.locator("section", {
       has: page.getByRole("heading", { name: /^Silences/ }),
@@ -54,7 +56,6 @@ soakTest(
       await page.getByLabel("Matchers").fill(matchers);
       await page.getByLabel("Duration", { exact: true }).fill(length);
       await page.getByLabel("Starts in").fill(delay);
-      await page.getByLabel("Creator").fill("ada");
       await page.getByRole("button", { name: "Silence", exact: true }).last().click();
     };
 

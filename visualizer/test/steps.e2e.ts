@@ -51,6 +51,15 @@ async function paste(page: Page): Promise<void> {
   await button(page, "Import").click();
 }
 
+/** Completes the end of the text. The editor ignores a click while it computes its list again. */
+async function complete(page: Page, name: string): Promise<void> {
+  const click = async () => {
+    await page.getByRole("option", { name, exact: true }).click();
+    return editor(page).innerText();
+  };
+  await expect.poll(click).toMatch(new RegExp(`${name}$`));
+}
+
 async function inspect(page: Page, name: string): Promise<void> {
   await screenshot(page, `steps-${name}`);
   if (SOAK) {
@@ -70,11 +79,11 @@ test("a postmortem is written as steps, checked, played, taken over and drilled"
   await page.getByRole("log", { name: "Errors" }).getByText("line 21").waitFor();
   expect(await button(page, "Save and replay").isDisabled()).toBe(true);
   await page.keyboard.press("Control+Space");
-  await page.getByRole("option", { name: "chaos end", exact: true }).click();
+  await complete(page, "chaos end");
   await page.keyboard.type(" --id l");
   await page.getByRole("option", { name: "lock", exact: true }).waitFor();
   await screenshot(page, "steps-completion");
-  await page.getByRole("option", { name: "lock", exact: true }).click();
+  await complete(page, "lock");
   await button(page, "Save and replay").click();
 
   await page.getByRole("status").getByText("3 of 3 steps reproduced").waitFor();

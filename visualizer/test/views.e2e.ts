@@ -273,7 +273,7 @@ soakTest.for(["truth-crisis", "replica-lag-injection", "kubernetes/shop-on-kuber
   async (scenario, { open }) => {
     const { id, tokens } = await sandboxAt(scenario, 100);
     const page = await open(`/sandboxes/${id}/explore`, { token: tokens.trainer });
-    await page.getByText("Clock offsets in seconds").waitFor();
+    await page.getByText("Available pods by deployment").waitFor();
     await screenshot(page, `examples-${scenario.replace("/", "-")}`);
 
     for (const example of await page.locator("main li code").all()) {
