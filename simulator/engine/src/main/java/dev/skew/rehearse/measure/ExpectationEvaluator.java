@@ -43,6 +43,7 @@ final class ExpectationEvaluator {
 
   private final long endOfRunNanos;
   private final boolean hasUndecidedVerdict;
+  private final boolean rejectsEmptyMeter;
   private final Edge edge;
   private Meter baselineMeter = atNanos -> 0;
 
@@ -77,6 +78,7 @@ final class ExpectationEvaluator {
     this.clients = WorkloadScope.of(scenario, expectation.workload());
     this.endOfRunNanos = scenario.duration().toNanos();
     this.hasUndecidedVerdict = ModelFeature.UNDECIDED_VERDICT.isIn(scenario.model());
+    this.rejectsEmptyMeter = ModelFeature.NO_GAP_WITHOUT_WRITES.isIn(scenario.model());
     this.edge =
         isKnownAtEndOnly() && ModelFeature.FINAL_MEASURES.isIn(scenario.model())
             ? Edge.END
@@ -228,7 +230,9 @@ final class ExpectationEvaluator {
           description, false, undecided(), isIncomplete ? Scope.NO_SEED : scope);
     }
     ExpectationResult measured =
-        new ExpectationResult(description, isMet(), detail(isIncomplete), scope);
+        rejectsEmptyMeter && meter.isEmpty()
+            ? new ExpectationResult(description, false, meter.excuse(), scope)
+            : new ExpectationResult(description, isMet(), detail(isIncomplete), scope);
     ExpectationResult result =
         meter
             .error()

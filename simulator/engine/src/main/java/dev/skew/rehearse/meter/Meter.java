@@ -66,7 +66,12 @@ public interface Meter {
     return 0;
   }
 
-  /** The text that a report shows if {@link #value} is {@code NaN}. */
+  /** Whether it has had nothing to measure, although reports show a number as its value. */
+  default boolean isEmpty() {
+    return false;
+  }
+
+  /** The text that a report shows if {@link #value} is {@code NaN}, or the meter is empty. */
   default String excuse() {
     return "no data";
   }

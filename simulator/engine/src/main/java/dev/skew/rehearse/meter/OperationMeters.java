@@ -150,6 +150,16 @@ public final class OperationMeters {
       public double value(long atNanos) {
         return Math.max(longestNanos, lastInvokedNanos - lastNanos) * SECONDS_PER_NANO;
       }
+
+      @Override
+      public boolean isEmpty() {
+        return lastNanos < 0;
+      }
+
+      @Override
+      public String excuse() {
+        return "no writes";
+      }
     };
   }
 

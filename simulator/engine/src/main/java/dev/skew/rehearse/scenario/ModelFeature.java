@@ -170,6 +170,9 @@ public enum ModelFeature {
    */
   FINAL_MEASURES(Model.V6),
 
+  /** An expectation on the longest gap between writes is not met if its span has no write. */
+  NO_GAP_WITHOUT_WRITES(Model.V6),
+
   /**
    * A run refuses the name of a workload, edge or the like even if its scenario has none at all.
    */

@@ -3,6 +3,7 @@ package dev.skew.rehearse.measure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.meter.OperationMeters;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.monitor.TelemetryMeters;
 import dev.skew.rehearse.scenario.Model;
@@ -132,6 +133,19 @@ class ExpectationEvaluatorTest {
         run(scenario, evaluator(scenario, new Readings("0 0 9", 0)), 3, false);
 
     assertThat(result.met()).isEqualTo(met);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, false, no writes", "5, true, was 0 ms"})
+  void fromModel6AGapBetweenWritesNeedsAWrite(int model, boolean met, String detail) {
+    Scenario scenario =
+        scenario(model, "measure: longest-write-gap, comparator: at-most, value: 5s");
+
+    ExpectationResult result =
+        run(scenario, evaluator(scenario, OperationMeters.longestWriteGap()), 3, false);
+
+    assertThat(result.met()).isEqualTo(met);
+    assertThat(result.detail()).isEqualTo(detail);
   }
 
   @Test

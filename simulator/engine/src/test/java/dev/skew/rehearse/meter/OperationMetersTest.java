@@ -37,6 +37,7 @@ class OperationMetersTest {
     meter.onCompleted(write(19), acknowledged(22));
 
     assertThat(meter.value(25 * SECOND)).isEqualTo(2.0);
+    assertThat(meter.isEmpty()).isFalse();
   }
 
   @Test
