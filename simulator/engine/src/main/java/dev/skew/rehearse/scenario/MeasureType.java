@@ -3,6 +3,7 @@ package dev.skew.rehearse.scenario;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A ground-truth number that expectations can refer to by its label. */
 public interface MeasureType extends Labelled {
@@ -22,5 +23,9 @@ public interface MeasureType extends Labelled {
     List<MeasureType> all = new ArrayList<>(List.of(Measure.values()));
     SystemSchema.all().forEach(system -> all.addAll(system.measures()));
     return Plugins.unique("measure", all, MeasureType::label);
+  }
+
+  static Optional<MeasureType> labelled(String label) {
+    return all().stream().filter(each -> each.label().equals(label)).findFirst();
   }
 }

@@ -2,8 +2,7 @@ package dev.skew.rehearse.whatif;
 
 import dev.skew.kernel.Divergence.Moment;
 import dev.skew.kernel.text.JsonObject;
-import dev.skew.rehearse.scenario.Measure;
-import java.util.Arrays;
+import dev.skew.rehearse.scenario.MeasureType;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -52,9 +51,7 @@ public final class ComparisonJson {
 
   /** The unit of a measure, as the web UI names it. */
   public static String unit(String name) {
-    return Arrays.stream(Measure.values())
-        .filter(measure -> measure.label().equals(name))
-        .findFirst()
+    return MeasureType.labelled(name)
         .map(
             measure ->
                 switch (measure.unit()) {

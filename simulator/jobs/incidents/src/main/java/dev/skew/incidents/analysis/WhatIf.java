@@ -10,7 +10,7 @@ import dev.skew.rehearse.incident.ImpactChange;
 import dev.skew.rehearse.incident.impact.Ending;
 import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.run.DrillTraffic;
-import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Story;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.whatif.ComparisonJson;
@@ -277,10 +277,9 @@ public record WhatIf(
   }
 
   private static Difference difference(MeasureDifference each) {
-    var measure = Stream.of(Measure.values()).filter(known -> known.label().equals(each.name()));
     return new Difference(
         each.name(),
-        measure.map(Measure::meaning).findFirst().orElse(""),
+        MeasureType.labelled(each.name()).map(MeasureType::meaning).orElse(""),
         ComparisonJson.unit(each.name()),
         finite(each.base()),
         finite(each.forked()),
