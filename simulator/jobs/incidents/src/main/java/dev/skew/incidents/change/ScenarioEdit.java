@@ -174,8 +174,11 @@ public final class ScenarioEdit {
     return id;
   }
 
-  /** Leaves out the command of a step. */
+  /** Leaves out the command of a step. Items that are combined can name the same step. */
   void omit(String id) {
+    if (omitted.stream().anyMatch(each -> each.id().equals(id))) {
+      return;
+    }
     List<TimelineEntry> entries =
         replay.commands().stream()
             .filter(each -> !each.benign() && !omitted.contains(each))

@@ -53,6 +53,12 @@ class ScenarioEditTest {
     assertThat(edit(item).scenario()).isEqualTo(TestScenarios.read(SHOP.replace(old, written)));
   }
 
+  @Test
+  void twoItemsCanLeaveOutTheSameStep() {
+    assertThat(edit("without crash + without crash").scenario())
+        .isEqualTo(edit("without crash").scenario());
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
