@@ -24,7 +24,7 @@ it("suggests each rule that an alternative needs once", () => {
 });
 
 it("says so if a gap has no remedy", () => {
-  expect(renderToStaticMarkup(<Remedy failure={GAP} />)).toContain("No suggested rule fires");
+  expect(renderToStaticMarkup(<Remedy failure={GAP} />)).toContain("No suggested rule detects");
 });
 
 it("does not claim on a partial map that no rule would fire", () => {

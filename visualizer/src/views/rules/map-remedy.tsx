@@ -13,7 +13,7 @@ export function Remedy(props: { failure: Schema<"MapFailure">; isMapPartial?: bo
   if (!advice && catchers.size === 0) {
     const noRule = isMapPartial
       ? "A partial map suggests no rules."
-      : "No suggested rule fires for it.";
+      : "No suggested rule detects it without false alarms.";
     return ["gap", "conditional"].includes(findingOf(failure)) && <p className="dim">{noRule}</p>;
   }
   return (

@@ -108,7 +108,7 @@ public record ComponentSections(CoverageMap map, Optional<MapCommands> commands)
           Text.of(
               map.isPartial()
                   ? "A partial map suggests no rules."
-                  : "No suggested rule fires for it."));
+                  : "No suggested rule detects it without false alarms."));
     }
     commands.ifPresent(each -> steps.add(command("Watch: ", each.watch(failure.name()))));
     commands

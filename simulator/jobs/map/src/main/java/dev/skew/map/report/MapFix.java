@@ -196,7 +196,8 @@ public sealed interface MapFix {
     public List<Text> how() {
       return List.of(
           Text.of(
-              "No suggested rule fires. Consider a probe from outside, or a metric of the caller."));
+              "No suggested rule detects this without false alarms. Consider a probe from outside,"
+                  + " or a metric of the caller."));
     }
 
     @Override

@@ -60,7 +60,8 @@ public final class ExampleSeries {
                 .filter(each -> metric.matches(each.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst()
-                .orElse(""));
+                .orElse("")
+            + ", and a profile that scrapes them");
   }
 
   /** Other labels name objects, which a scenario chooses freely. */

@@ -81,7 +81,8 @@ enum ScrapedProgram {
             .map(Page::version)
             .toList();
     if (having.size() == versions().size()) {
-      return Optional.of("it needs " + requirement).filter(any -> wanted.names().size() == 1);
+      return Optional.of("it needs " + requirement + ", and a profile that scrapes them")
+          .filter(any -> wanted.names().size() == 1);
     }
     String presets = "the exporter of the preset " + String.join(" or ", having);
     boolean isDefault = having.contains(versions().get(0).version());
