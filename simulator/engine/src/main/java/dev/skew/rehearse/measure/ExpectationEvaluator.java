@@ -229,10 +229,7 @@ final class ExpectationEvaluator {
       return new ExpectationResult(
           description, false, undecided(), isIncomplete ? Scope.NO_SEED : scope);
     }
-    ExpectationResult measured =
-        rejectsEmptyMeter && meter.isEmpty()
-            ? new ExpectationResult(description, false, meter.excuse(), scope)
-            : new ExpectationResult(description, isMet(), detail(isIncomplete), scope);
+    ExpectationResult measured = compared(description, isIncomplete, scope);
     ExpectationResult result =
         meter
             .error()
@@ -251,6 +248,12 @@ final class ExpectationEvaluator {
         ? new ExpectationResult(
             description, result.met(), result.detail(), Scope.NO_SEED, result.untested())
         : result;
+  }
+
+  private ExpectationResult compared(String description, boolean isIncomplete, Scope scope) {
+    return rejectsEmptyMeter && meter.isEmpty()
+        ? new ExpectationResult(description, false, meter.excuse(), scope)
+        : new ExpectationResult(description, isMet(), detail(isIncomplete), scope);
   }
 
   private String detail(boolean isIncomplete) {
