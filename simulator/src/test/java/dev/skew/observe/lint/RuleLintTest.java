@@ -32,9 +32,6 @@ class RuleLintTest {
           y > 1 or absent(x{code='5..'}); literal-regex ALWAYS_FIRES; y > 1 or absent(x{code=~"5.."})
           max(disk_ratio) > 90; unreachable-threshold note; max(disk_ratio) > 0.9
           a - b / a > 1; precedence NONE; (a - b) / a > 1
-          a - b / a * 100 > 90; precedence NONE; (a - b) / a * 100 > 90
-          100 * a - b / a > 90; precedence NONE; 100 * ((a - b) / a) > 90
-          8 * a - b / (8 * a) > 1; precedence NONE; (8 * a - b) / (8 * a) > 1
           x{a='1'} / x > 0.1; own-partner NOISY; sum(x{a="1"}) / sum(x) > 0.1
           100 * rate(x{a='1'}[1m]) / rate(x[1m]) < 99; own-partner CANNOT_FIRE; sum(100 * rate(x{a="1"}[1m])) / sum(rate(x[1m])) < 99
           sum by (a) (x{a='1'}) / sum by (a) (x) > 0.1; own-partner NOISY; aggregate both operands so that they drop a
@@ -71,6 +68,19 @@ class RuleLintTest {
     List<Finding> findings = Linted.of(expression);
 
     assertThat(summary(findings)).isEqualTo(expected);
+    assertThat(findings.get(0).suggestion()).isEqualTo(suggestion);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a - b / a * 100 > 90, (a - b) / a * 100 > 90",
+    "100 * a - b / a > 90, 100 * ((a - b) / a) > 90",
+    "8 * a - b / (8 * a) > 1, (8 * a - b) / (8 * a) > 1"
+  })
+  void aFactorDoesNotHideAWrongPrecedence(String expression, String suggestion) {
+    List<Finding> findings = Linted.of(expression);
+
+    assertThat(summary(findings)).isEqualTo("precedence NONE");
     assertThat(findings.get(0).suggestion()).isEqualTo(suggestion);
   }
 
