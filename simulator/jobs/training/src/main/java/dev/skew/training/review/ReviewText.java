@@ -192,8 +192,7 @@ final class ReviewText {
       all.add("%s: %s (%s)".formatted(each.label(), without(each), each.without().evidence()));
     }
     for (MeasureDifference each : impact.measures()) {
-      Optional<MeasureType> type =
-          MeasureType.all().stream().filter(it -> it.label().equals(each.name())).findFirst();
+      Optional<MeasureType> type = MeasureType.labelled(each.name());
       String unit = type.filter(it -> it.unit() == Measure.Unit.DURATION).isPresent() ? " s" : "";
       all.add(
           "%s: %s instead of %s"
