@@ -35,10 +35,11 @@ public enum Model {
   V3(3, TraceHashing.CODES, "/models/3/", "/models/3/", currentMachinery()),
   V4(4, TraceHashing.CODES, "/models/4/", "/models/4/", currentMachinery()),
   V5(5, TraceHashing.CODES, "/models/5/", "/models/5/", currentMachinery()),
-  V6(6, TraceHashing.CODES, "/", "/", currentMachinery());
+  V6(6, TraceHashing.CODES, "/models/6/", "/models/6/", currentMachinery()),
+  V7(7, TraceHashing.CODES, "/", "/", currentMachinery());
 
   /** The model of new runs, and the only one that may still change. */
-  public static final Model DEFAULT = V6;
+  public static final Model DEFAULT = V7;
 
   /** The model of stored data that names none. */
   public static final Model UNVERSIONED = V1;
