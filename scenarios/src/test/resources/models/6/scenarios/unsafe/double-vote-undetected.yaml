@@ -1,0 +1,53 @@
+name: double-vote-undetected
+teaches: "without vote comparison, as in etcd, a double vote elects two leaders in a term in some seeds"
+description: >
+  An undetected double vote elects two leaders in one term. As in etcd, the five members trust every
+  vote. Two majorities can share a single member; if it votes for both candidates, both win. Neither
+  steps down, because a leader ignores another leader's messages in its own term.
+start: 2026-11-01T09:00:00Z
+duration: 2m
+
+topology:
+  nodes:
+    - { role: etcd, count: 5, version: 3.4.23 }
+    - { role: client, count: 1 }
+
+consensus: { preVote: false }
+
+links:
+  # A vote request takes longer than a tick, so other members campaign before it arrives.
+  default: { latency: { mean: 150ms, jitter: 20ms } }
+  clients: { latency: 5ms }
+
+workloads:
+  - name: config
+    target: consensus
+    open: { rate: 10/s }
+    keys: { count: 10 }
+    mix: { linearizable: 50, write: 50 }
+    requests: { timeout: 3s }
+    stop: 100s
+
+timeline:
+  - id: liar
+    at: 5s
+    fault: chaos node lie --what vote --probability 0.5 --nodes 1/role:etcd
+  - at: [8s, 10s]
+    every: 8s
+    until: 95s
+    fault: chaos node crash --kind kill --nodes leader --duration 500ms
+
+expect:
+  - invariant: one-leader-per-term
+    verdict: violated
+    in: some-seed
+    comment: the Byzantine member voted for both leaders
+  - { measure: byzantine-accusations, comparator: equal, value: 0 }
+  - { measure: quarantined-nodes, comparator: equal, value: 0 }
+  # The effect of two leaders on the log depends on the seed.
+  - { invariant: log-matching, verdict: open }
+  - { invariant: committed-agreement, verdict: open }
+  - { invariant: commit-monotone, verdict: open }
+  - { invariant: leader-completeness, verdict: open }
+  - { invariant: linearizability, verdict: open }
+  - { invariant: acknowledged-writes, verdict: open }
