@@ -7259,7 +7259,7 @@ components:
         model:
           type: integer
           minimum: 1
-          description: "Version of the simulation model (default: the scenario's `model`, or 6)."
+          description: "Version of the simulation model (default: the scenario's `model`, or 7)."
         speed:
           type: number
           minimum: 0

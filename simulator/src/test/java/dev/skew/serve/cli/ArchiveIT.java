@@ -145,7 +145,7 @@ class ArchiveIT {
 
     assertThat(installation.bash(directory, script))
         .contains("\"id\":", "incidents/github-2018")
-        .containsPattern("\"version\":\"\\d[^\"]+\",\"commit\":\"\\w+\",\"model\":6")
+        .containsPattern("\"version\":\"\\d[^\"]+\",\"commit\":\"\\w+\",\"model\":7")
         .contains("exit code " + deployed("skew.service", "SuccessExitStatus=(.*)") + ".");
   }
 

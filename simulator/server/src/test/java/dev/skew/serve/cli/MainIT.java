@@ -43,7 +43,7 @@ class MainIT {
   void printsItsVersion() {
     String line = terminal.type("--version").out();
 
-    assertThat(line).matches("skew 1\\.2\\.3 \\(commit ([0-9a-f]{8}|unknown), model 6\\)\n");
+    assertThat(line).matches("skew 1\\.2\\.3 \\(commit ([0-9a-f]{8}|unknown), model 7\\)\n");
     assertThat(terminal.type("run", "--version").out()).isEqualTo(line);
   }
 

@@ -48,7 +48,7 @@ class ModelOptionIT {
 
   @ParameterizedTest
   @CsvSource({
-    "'', '', 6",
+    "'', '', 7",
     "model: 2, '', 2",
     "model: 1, '', 1",
     "'', ' --model 1', 1",
