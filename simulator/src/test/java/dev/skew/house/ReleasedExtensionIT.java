@@ -32,9 +32,14 @@ class ReleasedExtensionIT {
    */
   static Stream<Arguments> releases() {
     Arguments first = Arguments.of("f93305c2", 2);
-    Arguments latest = Arguments.of("2deb4777", 5);
+    Arguments latest = Arguments.of("d318cc39", 6);
     return Soak.ENABLED
-        ? Stream.of(first, Arguments.of("2e5eb61f", 3), Arguments.of("69ded023", 4), latest)
+        ? Stream.of(
+            first,
+            Arguments.of("2e5eb61f", 3),
+            Arguments.of("69ded023", 4),
+            Arguments.of("2deb4777", 5),
+            latest)
         : Stream.of(first, latest);
   }
 

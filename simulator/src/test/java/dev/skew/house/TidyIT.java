@@ -13,6 +13,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Enforces the style rules of the source tree. */
 class TidyIT {
@@ -86,10 +88,11 @@ class TidyIT {
     assertThat(violations(file -> file.toString().endsWith(".md"), this::brokenLinks)).isEmpty();
   }
 
-  @Test
-  void theLinksOfReleasedReportsResolve() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"2deb4777", "d318cc39"})
+  void theLinksOfReleasedReportsResolve(String release) throws IOException {
     List<String> links =
-        Files.readAllLines(Checkout.testResource("releases", "2deb4777", "links.txt")).stream()
+        Files.readAllLines(Checkout.testResource("releases", release, "links.txt")).stream()
             .filter(line -> !line.startsWith("#"))
             .toList();
 

@@ -1,9 +1,13 @@
 package dev.skew.serve.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.journal.PostgresServer;
 import dev.skew.testkit.Checkout;
+import dev.skew.training.course.Course;
+import dev.skew.training.input.CourseReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +20,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The data that a release stored, and the responses that it gave. The files never change. */
 record ReleaseFixture(String commit) {
@@ -48,9 +50,16 @@ record ReleaseFixture(String commit) {
         .toList();
   }
 
-  /** The directory of the team's own course, if the release's server had one. */
-  Optional<Path> course() {
-    return Stream.of("course", "written/course").map(this::file).filter(Files::exists).findFirst();
+  /** The course of the server that answered the requests of the manifest or of its backup. */
+  Course course(JsonNode entry) {
+    List<String> arguments = entry.has("serve") ? arguments(entry.get("serve")) : List.of();
+    int option = arguments.indexOf("--course");
+    if (option < 0) {
+      return Course.standard();
+    }
+    Console console =
+        new Console(InputStream.nullInputStream(), System.out, System.err, false, false, false, 0);
+    return CourseReader.course(Path.of(arguments.get(option + 1)), null, console);
   }
 
   /** Copies the SQLite journal into a data directory. */

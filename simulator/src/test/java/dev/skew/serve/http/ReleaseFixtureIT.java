@@ -9,14 +9,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.serve.cli.Terminal;
-import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.journal.PostgresServer;
 import dev.skew.testkit.Poll;
 import dev.skew.testkit.Soak;
-import dev.skew.training.course.Course;
-import dev.skew.training.input.CourseReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -44,6 +40,7 @@ class ReleaseFixtureIT {
   private static final ReleaseFixture THIRD = new ReleaseFixture("2e5eb61f");
   private static final ReleaseFixture FOURTH = new ReleaseFixture("69ded023");
   private static final ReleaseFixture FIFTH = new ReleaseFixture("2deb4777");
+  private static final ReleaseFixture SIXTH = new ReleaseFixture("d318cc39");
   private static final int MAX_ATTEMPTS = 20;
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -55,27 +52,31 @@ class ReleaseFixtureIT {
       Pattern.compile(
           "answers/(?!(course|attempt|day|lesson)-half|lesson-own).*-(state|score|promql|step|channel|desk)");
 
+  /** The requests of the sixth release run most of its sandboxes to their end. */
+  private static final Pattern FINAL_RESPONSES =
+      Pattern.compile("answers/(.*-(final-|score)|interrupted-state)");
+
   /** The responses of the releases with people that are compared outside the soak profile. */
   private static final Pattern QUICK_RESPONSES =
       Pattern.compile(
           "answers/(people|trainee|incident|tuning|coverage|app-|cassandra-|(lesson|day)-finished)");
 
   static Stream<ReleaseFixture> releasesWithPeople() {
-    return Soak.ENABLED ? Stream.of(THIRD, FOURTH, FIFTH) : Stream.of(FOURTH, FIFTH);
+    return Soak.ENABLED ? Stream.of(THIRD, FOURTH, FIFTH, SIXTH) : Stream.of(FIFTH, SIXTH);
   }
 
   static Stream<Arguments> recordings() {
     return Soak.ENABLED
-        ? entries("recordings", FIRST, SECOND, THIRD, FOURTH, FIFTH)
+        ? entries("recordings", FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH)
         : entries("recordings", FIRST, SECOND);
   }
 
   static Stream<Arguments> progressFiles() {
-    return entries("progress", SECOND, THIRD, FOURTH, FIFTH);
+    return entries("progress", SECOND, THIRD, FOURTH, FIFTH, SIXTH);
   }
 
   static Stream<Arguments> commands() {
-    return entries("commands", THIRD, FOURTH, FIFTH);
+    return entries("commands", THIRD, FOURTH, FIFTH, SIXTH);
   }
 
   private static Stream<Arguments> entries(String key, ReleaseFixture... releases) {
@@ -86,15 +87,16 @@ class ReleaseFixtureIT {
 
   @Test
   void theCopiesAreComplete() {
-    assertThat(entries("recordings", FIRST, SECOND, THIRD, FOURTH, FIFTH))
-        .hasSize(4 + 7 + 7 + 3 + 4);
-    assertThat(progressFiles()).hasSize(2 + 2 + 1 + 2);
-    assertThat(commands()).hasSize(2 + 3 + 4);
+    assertThat(entries("recordings", FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH))
+        .hasSize(4 + 7 + 7 + 3 + 4 + 3);
+    assertThat(progressFiles()).hasSize(2 + 2 + 1 + 2 + 1);
+    assertThat(commands()).hasSize(2 + 3 + 4 + 5);
     assertThat(FIRST.manifest("questions")).hasSize(37);
     assertThat(SECOND.manifest("questions")).hasSize(163);
     assertThat(THIRD.manifest("questions")).hasSize(145);
     assertThat(FOURTH.manifest("questions")).hasSize(58);
     assertThat(FIFTH.manifest("questions")).hasSize(64);
+    assertThat(SIXTH.manifest("questions")).hasSize(71);
   }
 
   @ParameterizedTest
@@ -175,19 +177,13 @@ class ReleaseFixtureIT {
     Path copy =
         Files.copy(release.file(backup.get("file").asText()), directory.resolve("backup.db"));
     Path data = directory.resolve("data");
-    Console console =
-        new Console(InputStream.nullInputStream(), System.out, System.err, false, false, false, 0);
-    Course course =
-        release
-            .course()
-            .map(own -> CourseReader.course(own, null, console))
-            .orElseGet(Course::standard);
 
     Terminal.Answer restore =
         Terminal.real().type("restore", copy.toString(), "--data", data.toString());
 
     assertThat(restore.exitCode()).as(restore.err()).isZero();
-    try (RunningServer server = new RunningServer(data, settings(release), course)) {
+    try (RunningServer server =
+        new RunningServer(data, settings(release), release.course(backup))) {
       assertThat(incompatibilities(release, server, backup.get("questions").valueStream().toList()))
           .isEmpty();
     }
@@ -260,7 +256,7 @@ class ReleaseFixtureIT {
   private static void assertCompatible(
       ReleaseFixture release, Path data, String settings, List<JsonNode> requests)
       throws Exception {
-    try (RunningServer server = new RunningServer(data, settings)) {
+    try (RunningServer server = serve(release, data, settings)) {
       assertThat(routes(server)).containsAll(Files.readAllLines(release.file("routes.txt")));
       assertThat(incompatibilities(release, server, requests)).isEmpty();
     }
@@ -268,11 +264,16 @@ class ReleaseFixtureIT {
 
   private static void assertCompatibleAfterRestart(
       ReleaseFixture release, Path data, String settings) throws Exception {
-    try (RunningServer server = new RunningServer(data, settings)) {
-      assertThat(incompatibilities(release, server, requests(release, STABLE_RESPONSES)))
+    Pattern stable = release.equals(SIXTH) ? FINAL_RESPONSES : STABLE_RESPONSES;
+    try (RunningServer server = serve(release, data, settings)) {
+      assertThat(incompatibilities(release, server, requests(release, stable)))
           .as("after a restart")
           .isEmpty();
     }
+  }
+
+  private static RunningServer serve(ReleaseFixture release, Path data, String settings) {
+    return new RunningServer(data, settings, release.course(release.json("manifest.json")));
   }
 
   private static List<String> routes(RunningServer server) {
