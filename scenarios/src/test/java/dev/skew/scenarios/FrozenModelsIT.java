@@ -41,11 +41,12 @@ class FrozenModelsIT {
           "2 drill-scores course/member-down.yaml 3 plays/",
           "3 trace-hashes commands/(mysql-failover|postgres-failover).yaml 1",
           "3 series commands/kubernetes-workloads",
-          "4 trace-hashes commands/(sampled-(mysql|postgres|store)|runtimes|cassandra|chrony|absent-systems).yaml 1",
+          "4 trace-hashes commands/(sampled-(mysql|store)|runtimes|cassandra|chrony|absent-systems).yaml 1",
           "4 series commands/sampled-services",
-          "5 trace-hashes commands/(etcd-recovery|leader-key-.*|process-limits).yaml 1",
-          "5 series commands/leader-key-checked",
-          "5 drill-scores course/member-down.yaml 3 plays/hints");
+          "5 trace-hashes commands/(etcd-recovery|leader-key-overwritten|process-limits).yaml 1",
+          "6 trace-hashes commands/.*.yaml 1",
+          "6 series commands/proxy-refusals",
+          "6 drill-scores course/replicas-disagree.yaml 1 plays/erase-everything");
 
   @Test
   void frozenModelsGiveTheResultsOfTheirRelease(@TempDir Path directory) throws Exception {
