@@ -837,6 +837,27 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "429": { $ref: "#/components/responses/TooMany" }
 
+  /api/sandboxes/{id}/client-history:
+    parameters: [{ $ref: "#/components/parameters/id" }]
+    get:
+      tags: [Watching]
+      operationId: downloadClientHistory
+      summary: Download the client history
+      description: |
+        Replays the run so far, and returns its faults and its operations on data stores, as `skew run --client-history`
+        writes them. Available to the trainer at any time, and to on-call after the run ends.
+      security: [{ trainer: [] }, { onCall: [] }]
+      responses:
+        "200":
+          description: A Jepsen history, with one EDN map on each line.
+          content:
+            application/edn:
+              schema: { type: string }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooMany" }
+
   /api/sandboxes/{id}/write-diagram:
     parameters: [{ $ref: "#/components/parameters/id" }]
     get:

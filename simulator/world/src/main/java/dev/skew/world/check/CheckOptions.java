@@ -69,6 +69,14 @@ public record CheckOptions(
     return includes(CheckKind.LINEARIZABILITY);
   }
 
+  /**
+   * Whether a check of linearizability includes the reads at a level. A store that promises it does
+   * so only for its strong reads. If it is expected of another store, every read must meet it.
+   */
+  public boolean linearizes(Consistency level) {
+    return !isRegister() || strongReads.contains(level);
+  }
+
   public boolean includes(CheckKind kind) {
     return kinds.contains(kind);
   }

@@ -42,8 +42,7 @@ final class Linearizability implements Checker {
   @Override
   public void onInvoked(Invocation invocation) {
     Operation operation = invocation.operation();
-    if (operation instanceof Operation.Get get
-        && !options.strongReads().contains(get.consistency())) {
+    if (operation instanceof Operation.Get get && !options.linearizes(get.consistency())) {
       return;
     }
     List<String> names = operation.keys();

@@ -93,7 +93,7 @@ public final class ReplayCommand extends CliCommand {
     Optional<AlertingConfig> alerting = options.alertingIf(alerts, input, console);
     Optional<Monitoring> monitoring =
         alerting.map(config -> new Monitoring(request, config.rules()));
-    try (RunFiles files = RunFiles.open(trace, null)) {
+    try (RunFiles files = RunFiles.open(trace, null, null)) {
       List<RunListener> listeners =
           files.listenersWith(new RunProgress(console, endNanos, services.wallNanos()));
       listeners.add(comparison);

@@ -81,7 +81,7 @@ import picocli.CommandLine.Parameters;
 @OptionGroup(
     title = "Monitoring of the simulated system",
     names = "--rules --routing --profile --history --ignore-alert")
-@OptionGroup(title = "Files to write", names = "--record --export --trace")
+@OptionGroup(title = "Files to write", names = "--record --export --trace --client-history")
 public final class RunCommand extends CliCommand {
 
   @Parameters(
@@ -112,6 +112,13 @@ public final class RunCommand extends CliCommand {
       paramLabel = "FILE",
       description = "Write every event of a single run as JSON Lines.")
   private @Nullable Path trace;
+
+  @Option(
+      names = "--client-history",
+      paramLabel = "FILE",
+      description =
+          "Write the operations on data stores of a single run as a Jepsen history (EDN).")
+  private @Nullable Path clientHistory;
 
   @Option(
       names = "--record",
@@ -182,6 +189,7 @@ public final class RunCommand extends CliCommand {
   private Map<String, Path> outputs() {
     Map<String, Path> outputs = new LinkedHashMap<>();
     Optional.ofNullable(trace).ifPresent(file -> outputs.put("--trace", file));
+    Optional.ofNullable(clientHistory).ifPresent(file -> outputs.put("--client-history", file));
     Optional.ofNullable(record).ifPresent(file -> outputs.put("--record", file));
     Optional.ofNullable(report).ifPresent(file -> outputs.put("--report", file));
     return outputs;
@@ -263,11 +271,11 @@ public final class RunCommand extends CliCommand {
     return format == OutputFormat.TEXT ? Set.of(Detail.OVERVIEW_WITHOUT_ALERTS) : Set.of();
   }
 
-  /** Shows the progress, and writes the trace and the recording as the run goes. */
+  /** Shows the progress, and writes the files that grow as the run goes. */
   private SeedReport runWithFiles(ScenarioFile file, SeedRequest request) {
     RunFiles.requireWritable(file.file(), outputs());
     RuleFiles rules = monitoringOptions.ruleFiles();
-    try (RunFiles files = RunFiles.open(trace, record)) {
+    try (RunFiles files = RunFiles.open(trace, clientHistory, record)) {
       files.beginRecording(
           file,
           request.run(),
@@ -279,6 +287,7 @@ public final class RunCommand extends CliCommand {
           new RunProgress(console, request.run().endNanos(), services.wallNanos());
       SeedReport result = runSeed(request, new Listeners(files.listenersWith(progress)));
       files.end();
+      files.warning().ifPresent(console::warn);
       return result;
     }
   }

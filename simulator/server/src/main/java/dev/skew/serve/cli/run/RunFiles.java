@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.run;
 
 import dev.skew.monitoring.input.RuleFiles;
+import dev.skew.rehearse.jepsen.JepsenHistory;
 import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.recording.RecordingWriter;
 import dev.skew.rehearse.scenario.SourceText;
@@ -23,11 +24,18 @@ import org.jspecify.annotations.Nullable;
 final class RunFiles implements AutoCloseable {
 
   private final @Nullable OutputFile trace;
+  private final @Nullable OutputFile historyOut;
+  private final @Nullable JepsenHistory history;
   private final @Nullable OutputFile recordingOut;
   private final @Nullable RecordingWriter recording;
 
-  private RunFiles(@Nullable OutputFile trace, @Nullable OutputFile recordingOut) {
+  private RunFiles(
+      @Nullable OutputFile trace,
+      @Nullable OutputFile historyOut,
+      @Nullable OutputFile recordingOut) {
     this.trace = trace;
+    this.historyOut = historyOut;
+    this.history = historyOut == null ? null : new JepsenHistory(historyOut.writer());
     this.recordingOut = recordingOut;
     this.recording = recordingOut == null ? null : new RecordingWriter(recordingOut.writer());
   }
@@ -50,9 +58,10 @@ final class RunFiles implements AutoCloseable {
     outputs.values().forEach(OutputFile::requireWritable);
   }
 
-  static RunFiles open(@Nullable Path trace, @Nullable Path record) {
+  static RunFiles open(@Nullable Path trace, @Nullable Path history, @Nullable Path record) {
     return new RunFiles(
         trace == null ? null : OutputFile.named(trace),
+        history == null ? null : OutputFile.named(history),
         record == null ? null : OutputFile.named(record));
   }
 
@@ -61,6 +70,9 @@ final class RunFiles implements AutoCloseable {
     List<RunListener> all = new ArrayList<>();
     if (trace != null) {
       all.add(new TraceFile(trace.writer()));
+    }
+    if (history != null) {
+      all.add(history);
     }
     if (recording != null) {
       all.add(recording);
@@ -103,7 +115,7 @@ final class RunFiles implements AutoCloseable {
     }
   }
 
-  /** Marks the recording as complete, and puts the trace in place. */
+  /** Marks the recording as complete, and puts the other files in place. */
   void end() {
     if (recording != null) {
       recording.end();
@@ -111,18 +123,36 @@ final class RunFiles implements AutoCloseable {
     if (trace != null) {
       trace.commit();
     }
+    if (history != null) {
+      history.end();
+      Objects.requireNonNull(historyOut).commit();
+    }
+  }
+
+  /** Other checkers accept a history without operations, which proves nothing. */
+  Optional<String> warning() {
+    return history == null || history.hasOperations()
+        ? Optional.empty()
+        : Optional.of(
+            "the client history has no operations; it needs a workload that reaches a data store");
   }
 
   @Override
   public void close() {
     try {
-      if (trace != null) {
-        trace.close();
-      }
+      close(trace);
     } finally {
-      if (recordingOut != null) {
-        recordingOut.close();
+      try {
+        close(historyOut);
+      } finally {
+        close(recordingOut);
       }
+    }
+  }
+
+  private static void close(@Nullable OutputFile file) {
+    if (file != null) {
+      file.close();
     }
   }
 }

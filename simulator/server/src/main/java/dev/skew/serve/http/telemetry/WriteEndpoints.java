@@ -1,5 +1,6 @@
 package dev.skew.serve.http.telemetry;
 
+import dev.skew.rehearse.jepsen.ReplayedHistory;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.writes.WriteId;
 import dev.skew.rehearse.writes.WriteList;
@@ -10,6 +11,7 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Quotas;
+import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
@@ -20,7 +22,8 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /**
- * Lists the writes of a sandbox and draws one of them, each from a replay.
+ * Lists the writes of a sandbox, draws one of them and exports its client history, each from a
+ * replay.
  *
  * @param blocking runs replays
  */
@@ -30,7 +33,9 @@ public record WriteEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
     return List.of(
         Quotas.Kind.REPLAYS.limit(Access.ON_CALL.get("/api/sandboxes/{id}/writes", this::list)),
         Quotas.Kind.REPLAYS.limit(
-            Access.ON_CALL.get("/api/sandboxes/{id}/write-diagram", this::diagram)));
+            Access.ON_CALL.get("/api/sandboxes/{id}/write-diagram", this::diagram)),
+        Quotas.Kind.REPLAYS.limit(
+            Access.ON_CALL.get("/api/sandboxes/{id}/client-history", this::clientHistory)));
   }
 
   private CompletionStage<HttpResponse> list(Call call) {
@@ -56,6 +61,12 @@ public record WriteEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
         .thenApply(diagram -> Bodies.json(json -> WriteJson.writeDiagram(json, diagram)));
   }
 
+  private CompletionStage<HttpResponse> clientHistory(Call call) {
+    return requestOf(call)
+        .thenApplyAsync(request -> ReplayedHistory.of(runner, request), blocking)
+        .thenCompose(text -> Responses.text("application/edn", text));
+  }
+
   private static WriteId idOf(Call call) {
     return call.parameter("write")
         .flatMap(WriteId::parse)
@@ -67,7 +78,7 @@ public record WriteEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
     return sandboxes.query(call.id(), run -> revealedRequest(call, run));
   }
 
-  /** Writes show messages and the true clocks, which on-call could not know. */
+  /** Writes show messages, faults and the true clocks, which on-call could not know. */
   private static RunRequest revealedRequest(Call call, SandboxRun run) {
     if (!call.isTrainer() && !run.isOver()) {
       throw new HttpProblem(

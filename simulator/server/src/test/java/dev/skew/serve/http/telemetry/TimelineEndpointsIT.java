@@ -141,6 +141,16 @@ class TimelineEndpointsIT {
   }
 
   @Test
+  void onlyTheTrainerExportsTheClientHistoryOfARunningDrill() {
+    HttpResponse<String> response = send("GET", "/client-history", "", drill.trainer());
+
+    assertThat(response.headers().firstValue("Content-Type").orElseThrow())
+        .startsWith("application/edn");
+    assertThat(response.body()).startsWith("{:index 0, ").contains(":type :ok, ");
+    assertForbidden("/client-history");
+  }
+
+  @Test
   void onlyTheTrainerFollowsAWriteOfARunningDrill() {
     JsonNode write = get("/writes", drill.trainer()).at("/recent/writes/0");
     String path = "/write-diagram?write=" + write.get("id").asText();
