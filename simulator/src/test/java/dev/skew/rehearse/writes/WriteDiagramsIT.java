@@ -76,7 +76,7 @@ class WriteDiagramsIT {
 
     WriteDiagram diagram = run.draw(lost.writes().get(0));
 
-    assertThat(lost.count()).isGreaterThanOrEqualTo(run.measure("acknowledged-writes-lost"));
+    assertThat(lost.count()).isEqualTo(run.measure("acknowledged-writes-lost"));
     assertThat(diagram.explanation())
         .filteredOn(each -> each.startsWith("The clock"))
         .singleElement(STRING)

@@ -4,10 +4,14 @@ import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
+import dev.skew.world.check.CheckSuite;
+import dev.skew.world.check.LossCause;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.function.ToLongFunction;
 
 /**
  * Evaluates the five success criteria of a chaos experiment: no permanent data loss, automatic
@@ -25,19 +29,39 @@ final class Criteria {
   private Criteria() {}
 
   /**
-   * The checkers' counts of acknowledged writes.
+   * What has become of the acknowledged writes of all stores.
    *
    * @param isFinal whether the run reached its end; only then is a loss permanent
-   * @param unchecked acknowledged writes whose outcome is unknown
+   * @param unchecked writes of which it is not known whether they were lost
+   * @param outOfReach writes that only stopped servers have
+   * @param causes the lost writes by cause, as far as that is known
+   * @param isLowerBound whether a later write can have hidden a loss
    */
-  record Loss(boolean isFinal, long acknowledged, long lost, long unchecked) {
+  record Loss(
+      boolean isFinal,
+      long acknowledged,
+      long lost,
+      long unchecked,
+      long outOfReach,
+      Map<LossCause, Long> causes,
+      boolean isLowerBound) {
 
     static Loss of(Verdicts verdicts, boolean isFinal) {
+      ToLongFunction<String> count = name -> (long) verdicts.measure("acknowledged-writes", name);
+      Map<LossCause, Long> causes = new EnumMap<>(LossCause.class);
+      for (LossCause cause : LossCause.values()) {
+        if (count.applyAsLong(cause.label()) > 0) {
+          causes.put(cause, count.applyAsLong(cause.label()));
+        }
+      }
       return new Loss(
           isFinal,
-          (long) verdicts.measure("acknowledged-writes", "acknowledged"),
-          (long) verdicts.measure("acknowledged-writes", "lost"),
-          (long) verdicts.measure("acknowledged-writes", "unresolved"));
+          count.applyAsLong("acknowledged"),
+          count.applyAsLong("lost"),
+          (long) verdicts.unjudgedWrites(),
+          count.applyAsLong(CheckSuite.OUT_OF_REACH),
+          causes,
+          verdicts.mayMissLosses());
     }
   }
 
@@ -67,11 +91,20 @@ final class Criteria {
     figures.put("lost", loss.lost());
     figures.put("share", fraction);
     figures.put("unjudged", loss.unchecked());
+    figures.put("out-of-reach", loss.outOfReach());
+    figures.put("lower-bound", loss.isLowerBound() ? 1 : 0);
+    loss.causes().forEach((cause, count) -> figures.put(cause.label(), count));
     Judgement judgement = loss.lost() == 0 ? Judgement.MET : Judgement.NOT_MET;
     String detail =
         format(
-            "%,d of %,d acknowledged writes lost (%s)",
-            loss.lost(), loss.acknowledged(), percent(fraction));
+            "%s%,d of %,d acknowledged writes lost (%s)",
+            loss.isLowerBound() ? "at least " : "",
+            loss.lost(),
+            loss.acknowledged(),
+            percent(fraction));
+    if (loss.outOfReach() > 0) {
+      detail += format(", %,d out of reach on stopped nodes", loss.outOfReach());
+    }
     if (loss.unchecked() > 0) {
       detail += format(", %,d could not be checked", loss.unchecked());
     }
@@ -81,13 +114,24 @@ final class Criteria {
     } else if (loss.acknowledged() == 0) {
       judgement = Judgement.NOT_APPLICABLE;
       detail = "no acknowledged writes";
-    } else if (loss.lost() == 0 && (isBeyondRetention || loss.unchecked() == loss.acknowledged())) {
+    } else if (loss.lost() == 0 && (isBeyondRetention || isTooMuchUnchecked(loss))) {
       judgement = Judgement.NOT_APPLICABLE;
     }
     return new Criterion("no-data-loss", "no permanent data loss", judgement, detail, figures);
   }
 
-  static Criterion conflicts(long conflicts, double resolved) {
+  /** A lower bound speaks only of the writes that could be checked. */
+  private static boolean isTooMuchUnchecked(Loss loss) {
+    return loss.isLowerBound() ? loss.unchecked() == loss.acknowledged() : loss.unchecked() > 0;
+  }
+
+  /**
+   * @param discarded the acknowledged writes that were dropped in favor of earlier ones, which
+   *     resolves no conflict
+   */
+  static Criterion conflicts(long conflicts, double merged, long discarded) {
+    double resolved =
+        conflicts == 0 ? merged : Math.max(0, merged - (double) discarded / conflicts);
     Map<String, Number> figures = new LinkedHashMap<>();
     figures.put("conflicts", conflicts);
     figures.put("resolved", resolved);
@@ -97,6 +141,9 @@ final class Criteria {
             : format(
                 "%s of %s (target: at least 99 %%)",
                 percent(resolved), Sentences.count(conflicts, "conflict"));
+    if (conflicts > 0 && discarded > 0) {
+      detail += format("; %,d ended in a lost write", Math.min(conflicts, discarded));
+    }
     return new Criterion(
         "conflicts-resolved",
         "conflicts auto-resolved",
@@ -130,12 +177,13 @@ final class Criteria {
    */
   static Criterion recovery(Recovery recovery, OptionalDouble losingSeconds) {
     Criterion apparent = recovery(recovery);
-    if (losingSeconds.isEmpty() || apparent.judgement() != Judgement.MET) {
+    if (losingSeconds.isEmpty()) {
       return apparent;
     }
     double seconds = losingSeconds.getAsDouble();
+    boolean mayStillBeMet = seconds < RECOVERY_SECONDS && apparent.judgement() != Judgement.NOT_MET;
     return recoveryCriterion(
-        seconds < RECOVERY_SECONDS ? Judgement.NOT_APPLICABLE : Judgement.NOT_MET,
+        mayStillBeMet ? Judgement.NOT_APPLICABLE : Judgement.NOT_MET,
         format("not recovered %.1f s after a fault: writes were still being lost", seconds),
         Map.of("bound-seconds", RECOVERY_SECONDS));
   }

@@ -152,8 +152,14 @@ final class ExpectationEvaluator {
   void begin() {
     if (!started) {
       started = true;
-      meter.begin(startNanos);
+      meter.begin(countsEarlierLosses() ? 0 : startNanos);
     }
+  }
+
+  /** A step that states lost writes usually follows their loss, unless it gives a start. */
+  private boolean countsEarlierLosses() {
+    return expectation.span().start().isZero()
+        && (measure() == Measure.ACKNOWLEDGED_WRITES_LOST || measure() == Measure.DATA_LOSS);
   }
 
   /** Samples the value once a second, for {@code ANY} and {@code ALWAYS} expectations. */
@@ -190,6 +196,9 @@ final class ExpectationEvaluator {
         sample(atNanos); // no whole second follows in the span, and perhaps none came before
       }
       ended = true;
+      if (endNanos < endOfRunNanos) {
+        meter.endBeforeRun(endNanos);
+      }
       value = measured(atNanos);
       undecidedAtEnd = explainUndecided(value, atNanos);
     }
@@ -338,8 +347,8 @@ final class ExpectationEvaluator {
     double threshold = condition().value();
     boolean isUndecided = holds(low) != holds(high) || (low < threshold && threshold < high);
     return isUndecided
-        ? "undecided: between %s and %s; raise the limits under retention for an exact value"
-            .formatted(format(low), format(high))
+        ? "undecided: between %s and %s; %s"
+            .formatted(format(low), format(high), meter.uncertaintyReason())
         : "";
   }
 

@@ -2,17 +2,23 @@ package dev.skew.rehearse.measure;
 
 import dev.skew.rehearse.cluster.WriteGate;
 import dev.skew.rehearse.meter.IncreaseMeter;
+import dev.skew.rehearse.meter.LostWriteMeter;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.MeterContext;
 import dev.skew.rehearse.meter.OperationMeters;
+import dev.skew.rehearse.meter.StaleReadMeter;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.monitor.TelemetryMeters;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Alarm;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.Ledgers;
+import dev.skew.world.check.CheckKind;
+import dev.skew.world.check.WriteLedger;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.network.LinkCounters;
 import dev.skew.world.topology.NodeId;
@@ -37,11 +43,54 @@ record MeterFactory(
   /** A measure of a system that the scenario does not have is 0. */
   Meter of(MeasureType type, WorkloadScope scope) {
     MeterContext context = new MeterContext(verdicts, exactSamples, scope);
-    Meter meter = type instanceof Measure measure ? shared(measure) : null;
+    Meter meter = type instanceof Measure measure ? fromLedgers(measure, scope) : null;
+    meter = meter == null && type instanceof Measure measure ? shared(measure) : meter;
     for (Deployment system : cluster.deployments()) {
       meter = meter == null ? system.meter(type, context) : meter;
     }
     return meter == null ? ZERO : meter;
+  }
+
+  /** Frozen models keep their own meaning of the measures that they had. */
+  private @Nullable Meter fromLedgers(Measure measure, WorkloadScope scope) {
+    if (!ModelFeature.WRITE_LEDGER.isIn(cluster.scenario().model())
+        && measure != Measure.STALE_READ_AGE) {
+      return null;
+    }
+    Ledgers ledgers = cluster.ledgers();
+    return switch (measure) {
+      case ACKNOWLEDGED_WRITES_LOST ->
+          new LostWriteMeter(ledgers.judging(), verdicts, scope, LostWriteMeter.Form.COUNT);
+      case DATA_LOSS ->
+          new LostWriteMeter(ledgers.judging(), verdicts, scope, LostWriteMeter.Form.SHARE);
+      case TRANSACTIONS_LOST, COMMITS_LOST -> lostByPrimaries();
+      case STALE_READS -> StaleReadMeter.of(ledgers.all(), scope, StaleReadMeter.Form.COUNT);
+      case STALE_READ_SHARE -> StaleReadMeter.of(ledgers.all(), scope, StaleReadMeter.Form.SHARE);
+      case STALE_READ_AGE ->
+          StaleReadMeter.of(ledgers.all(), scope, StaleReadMeter.Form.GREATEST_AGE);
+      default -> null;
+    };
+  }
+
+  /** Null without such a store, so that an extension can supply the measure. */
+  private @Nullable Meter lostByPrimaries() {
+    List<WriteLedger> ledgers =
+        cluster.deployments().stream()
+            .filter(MeterFactory::hasPrimary)
+            .flatMap(store -> cluster.ledgers().judging(store).stream())
+            .toList();
+    return ledgers.isEmpty()
+        ? null
+        : atNanos -> ledgers.stream().mapToLong(WriteLedger::lostCount).sum();
+  }
+
+  /** Whether a store has a leader that is not one of a consensus group. */
+  private static boolean hasPrimary(Deployment store) {
+    return store.system().hasLeader()
+        && store
+            .checks()
+            .filter(checks -> !checks.options().includes(CheckKind.ONE_LEADER_PER_TERM))
+            .isPresent();
   }
 
   private @Nullable Meter shared(Measure measure) {

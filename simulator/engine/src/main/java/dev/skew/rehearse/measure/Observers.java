@@ -10,11 +10,13 @@ import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoryStep;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.world.check.LossCause;
 import dev.skew.world.fault.nemesis.Nemesis;
 import dev.skew.world.node.StepObserver;
 import dev.skew.world.topology.NodeId;
@@ -113,6 +115,10 @@ public final class Observers implements StepObserver, HistoryObserver {
 
   private DegradationMeter addReportedMeters(MeterFactory factory) {
     List<MeasureType> measures = new ArrayList<>(REPORTED);
+    if (ModelFeature.WRITE_LEDGER.isIn(cluster.scenario().model())) {
+      measures.addAll(
+          List.of(Measure.STALE_READS, Measure.STALE_READ_SHARE, Measure.STALE_READ_AGE));
+    }
     cluster.deployments().forEach(system -> measures.addAll(system.reportedMeasures()));
     measures.forEach(measure -> reported.put(measure, factory.of(measure, WorkloadScope.ALL)));
     DegradationMeter meter = DegradationMeter.of(cluster, DegradationMeter::degradedSeconds);
@@ -227,17 +233,20 @@ public final class Observers implements StepObserver, HistoryObserver {
     if (degradation == null) {
       return List.of();
     }
+    Criteria.Loss loss = Criteria.Loss.of(verdicts, isFinal);
     return List.of(
-        Criteria.dataLoss(
-            Criteria.Loss.of(verdicts, isFinal), verdicts.dataLossBeyondRetention() > 0),
+        Criteria.dataLoss(loss, verdicts.dataLossBeyondRetention() > 0),
         Criteria.conflicts(
-            (long) value(Measure.CONFLICTS, atNanos), value(Measure.CONFLICTS_RESOLVED, atNanos)),
+            (long) value(Measure.CONFLICTS, atNanos),
+            value(Measure.CONFLICTS_RESOLVED, atNanos),
+            loss.causes().getOrDefault(LossCause.DISCARDED, 0L)),
         Criteria.degradation(
             degradation.activeSeconds(),
             degradation.degradedSeconds(),
             degradation.failedSeconds()),
         Criteria.recovery(
-            recovery.recovery(atNanos), recovery.losingSeconds(verdicts.lastLostWriteNanos())),
+            recovery.recovery(atNanos),
+            recovery.losingSeconds(atNanos, verdicts.lastLostWriteNanos())),
         Criteria.audit(audit.compare(nemesis.auditLog(), dueCommands)));
   }
 

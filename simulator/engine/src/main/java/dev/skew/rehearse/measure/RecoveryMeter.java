@@ -3,9 +3,12 @@ package dev.skew.rehearse.measure;
 import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.OngoingLoss;
 import dev.skew.rehearse.monitor.AutoRemediator;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.check.LedgerListener;
+import dev.skew.world.check.LostWrite;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.TimeFault;
 import dev.skew.world.fault.nemesis.FaultEvent;
@@ -33,6 +36,7 @@ public final class RecoveryMeter {
   private final Set<NodeId> served = new HashSet<>();
   private final RecoveryTime health = new RecoveryTime();
   private final RecoveryTime convergence = new RecoveryTime();
+  private final OngoingLoss ongoingLoss = new OngoingLoss();
   private boolean neededOperator;
   private boolean hadClockFault;
   private long lastActionNanos = -1;
@@ -46,6 +50,25 @@ public final class RecoveryMeter {
     this.cluster = cluster;
     this.isFaultActive = isFaultActive;
     this.storm = new RetryStormMeter(cluster);
+    LedgerListener listener =
+        new LedgerListener() {
+          @Override
+          public void onLost(LostWrite loss) {
+            onWriteLost(loss);
+          }
+        };
+    cluster.ledgers().judging().forEach(ledger -> ledger.listen(listener));
+  }
+
+  /** A cluster that loses new writes has not recovered. A loss long after any fault is not its. */
+  private void onWriteLost(LostWrite loss) {
+    long sinceNanos = loss.atNanos() - Math.max(lastFaultNanos(), ongoingLoss.lastNanos());
+    if (loss.cause().isOngoing()
+        && lastFaultNanos() >= 0
+        && (isFaultActive.getAsBoolean() || sinceNanos <= OngoingLoss.MAX_PAUSE_NANOS)) {
+      ongoingLoss.onLost(loss);
+      health.onRelapse();
+    }
   }
 
   RetryStormMeter storm() {
@@ -110,6 +133,15 @@ public final class RecoveryMeter {
 
   /** The longest recovery time in seconds; infinite if not recovered. */
   double recoverySeconds() {
+    return isLosingWrites() ? Double.POSITIVE_INFINITY : apparentRecoverySeconds();
+  }
+
+  private boolean isLosingWrites() {
+    return ongoingLoss.isLosing(cluster.queue().nowNanos());
+  }
+
+  /** The same if the latest lost write is taken to be the last. */
+  private double apparentRecoverySeconds() {
     return Math.max(health.seconds(), storm.hasServices() ? storm.seconds() : 0);
   }
 
@@ -123,19 +155,23 @@ public final class RecoveryMeter {
     return new Criteria.Recovery(
         lastFaultNanos() >= 0,
         isFaultActive.getAsBoolean(),
-        recoverySeconds(),
+        apparentRecoverySeconds(),
         health.isRecovered() ? storm.unhealthySeconds(atNanos) : health.unhealthySeconds(atNanos),
         neededOperator);
   }
 
   /**
-   * For how long the cluster lost writes, if it still did when it looked healthy after a clock
-   * fault. This is a lower bound, because a later write to the same key hides a loss. A write that
-   * precedes an operator action does not count, as that action may have lost it.
+   * For how long the cluster has lost new writes after a fault, if it still does.
    *
-   * @param lastLostNanos when the last lost write started
+   * <p>Without a ledger, only the final values show such a loss, and only after a clock fault. A
+   * write that precedes an operator action then does not count, as that action may have lost it.
+   *
+   * @param lastLostNanos when the last write that the final values lack started
    */
-  OptionalDouble losingSeconds(long lastLostNanos) {
+  OptionalDouble losingSeconds(long atNanos, long lastLostNanos) {
+    if (isLosingWrites()) {
+      return OptionalDouble.of(health.unhealthySeconds(atNanos));
+    }
     return hadClockFault
             && ModelFeature.RECOVERY_WITHOUT_LOSS.isIn(cluster.scenario().model())
             && health.hasRecoveredBefore(lastLostNanos)
@@ -145,7 +181,9 @@ public final class RecoveryMeter {
   }
 
   private boolean isRecovered() {
-    return health.isRecovered() && (storm.isRecovered() || !storm.hasServices());
+    return health.isRecovered()
+        && !isLosingWrites()
+        && (storm.isRecovered() || !storm.hasServices());
   }
 
   /**

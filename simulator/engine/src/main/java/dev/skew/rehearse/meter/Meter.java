@@ -18,6 +18,9 @@ public interface Meter {
   /** Called at the start of the span. */
   default void begin(long atNanos) {}
 
+  /** Called at the end of a span that ends before the run does. */
+  default void endBeforeRun(long atNanos) {}
+
   /**
    * Whether {@link #onInvoked} must be called; opt-in, as there are thousands of operations a
    * second.
@@ -64,6 +67,11 @@ public interface Meter {
   /** By how much the true value may exceed {@link #value} because history was dropped. */
   default double uncertainty() {
     return 0;
+  }
+
+  /** Why the value has an {@link #uncertainty}, or how to get rid of it. */
+  default String uncertaintyReason() {
+    return "raise the limits under retention for an exact value";
   }
 
   /** Whether it has had nothing to measure, although reports show a number as its value. */

@@ -9,10 +9,13 @@ import dev.skew.world.check.Violation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The results of a run's checkers, by the names that scenarios use. */
 public final class Verdicts {
+
+  private static final String ACKNOWLEDGED_WRITES = Invariant.ACKNOWLEDGED_WRITES.label();
 
   private final Map<String, CheckSuite> suites = new LinkedHashMap<>();
 
@@ -66,14 +69,48 @@ public final class Verdicts {
 
   /** By how much the true data loss may exceed {@link #dataLoss}. */
   public double dataLossBeyondRetention() {
-    return beyondRetention("acknowledged-writes")
-        / Math.max(1, measure("acknowledged-writes", "acknowledged"));
+    return beyondRetention(ACKNOWLEDGED_WRITES)
+        / Math.max(1, measure(ACKNOWLEDGED_WRITES, "acknowledged"));
   }
 
   /** The fraction of acknowledged writes that were lost. */
   public double dataLoss() {
-    double all = measure("acknowledged-writes", "acknowledged");
-    return all == 0 ? 0 : measure("acknowledged-writes", "lost") / all;
+    double all = measure(ACKNOWLEDGED_WRITES, "acknowledged");
+    return all == 0 ? 0 : measure(ACKNOWLEDGED_WRITES, "lost") / all;
+  }
+
+  /** Whether some store is judged by its final values, so that a later write can hide a loss. */
+  public boolean mayMissLosses() {
+    return withoutLedger().anyMatch(report -> report.checked() > 0);
+  }
+
+  /** The writes that such stores have acknowledged. */
+  public double acknowledgedWithoutLedger() {
+    return withoutLedger().mapToDouble(report -> report.measure("acknowledged")).sum();
+  }
+
+  /** How many of those writes their final values show to be lost. */
+  public double lostFromFinalValues() {
+    return withoutLedger().mapToDouble(report -> report.measure("lost")).sum();
+  }
+
+  private Stream<CheckReport> withoutLedger() {
+    return suites.entrySet().stream()
+        .filter(entry -> entry.getValue().mayMissLosses())
+        .flatMap(entry -> reports(ACKNOWLEDGED_WRITES, entry.getKey()).stream());
+  }
+
+  /** The acknowledged writes of which it is not known whether they were lost. */
+  public double unjudgedWrites() {
+    return measure(ACKNOWLEDGED_WRITES, "unresolved");
+  }
+
+  public String whyWritesAreUnjudged() {
+    return reports(ACKNOWLEDGED_WRITES, null).stream()
+        .map(CheckReport::note)
+        .filter(note -> !note.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   /** When the last write that is known to be lost started; negative if there is none. */

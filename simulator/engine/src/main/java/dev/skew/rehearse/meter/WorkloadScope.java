@@ -51,9 +51,11 @@ public final class WorkloadScope {
   }
 
   public boolean includes(Invocation invocation) {
-    return clients == null
-        || clients.contains(invocation.client())
-        || invocation.client().index() > lastExcludedIndex;
+    return includes(invocation.client());
+  }
+
+  public boolean includes(NodeId client) {
+    return clients == null || clients.contains(client) || client.index() > lastExcludedIndex;
   }
 
   /** Starts to track the service requests in scope, by the ID that service events carry. */

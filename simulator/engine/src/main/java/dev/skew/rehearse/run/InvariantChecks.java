@@ -90,6 +90,7 @@ final class InvariantChecks {
             retention.acknowledgedWrites(),
             violation -> onViolation(target, violation));
     verdicts.add(target, checks);
+    cluster.ledgers().add(system, checks);
     checkedTargets.add(new CheckedTarget(target, spec.options(), checks, spec.data()));
     return checks;
   }
@@ -103,6 +104,11 @@ final class InvariantChecks {
   /** Runs the checks of the stored data, which can find further violations. */
   void finish(long atNanos) {
     checkedTargets.forEach(each -> each.checks().finish(atNanos, each.view()));
+  }
+
+  /** Concludes the checks that remain valid in a run that has stopped at a violation. */
+  void abandon(long atNanos) {
+    checkedTargets.forEach(each -> each.checks().abandon(atNanos));
   }
 
   /** Whether there was a violation that the scenario does not allow. */
@@ -161,6 +167,8 @@ final class InvariantChecks {
     boolean fatal = isFatal(invariant);
     timeline.onViolation(violation);
     violationCount++;
+    // A ledger reports its losses after the run, with the time of the first.
+    boolean stopsRun = fatal && !isViolated() && violation.atNanos() == cluster.queue().nowNanos();
     if (violations.size() < MAX_VIOLATIONS) {
       violations.add(
           new ViolationReport(
@@ -169,7 +177,7 @@ final class InvariantChecks {
               violation.evidence().isEmpty()
                   ? violation.detail()
                   : violation.detail() + "\n" + violation.evidence(),
-              fatal && !isViolated() ? LastEvents.of(cluster.trace()) : List.of()));
+              stopsRun ? LastEvents.of(cluster.trace()) : List.of()));
     }
     if (fatal) {
       fatalViolation = fatalViolation.or(() -> Optional.of(violation.invariant()));

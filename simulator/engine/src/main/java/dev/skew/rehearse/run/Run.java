@@ -111,10 +111,10 @@ public final class Run implements AutoCloseable {
     this.refusals = new RefusalLog(commands, targets);
     cluster.readInjectionsFrom(nemesis::active);
     TelemetryMeters telemetry = new TelemetryMeters(request, listener, timeline);
+    this.invariants = new InvariantChecks(cluster, scenario, verdicts, timeline);
     this.observers =
         new Observers(
             cluster, nemesis, scenario, verdicts, telemetry, !listener.discardsMeasures());
-    this.invariants = new InvariantChecks(cluster, scenario, verdicts, timeline);
     subscribeObservers();
     MonitoringPool monitoring = new MonitoringPool(request, cluster, listener.onlookers(cluster));
     new AutoRemediator(request, cluster, nemesis).attach(monitoring);
@@ -324,7 +324,9 @@ public final class Run implements AutoCloseable {
     long atNanos = cluster.queue().nowNanos();
     Optional<String> stoppedBy = invariants.fatalViolation();
     boolean stopped = stoppedBy.isPresent();
-    if (!stopped) {
+    if (stopped) {
+      invariants.abandon(atNanos);
+    } else {
       invariants.finish(atNanos);
     }
     StepVerdicts story = new StepVerdicts(scenario, steps, conditions, atNanos, stoppedBy);

@@ -6,8 +6,9 @@ import dev.skew.kernel.text.Keyword;
 public enum Measure implements MeasureType, Labelled.ByName {
   ACKNOWLEDGED_WRITES_LOST(
       Unit.COUNT,
-      "acknowledged writes neither present nor overwritten at the end of the run (checkers)"),
-  DATA_LOSS(Unit.SHARE, "lost writes as a percentage of acknowledged writes (checkers)"),
+      "acknowledged writes that were lost and did not come back, even if later writes replaced"
+          + " them (data stores)"),
+  DATA_LOSS(Unit.SHARE, "lost writes as a percentage of acknowledged writes (data stores)"),
   PHANTOM_WRITES(Unit.COUNT, "values read that were never written (checkers)"),
   DUPLICATE_WRITES(Unit.COUNT, "writes that took effect more than once (checkers)"),
   GHOST_WRITES(Unit.COUNT, "unacknowledged writes that took effect (operations)"),
@@ -27,7 +28,9 @@ public enum Measure implements MeasureType, Labelled.ByName {
           + " second (store)"),
   VECTOR_CLOCK_JUMPS(
       Unit.COUNT, "times a vector clock entry grew by more than 1,000 in one second (store)"),
-  STALE_READS(Unit.COUNT, "read-your-writes violations (checkers)"),
+  STALE_READS(
+      Unit.COUNT,
+      "reads that missed a write which was acknowledged before they began (data stores)"),
   BACKWARD_READS(Unit.COUNT, "monotonic-reads violations (checkers)"),
   MINORITY_WRITES_SUCCEEDED(
       Unit.COUNT,
@@ -137,12 +140,10 @@ public enum Measure implements MeasureType, Labelled.ByName {
   REPLICA_LAG_P99(Unit.DURATION, "p99 true replication lag, sampled every second (replicas)"),
   REPORTED_LAG_MAX(Unit.DURATION, "maximum reported Seconds_Behind_Source (replicas)"),
   HIDDEN_LAG_MAX(Unit.DURATION, "maximum excess of true lag over Seconds_Behind_Source (replicas)"),
-  STALE_READ_SHARE(
-      Unit.SHARE,
-      "read-your-writes violations as a percentage of successful replica reads (operations)"),
+  STALE_READ_SHARE(Unit.SHARE, "stale reads as a percentage of successful reads (data stores)"),
   TRANSACTIONS_LOST(
       Unit.COUNT,
-      "transactions committed on any primary but missing from the current one (replicas)"),
+      "acknowledged writes that are lost at the time, in the stores that have a primary (replicas)"),
   ERRANT_TRANSACTIONS(
       Unit.COUNT, "transactions on running servers that the primary lacks (replicas)"),
   DIVERGED_REPLICAS(
@@ -150,7 +151,11 @@ public enum Measure implements MeasureType, Labelled.ByName {
       "running servers with errant transactions, or with rows that differ from the primary's"
           + " after the same transactions (replicas)"),
   REPLICAS_BROKEN(Unit.COUNT, "replicas with a replication thread stopped by an error (replicas)"),
-  PRIMARIES(Unit.COUNT, "running servers that accept writes (replicas)");
+  PRIMARIES(Unit.COUNT, "running servers that accept writes (replicas)"),
+  STALE_READ_AGE(
+      Unit.DURATION,
+      "longest time for which the result of a stale read had been out of date (data stores)"),
+  COMMITS_LOST(Unit.COUNT, "same value as transactions-lost (replicas)");
 
   private final Unit unit;
   private final String meaning;

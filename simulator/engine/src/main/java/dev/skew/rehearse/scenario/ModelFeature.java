@@ -213,7 +213,13 @@ public enum ModelFeature {
   DEFECTS_NEED_ROLLOUT(Model.V6),
 
   /** The report of a sandbox leaves out the notifications that its silences have prevented. */
-  SILENCES_IN_REPORTS(Model.V6);
+  SILENCES_IN_REPORTS(Model.V6),
+
+  /**
+   * A ledger decides each acknowledged write during the run, so a later write hides no loss. A
+   * stale read is one that misses the acknowledged write of any client.
+   */
+  WRITE_LEDGER(Model.V7);
 
   private final Model first;
 

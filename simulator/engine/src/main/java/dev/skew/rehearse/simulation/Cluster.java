@@ -76,6 +76,7 @@ public final class Cluster {
   private final Membership membership = new Membership();
   private final StepObservers observers;
   private final WriteGate writeGate = new WriteGate();
+  private final Ledgers ledgers = new Ledgers(this);
   private final LieWatch lies = new LieWatch();
   private final Tickets tickets = new Tickets();
   private final OperatorConsole console;
@@ -374,6 +375,11 @@ public final class Cluster {
   /** The operations on a workload target, by workloads and by servers that use it. */
   public History history(String target) {
     return clients.history(target);
+  }
+
+  /** What has become of the acknowledged writes of each data store. */
+  public Ledgers ledgers() {
+    return ledgers;
   }
 
   /** Reports every completed operation of every workload. */

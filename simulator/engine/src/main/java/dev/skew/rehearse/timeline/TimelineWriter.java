@@ -15,6 +15,7 @@ import dev.skew.world.node.NtpdLogged;
 import dev.skew.world.node.ProcessPanicked;
 import dev.skew.world.node.WritesLost;
 import dev.skew.world.topology.NodeId;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,7 @@ public final class TimelineWriter implements TimelineSink {
 
   public List<TimelineEntry> entries(long endNanos) {
     List<TimelineEntry> all = lines.entries(endNanos);
+    all.sort(Comparator.comparingLong(TimelineEntry::atNanos)); // losses are reported last
     violations.forEach(
         (invariant, count) -> {
           if (count > MAX_VIOLATIONS) {

@@ -20,7 +20,10 @@ record Course(KeyJournal journal, KeyHistory key, Write write) {
 
   /** The earlier write that it lost to by timestamp. */
   Optional<Write> winner() {
-    return write.loss().flatMap(Write.Loss::winner);
+    return write.loss().stream()
+        .flatMap(loss -> key.sourcesOf(loss.held(), loss.atNanos()).stream())
+        .filter(held -> held.hasLaterStampThan(write))
+        .findFirst();
   }
 
   /** The promotion of the leader that lacks it, if that is not the server that committed it. */

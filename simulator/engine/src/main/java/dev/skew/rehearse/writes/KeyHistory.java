@@ -1,6 +1,7 @@
 package dev.skew.rehearse.writes;
 
-import dev.skew.rehearse.writes.WriteProtocol.Semantics;
+import dev.skew.world.check.AcknowledgedWrite;
+import dev.skew.world.check.KeySemantics;
 import dev.skew.world.kv.MergedValue;
 import dev.skew.world.kv.Outcome;
 import java.util.ArrayList;
@@ -12,11 +13,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The writes of one key, and which of them were lost or missed by a read.
- *
- * <p>As for the checkers, a value is older than a write only if it was acknowledged or read before
- * that write began. They look for losses at the end of a run; here, a loss is found before a later
- * write can hide it.
+ * The writes of one key that were seen in messages, and which of them a server's values show. A
+ * diagram needs this for any server at any moment. Whether a write is lost is for the ledger to
+ * say.
  */
 final class KeyHistory {
 
@@ -24,25 +23,11 @@ final class KeyHistory {
 
   private final String role;
   private final String key;
-  private final Semantics semantics;
+  private final KeySemantics semantics;
   private final List<Write> writes = new ArrayList<>();
   private final Map<Optional<String>, List<Write>> byValue = new HashMap<>(); // never iterated
 
-  /** The acknowledged writes that are not lost, in the order of acknowledgment. */
-  private final List<Write> kept = new ArrayList<>();
-
-  /** The lost writes that a failback or a late copy can restore. */
-  private final List<Write> restorable = new ArrayList<>();
-
-  /**
-   * What the owners of the key have.
-   *
-   * @param copies the values of each
-   * @param isSettled whether a write that they lack cannot still be on its way
-   */
-  record Holdings(long atNanos, List<List<String>> copies, boolean isSettled) {}
-
-  KeyHistory(String role, String key, Semantics semantics) {
+  KeyHistory(String role, String key, KeySemantics semantics) {
     this.role = role;
     this.key = key;
     this.semantics = semantics;
@@ -73,19 +58,22 @@ final class KeyHistory {
     return write;
   }
 
-  void onAcknowledged(Write write) {
-    if (mustStay(write)) {
-      kept.add(write);
-    }
+  /**
+   * The write behind an entry of the ledger. Several can have its value, as deletions do, so the
+   * time of the acknowledgment decides.
+   */
+  Write writeOf(AcknowledgedWrite entry, Optional<String> value) {
+    return byValue.getOrDefault(value, List.of()).stream()
+        .min(
+            Comparator.comparingLong(
+                each -> Math.abs(each.acknowledgedNanos() - entry.acknowledgedNanos())))
+        .orElseThrow();
   }
 
-  void onRead(long sentNanos, long atNanos, List<String> values) {
+  void onRead(long atNanos, List<String> values) {
     for (String value : MergedValue.parts(values)) {
       sourceOf(Optional.of(value), atNanos).ifPresent(each -> each.settle(atNanos));
     }
-    latest(each -> each.acknowledgedNanos() <= sentNanos)
-        .filter(each -> mustStay(each) && isOlder(values, atNanos, each))
-        .ifPresent(Write::onMissedByRead);
   }
 
   Optional<Write> latest(Predicate<Write> filter) {
@@ -99,8 +87,8 @@ final class KeyHistory {
 
   /** Whether older values in place of an acknowledged write are a loss or a stale read. */
   boolean mustStay(Write write) {
-    return semantics == Semantics.REGISTER
-        || (semantics == Semantics.SIBLINGS && write.value().isPresent());
+    return semantics == KeySemantics.REGISTER
+        || (semantics == KeySemantics.SIBLINGS && write.value().isPresent());
   }
 
   /** The writes that the values of the key at some time come from. */
@@ -108,64 +96,15 @@ final class KeyHistory {
     return versionsIn(values).stream().flatMap(each -> sourceOf(each, atNanos).stream()).toList();
   }
 
-  /**
-   * Compares the acknowledged writes with what the owners have.
-   *
-   * @param isLastLook whether a write that they lack counts even if it may still come back
-   */
-  void findLosses(Holdings owners, boolean isLastLook) {
-    long atNanos = owners.atNanos();
-    List<Write> held =
-        owners.copies().stream().flatMap(each -> sourcesOf(each, atNanos).stream()).toList();
-    held.forEach(this::restoreBy);
-    long settledNanos =
-        owners.copies().stream()
-            .mapToLong(each -> settledNanos(each, atNanos))
-            .max()
-            .orElse(Write.NEVER);
-    for (int i = kept.size() - 1; i >= 0 && kept.get(i).acknowledgedNanos() > settledNanos; i--) {
-      Write write = kept.get(i);
-      Optional<Write> winner =
-          held.stream().filter(each -> each.hasLaterStampThan(write)).findAny();
-      boolean isCertain = owners.isSettled() || winner.isPresent();
-      if (write.startNanos() > settledNanos && (isCertain || isLastLook)) {
-        List<String> values = owners.copies().stream().flatMap(List::stream).distinct().toList();
-        write.setLoss(new Write.Loss(atNanos, writes.size(), values, winner, isCertain));
-        kept.remove(i);
-        if (winner.isEmpty()) {
-          restorable.add(write);
-        }
-      }
-    }
-  }
-
-  /** An owner has a write. Those that it may have replaced in the ordinary way are not lost. */
-  private void restoreBy(Write held) {
-    boolean hasReturned = held.loss().isPresent();
-    List<Write> restored = new ArrayList<>(hasReturned ? List.of(held) : List.of());
-    for (Write each : restorable) {
-      boolean wasUnderWay = held.id().number() <= each.loss().orElseThrow().writeCount();
-      if (!each.equals(held)
-          && held.settledNanos() >= each.startNanos()
-          && (hasReturned || wasUnderWay)) {
-        restored.add(each);
-      }
-    }
-    if (!restored.isEmpty()) {
-      restored.forEach(each -> each.setLoss(null));
-      restorable.removeIf(each -> each.loss().isEmpty());
-      kept.addAll(restored);
-      kept.sort(Comparator.comparingLong(Write::acknowledgedNanos));
-    }
-  }
-
   /** The time by which every write that can explain these values had taken effect. */
   private long settledNanos(List<String> values, long atNanos) {
-    if (semantics == Semantics.OPAQUE) {
+    if (semantics == KeySemantics.MERGED) {
       return Write.NEVER;
     }
     long settledNanos =
-        semantics == Semantics.SIBLINGS ? settledNanos(Optional.empty(), atNanos) : BEFORE_THE_RUN;
+        semantics == KeySemantics.SIBLINGS
+            ? settledNanos(Optional.empty(), atNanos)
+            : BEFORE_THE_RUN;
     for (Optional<String> version : versionsIn(values)) {
       settledNanos = Math.max(settledNanos, settledNanos(version, atNanos));
     }

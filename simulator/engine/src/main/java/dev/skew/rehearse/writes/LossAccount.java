@@ -18,7 +18,8 @@ record LossAccount(Course course, Write.Loss loss) {
   private static final double RELEVANT_ERROR_RATIO = 0.25;
 
   Conclusion conclusion() {
-    return loss.winner()
+    return course
+        .winner()
         .map(this::byTimestamp)
         .or(() -> course.takeover().filter(any -> loss.isCertain()).map(this::byTakeover))
         .orElseGet(this::byAbsence);
@@ -136,9 +137,9 @@ record LossAccount(Course course, Write.Loss loss) {
                     course.servers().stateAt(each, loss.atNanos()).map(State::isDown).orElse(true))
             .toList();
     sentences.add(
-        Conclusion.sentenceAbout(down, "It may still be on the disk of %s, currently down.")
-            .orElse("A copy may still be on its way."));
-    return new Conclusion("Missing: no running replica has it", sentences);
+        Conclusion.sentenceAbout(down, "It is on the disk of a stopped server. Down now: %s.")
+            .orElse("Only a server that does not answer for the key has it."));
+    return new Conclusion("Out of reach: no running replica has it", sentences);
   }
 
   private Optional<String> revertSentence() {

@@ -2,6 +2,7 @@ package dev.skew.rehearse.writes;
 
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.world.check.DataCopies;
 import dev.skew.world.check.StoreView;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeId;
@@ -11,7 +12,11 @@ import java.util.Objects;
 
 /** The current state of one system in a replay. */
 record ObservedSystem(
-    Cluster cluster, Deployment deployment, StoreView data, WriteProtocol protocol) {
+    Cluster cluster,
+    Deployment deployment,
+    StoreView data,
+    DataCopies copies,
+    WriteProtocol protocol) {
 
   String role() {
     return deployment.system().name();
@@ -45,9 +50,8 @@ record ObservedSystem(
     return new Moment(node, nowNanos(), dateNanos, clockNanos - dateNanos);
   }
 
-  KeyHistory.Holdings holdings(String key) {
-    List<List<String>> copies =
-        data.owners(key).stream().map(owner -> data.values(owner, key)).toList();
-    return new KeyHistory.Holdings(nowNanos(), copies, protocol.isSettled(key));
+  /** The distinct values that the store serves for a key. */
+  List<String> served(String key) {
+    return copies.serving(key).stream().flatMap(List::stream).distinct().toList();
   }
 }

@@ -16,15 +16,12 @@ public final class Write {
   static final long NEVER = Long.MAX_VALUE;
 
   /**
-   * The finding that the owners of a key have only values from before a write.
+   * The ledger's finding that the store has only values from before a write.
    *
-   * @param writeCount the writes of the key that had arrived by then
-   * @param held those values
-   * @param winner an earlier write whose timestamp is later
-   * @param isCertain false if a server that is down or behind may still have the write
+   * @param held the values that it served then
+   * @param isCertain false if a stopped server still has the write
    */
-  record Loss(
-      long atNanos, int writeCount, List<String> held, Optional<Write> winner, boolean isCertain) {}
+  record Loss(long atNanos, List<String> held, boolean isCertain) {}
 
   private final WriteId id;
   private final Optional<String> value;
@@ -147,7 +144,7 @@ public final class Write {
     return Optional.ofNullable(loss);
   }
 
-  void setLoss(@Nullable Loss found) {
+  void setLoss(Loss found) {
     loss = found;
   }
 

@@ -10,20 +10,6 @@ import java.util.Optional;
 /** Relates the messages and events of one system to clients' writes. It only reads the run. */
 public interface WriteProtocol {
 
-  /** What the absence of a written value from a key proves. */
-  enum Semantics {
-    /** A write or a deletion replaces the value. */
-    REGISTER,
-    /** A deletion removes only the versions that its client had read. */
-    SIBLINGS,
-    /**
-     * A register that also changes without a client's write, so nothing counts as lost or stale.
-     */
-    VOLATILE,
-    /** Nothing, because values are merged. */
-    OPAQUE
-  }
-
   /** What a write needs before its client is told that it succeeded. */
   sealed interface Requirement {
 
@@ -48,9 +34,6 @@ public interface WriteProtocol {
   /** Called for each trace event other than a message. */
   default void onEvent(long atNanos, TraceEvent event) {}
 
-  /** Called before a server handles a message, which may have been typed on its own machine. */
-  default void beforeInput(NodeId server, WireMessage message) {}
-
   /** Called after a server has handled any input. */
   default void afterInput(NodeId server) {}
 
@@ -59,15 +42,6 @@ public interface WriteProtocol {
 
   /** The servers that should hold a key, whether or not they run. */
   List<NodeId> replicas(String key);
-
-  default Semantics semantics(String key) {
-    return Semantics.REGISTER;
-  }
-
-  /** Whether an acknowledged write that the key's owners lack now cannot still be on its way. */
-  default boolean isSettled(String key) {
-    return true;
-  }
 
   /** What the system calls its leader. */
   default String leaderTitle() {

@@ -17,7 +17,7 @@ public final class WriteRecorder implements RunListener, Onlooker {
 
   private final Predicate<String> isFollowed;
   private final Optional<WriteId> drawn;
-  private final List<WriteLedger> ledgers = new ArrayList<>();
+  private final List<WriteFollower> followers = new ArrayList<>();
 
   private WriteRecorder(Predicate<String> isFollowed, Optional<WriteId> drawn) {
     this.isFollowed = isFollowed;
@@ -28,7 +28,8 @@ public final class WriteRecorder implements RunListener, Onlooker {
   public static WriteList list(SimulationRunner runner, RunRequest request, String keyPart) {
     WriteRecorder recorder = new WriteRecorder(key -> key.contains(keyPart), Optional.empty());
     recorder.replay(runner, request);
-    return WriteList.of(recorder.ledgers.stream().flatMap(each -> each.writes().stream()).toList());
+    return WriteList.of(
+        recorder.followers.stream().flatMap(each -> each.writes().stream()).toList());
   }
 
   /** The diagram of a write; empty if the run has no such write. */
@@ -36,29 +37,29 @@ public final class WriteRecorder implements RunListener, Onlooker {
       SimulationRunner runner, RunRequest request, WriteId id) {
     WriteRecorder recorder = new WriteRecorder(id.key()::equals, Optional.of(id));
     recorder.replay(runner, request);
-    return recorder.ledgers.stream().findFirst().flatMap(each -> each.diagram(id));
+    return recorder.followers.stream().findFirst().flatMap(each -> each.diagram(id));
   }
 
   private void replay(SimulationRunner runner, RunRequest request) {
     if (request.endNanos() > 0) {
       runner.run(request, this);
-      ledgers.forEach(WriteLedger::finish);
+      followers.forEach(WriteFollower::finish);
     }
   }
 
   @Override
   public Optional<TraceListener> traceListener() {
     return Optional.of(
-        (atNanos, event) -> ledgers.forEach(each -> each.onTraceEvent(atNanos, event)));
+        (atNanos, event) -> followers.forEach(each -> each.onTraceEvent(atNanos, event)));
   }
 
   @Override
   public List<Onlooker> onlookers(Cluster cluster) {
     cluster.deployments().stream()
         .filter(this::isObserved)
-        .map(each -> new WriteLedger(cluster, each, isFollowed, drawn.map(WriteId::key)))
-        .forEach(ledgers::add);
-    ledgers.forEach(WriteLedger::attach);
+        .map(each -> new WriteFollower(cluster, each, isFollowed, drawn.map(WriteId::key)))
+        .forEach(followers::add);
+    followers.forEach(WriteFollower::attach);
     return List.of(this);
   }
 
@@ -80,6 +81,6 @@ public final class WriteRecorder implements RunListener, Onlooker {
 
   @Override
   public long estimatedBytes() {
-    return ledgers.stream().mapToLong(WriteLedger::estimatedBytes).sum();
+    return followers.stream().mapToLong(WriteFollower::estimatedBytes).sum();
   }
 }

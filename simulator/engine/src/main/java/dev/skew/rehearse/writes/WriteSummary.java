@@ -15,7 +15,7 @@ public record WriteSummary(WriteId id, Optional<String> value, Origin origin, Fa
     ACKNOWLEDGED,
     /** Acknowledged, yet the owners of its key later had only values from before it. */
     LOST,
-    /** The same at the end, when a server that is down or behind may still have it. */
+    /** Acknowledged, but at the end only stopped servers have it. */
     MISSING,
     /** Acknowledged, yet a read that began afterwards returned a value from before it. */
     STALE_READ,

@@ -6,6 +6,7 @@ import dev.skew.rehearse.measure.Criteria.Loss;
 import dev.skew.rehearse.measure.Criteria.Recovery;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
+import java.util.Map;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,30 +16,63 @@ class CriteriaTest {
 
   @Test
   void oneLostWriteIsDataLoss() {
-    Criterion none = Criteria.dataLoss(new Loss(true, 10_000, 0, 3), false);
-    Criterion one = Criteria.dataLoss(new Loss(true, 10_000, 1, 0), false);
+    Criterion none = Criteria.dataLoss(loss(true, 10_000, 0, 0), false);
+    Criterion one = Criteria.dataLoss(loss(true, 10_000, 1, 0), false);
 
     assertThat(none.judgement()).isEqualTo(Judgement.MET);
-    assertThat(none.figures()).containsEntry("unjudged", 3L);
     assertThat(one.judgement()).isEqualTo(Judgement.NOT_MET);
     assertThat(one.figures()).containsEntry("lost", 1L).containsEntry("share", 0.0001);
   }
 
   @Test
   void dataLossIsNotApplicableWithoutEvidence() {
-    assertThat(Criteria.dataLoss(new Loss(true, 0, 0, 0), false).judgement())
+    assertThat(Criteria.dataLoss(loss(true, 0, 0, 0), false).judgement())
         .isEqualTo(Judgement.NOT_APPLICABLE);
-    assertThat(Criteria.dataLoss(new Loss(false, 10, 0, 0), false).judgement())
+    assertThat(Criteria.dataLoss(loss(false, 10, 0, 0), false).judgement())
         .isEqualTo(Judgement.NOT_APPLICABLE);
-    assertThat(Criteria.dataLoss(new Loss(true, 10, 0, 10), false).judgement())
+    assertThat(Criteria.dataLoss(loss(true, 10, 0, 10), false).judgement())
         .isEqualTo(Judgement.NOT_APPLICABLE);
   }
 
   @Test
+  void aFewUncheckedWritesLeaveDataLossOpen() {
+    Criterion criterion = Criteria.dataLoss(loss(true, 10_000, 0, 3), false);
+
+    assertThat(criterion.judgement()).isEqualTo(Judgement.NOT_APPLICABLE);
+    assertThat(criterion.figures()).containsEntry("unjudged", 3L);
+  }
+
+  @Test
+  void aCountFromFinalValuesIsShownAsALowerBound() {
+    Criterion none = Criteria.dataLoss(new Loss(true, 10_000, 0, 3, 0, Map.of(), true), false);
+    Criterion some = Criteria.dataLoss(new Loss(true, 100, 2, 0, 0, Map.of(), true), false);
+
+    assertThat(none.judgement()).isEqualTo(Judgement.MET);
+    assertThat(none.figures()).containsEntry("unjudged", 3L).containsEntry("lower-bound", 1);
+    assertThat(some.detail()).startsWith("at least 2 of 100");
+  }
+
+  @Test
+  void writesOnStoppedNodesAreNamedAndNotLost() {
+    Criterion criterion = Criteria.dataLoss(new Loss(true, 100, 0, 0, 7, Map.of(), false), false);
+
+    assertThat(criterion.judgement()).isEqualTo(Judgement.MET);
+    assertThat(criterion.detail()).endsWith("7 out of reach on stopped nodes");
+  }
+
+  @Test
+  void discardingAnAcknowledgedWriteResolvesNoConflict() {
+    Criterion criterion = Criteria.conflicts(100, 1, 2);
+
+    assertThat(criterion.judgement()).isEqualTo(Judgement.NOT_MET);
+    assertThat(criterion.detail()).startsWith("98 % of 100").endsWith("2 ended in a lost write");
+  }
+
+  @Test
   void ninetyNinePercentOfConflictsMustResolveAutomatically() {
-    assertThat(Criteria.conflicts(100, 0.99).judgement()).isEqualTo(Judgement.MET);
-    assertThat(Criteria.conflicts(100, 0.98).judgement()).isEqualTo(Judgement.NOT_MET);
-    assertThat(Criteria.conflicts(0, 1).judgement()).isEqualTo(Judgement.NOT_APPLICABLE);
+    assertThat(Criteria.conflicts(100, 0.99, 0).judgement()).isEqualTo(Judgement.MET);
+    assertThat(Criteria.conflicts(100, 0.98, 0).judgement()).isEqualTo(Judgement.NOT_MET);
+    assertThat(Criteria.conflicts(0, 1, 0).judgement()).isEqualTo(Judgement.NOT_APPLICABLE);
   }
 
   @Test
@@ -83,8 +117,7 @@ class CriteriaTest {
       boolean isBeyondRetention,
       Judgement judgement,
       String detail) {
-    Criterion loss =
-        Criteria.dataLoss(new Loss(isFinal, writes, lost, unchecked), isBeyondRetention);
+    Criterion loss = Criteria.dataLoss(loss(isFinal, writes, lost, unchecked), isBeyondRetention);
 
     assertThat(loss.judgement()).isEqualTo(judgement);
     assertThat(loss.detail()).isEqualTo(detail);
@@ -136,7 +169,7 @@ class CriteriaTest {
             Criteria.recovery(new Recovery(true, false, Double.POSITIVE_INFINITY, 9, false))
                 .detail())
         .endsWith("the run ended too early to evaluate");
-    assertThat(Criteria.conflicts(4, 0.75).detail()).startsWith("75 % of 4 conflicts");
+    assertThat(Criteria.conflicts(4, 0.75, 0).detail()).startsWith("75 % of 4 conflicts");
     assertThat(Criteria.degradation(60, 9, 1).detail())
         .isEqualTo("degraded for 9 s of 60 s, failed for 1 s");
   }
@@ -146,5 +179,9 @@ class CriteriaTest {
     return Criteria.recovery(
             new Recovery(true, isFaultActive, seconds, unhealthySeconds, neededOperator))
         .judgement();
+  }
+
+  private static Loss loss(boolean isFinal, long acknowledged, long lost, long unchecked) {
+    return new Loss(isFinal, acknowledged, lost, unchecked, 0, Map.of(), false);
   }
 }

@@ -18,6 +18,9 @@ public final class CheckSuite implements HistoryObserver {
   /** The measure of how many operations could not be checked because history was dropped. */
   public static final String BEYOND_RETENTION = "beyond-retention";
 
+  /** The measure of how many acknowledged writes only stopped servers have at the end. */
+  public static final String OUT_OF_REACH = "out-of-reach";
+
   private static final ViolationListener NO_LISTENER = violation -> {};
   private static final String NOT_WATCHED = "no consensus members were observed";
 
@@ -26,7 +29,11 @@ public final class CheckSuite implements HistoryObserver {
   private final WriteLog log;
   private final List<Checker> checkers = new ArrayList<>();
   private final Convergence convergence;
-  private final AcknowledgedWrites acknowledged;
+  private final int acknowledgedLimit;
+
+  /** The check of final values; null once a ledger has taken its place. */
+  private @Nullable AcknowledgedWrites acknowledged;
+
   private @Nullable ConsensusChecker consensus;
   private long settledNanos = Long.MAX_VALUE;
 
@@ -48,6 +55,7 @@ public final class CheckSuite implements HistoryObserver {
       CheckOptions options, int writeDigests, int acknowledgedWrites, ViolationListener listener) {
     this.log = new WriteLog(writeDigests);
     this.options = options;
+    this.acknowledgedLimit = acknowledgedWrites;
     for (CheckKind kind : CheckKind.values()) {
       findings.put(kind, new Findings(kind, options.includes(kind) ? listener : NO_LISTENER));
     }
@@ -70,6 +78,31 @@ public final class CheckSuite implements HistoryObserver {
       checkers.add(new SessionChecker(log, options.isRegister(), sessionFindings()));
     }
     checkers.add(convergence);
+  }
+
+  /** Starts a ledger of the history's writes. Call it before the first operation. */
+  public WriteLedger keepLedger(DataCopies copies) {
+    WriteLedger ledger = new WriteLedger(log, copies, acknowledgedLimit);
+    checkers.add(ledger.bookkeeper());
+    return ledger;
+  }
+
+  /** The same for a store whose copies cannot be read. That ledger finds only stale reads. */
+  public WriteLedger keepLedgerOfReads() {
+    return keepLedger(
+        DataCopies.unreadable(options.isRegister() ? KeySemantics.REGISTER : KeySemantics.MERGED));
+  }
+
+  /** Takes the verdict on lost writes from a ledger, instead of from the final values. */
+  public void judgeLossesBy(WriteLedger ledger) {
+    checkers.remove(acknowledged);
+    acknowledged = null;
+    checkers.add(new LedgerCheck(ledger, findingsFor(CheckKind.LOST_WRITES)));
+  }
+
+  /** Whether only final values are checked, so that a later write can hide a loss. */
+  public boolean mayMissLosses() {
+    return acknowledged != null && options.includes(CheckKind.LOST_WRITES);
   }
 
   /** Adds the consensus checks, which inspect the nodes' state. */
@@ -149,7 +182,9 @@ public final class CheckSuite implements HistoryObserver {
     if (consensus != null) {
       consensus = consensus.forNewLog();
     }
-    acknowledged.onRebuilt(atNanos, data);
+    if (acknowledged != null) {
+      acknowledged.onRebuilt(atNanos, data);
+    }
   }
 
   /** The last fault that prevents replication has ended, so replicas must now converge. */
@@ -182,9 +217,14 @@ public final class CheckSuite implements HistoryObserver {
     }
   }
 
-  /** When the last write that is known to be lost started; negative if there is none. */
+  /** Runs the checks that remain valid in a run that has stopped at a violation. */
+  public void abandon(long atNanos) {
+    checkers.forEach(checker -> checker.abandon(atNanos));
+  }
+
+  /** When the last write that the final values lack started; negative if there is none. */
   public long lastLostWriteNanos() {
-    return options.includes(CheckKind.LOST_WRITES) ? acknowledged.lastLostNanos() : -1;
+    return acknowledged != null && mayMissLosses() ? acknowledged.lastLostNanos() : -1;
   }
 
   /** One report for each check, always in the same order. */

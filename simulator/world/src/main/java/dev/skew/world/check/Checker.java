@@ -11,6 +11,9 @@ interface Checker extends HistoryObserver {
   /** Runs the checks that need the final state of the store. */
   default void finish(long atNanos, StoreView store) {}
 
+  /** Called instead of {@link #finish} if the run has stopped at a violation. */
+  default void abandon(long atNanos) {}
+
   /** Estimated heap of its history, from counts. */
   default long estimatedBytes() {
     return 0;

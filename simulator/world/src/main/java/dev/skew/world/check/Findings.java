@@ -33,7 +33,12 @@ final class Findings {
   }
 
   void violation(long atNanos, String detail, String evidence) {
-    violationCount++;
+    violations(1, atNanos, detail, evidence);
+  }
+
+  /** Reports several violations that share one description. */
+  void violations(long count, long atNanos, String detail, String evidence) {
+    violationCount += count;
     Violation violation = new Violation(atNanos, checker, detail, evidence);
     if (violations.size() < MAX_VIOLATIONS) {
       violations.add(violation);

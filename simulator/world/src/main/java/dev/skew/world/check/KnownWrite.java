@@ -33,6 +33,9 @@ final class KnownWrite {
   /** Whether it was acknowledged before the client's timeout. */
   boolean acknowledged;
 
+  /** Whether its client has a response, or has given up. */
+  boolean completed;
+
   /** Whether it failed definitely. */
   boolean rejected;
 

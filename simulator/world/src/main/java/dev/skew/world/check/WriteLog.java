@@ -8,7 +8,7 @@ import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +108,8 @@ final class WriteLog implements HistoryObserver {
     }
   }
 
-  private final Map<String, KeyWrites> keys = new LinkedHashMap<>();
+  private final Map<String, KeyWrites> keys = new HashMap<>(); // never iterated
+  private final List<KeyWrites> byNumber = new ArrayList<>();
   private KeyWrites latest = new KeyWrites("", 0);
   private @Nullable String latestKey;
   private final SequenceMap<List<KnownWrite>> inFlight = new SequenceMap<>();
@@ -131,6 +132,7 @@ final class WriteLog implements HistoryObserver {
       if (writes == null) {
         writes = new KeyWrites(key, keys.size());
         keys.put(key, writes);
+        byNumber.add(writes);
       }
       latest = writes;
       latestKey = key;
@@ -143,8 +145,8 @@ final class WriteLog implements HistoryObserver {
   }
 
   /** All keys, in order of first use. */
-  Iterable<KeyWrites> keys() {
-    return keys.values();
+  List<KeyWrites> keys() {
+    return byNumber;
   }
 
   /** The writes of an operation that is in flight or currently completing. */
@@ -212,6 +214,7 @@ final class WriteLog implements HistoryObserver {
       KnownWrite write = completed.get(i);
       KeyWrites writes = write.keyWrites;
       complete(write, completion);
+      write.completed = true;
       write.acknowledged = completion.outcome() == Outcome.OK;
       writes.completed.add(write);
       fullWriteCount++;

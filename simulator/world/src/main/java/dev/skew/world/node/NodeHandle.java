@@ -134,9 +134,16 @@ public final class NodeHandle {
     return overloadDrops;
   }
 
-  /** Sets the one observer of the inputs of its processes. */
+  /** Adds an observer of the inputs of its processes. */
   public void observeInputs(InputObserver observer) {
-    inputObserver = observer;
+    InputObserver earlier = inputObserver;
+    inputObserver =
+        earlier == null
+            ? observer
+            : (process, input) -> {
+              earlier.beforeInput(process, input);
+              observer.beforeInput(process, input);
+            };
   }
 
   void beforeInput(NodeProcess running, NodeActor.Command input) {

@@ -31,6 +31,7 @@ final class CommitLog {
   private final ArrayDeque<PendingVote> votes = new ArrayDeque<>();
   private final Set<String> unsaved = new HashSet<>(); // never iterated
   private AcceptorState acceptorState = AcceptorState.NONE;
+  private RowObserver observer = RowObserver.NONE;
   private long hintBytes;
   private long lastToken;
   private long awaitedToken;
@@ -104,6 +105,10 @@ final class CommitLog {
     return log;
   }
 
+  void observe(RowObserver added) {
+    observer = added;
+  }
+
   /** Starts the periodic sync, which in batch mode covers unawaited records such as hints. */
   void start() {
     context.setTimer(Timers.LOG_SYNC, context.settings.storage().periodNanos());
@@ -125,10 +130,12 @@ final class CommitLog {
       unsaved.remove(keyed.key());
     }
     append(-1, keyed.key(), keyed.row(), !isPeriodic());
+    observer.onStored(keyed);
   }
 
   void appendRowDropped(String key) {
     append(-1, key, null, false);
+    observer.onDropped(key);
   }
 
   /**
@@ -149,6 +156,7 @@ final class CommitLog {
 
   void appendHintDropped(int target, String key) {
     append(target, key, null, false);
+    observer.onDropped(key);
   }
 
   private void append(int target, String key, @Nullable Row row, boolean needsSync) {
@@ -221,6 +229,20 @@ final class CommitLog {
   /** The durable rows, in insertion order. */
   Map<String, Row> savedRows() {
     return rows;
+  }
+
+  /**
+   * The row of a key that would survive a crash, or its hint for another node.
+   *
+   * @param target the ring position of that node, or -1 for the row
+   */
+  @Nullable Row saved(int target, String key, long survivingToken) {
+    Row row = target < 0 ? rows.get(key) : hints.get(new HintKey(target, key));
+    for (Entry entry : unsynced) {
+      boolean isOfKey = entry.acceptorState == null && entry.key.equals(key);
+      row = isOfKey && entry.target == target && entry.token <= survivingToken ? entry.row : row;
+    }
+    return row;
   }
 
   List<SavedHint> savedHints() {

@@ -408,6 +408,10 @@ public final class StoreNode {
     return Optional.ofNullable(replica.table().get(key));
   }
 
+  public NodeData data() {
+    return new NodeData(log, hints, context.ring.size());
+  }
+
   public KeyspaceSettings keyspaceFor(String key) {
     return context.keyspace(context.settings.keyspaceOf(key));
   }

@@ -1,7 +1,9 @@
 package dev.skew.runs.report;
 
 import dev.skew.rehearse.measure.ClientTraffic;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Invariant;
+import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.runs.document.Block;
@@ -12,8 +14,10 @@ import dev.skew.runs.document.Text;
 import dev.skew.runs.document.Tone;
 import dev.skew.runs.report.UserImpact.Period;
 import dev.skew.runs.result.DisplayText;
+import dev.skew.world.check.LossCause;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -69,7 +73,9 @@ record UserLosses(Report report, RunOverview overview) {
             ? " (the worst %d of %d bad periods)".formatted(worst.size(), all.size())
             : "";
     Table table = new Table(List.of(), Stream.concat(rows, totals.stream()).toList());
-    return Section.of(HEADING + choice, table).then(pictures).then(lostWrites(), wrongAnswers());
+    return Section.of(HEADING + choice, table)
+        .then(pictures)
+        .then(lostWrites(), staleReads(), wrongAnswers());
   }
 
   private Table bars() {
@@ -126,17 +132,52 @@ record UserLosses(Report report, RunOverview overview) {
     };
   }
 
-  /** Only final values are checked, so a later write to the same key hides a loss. */
   private static String count(Criterion loss) {
     long lost = figure(loss, "lost");
-    long unchecked = figure(loss, "unjudged");
-    return String.format(
-        Locale.ROOT,
-        "Lost writes: %,d of the %,d that were acknowledged%s%s.",
-        lost,
-        figure(loss, "acknowledged"),
-        lost == 0 ? ", unless overwritten" : "",
-        unchecked == 0 ? "" : String.format(Locale.ROOT, "; %,d could not be checked", unchecked));
+    boolean isLowerBound = figure(loss, "lower-bound") > 0;
+    String count =
+        format(
+            "Lost writes: %s%,d of the %,d that were acknowledged",
+            isLowerBound && lost > 0 ? "at least " : "", lost, figure(loss, "acknowledged"));
+    return count
+        + (isLowerBound && lost == 0 ? ", unless overwritten" : "")
+        + causes(loss)
+        + remark(figure(loss, "out-of-reach"), "are out of reach on stopped nodes")
+        + remark(figure(loss, "unjudged"), "could not be checked")
+        + ".";
+  }
+
+  private static String causes(Criterion loss) {
+    Map<LossCause, Long> causes = new EnumMap<>(LossCause.class);
+    for (LossCause cause : LossCause.values()) {
+      if (figure(loss, cause.label()) > 0) {
+        causes.put(cause, figure(loss, cause.label()));
+      }
+    }
+    return causes.isEmpty() ? "" : " (" + LossCause.describe(causes) + ")";
+  }
+
+  private static String remark(long writes, String text) {
+    return writes == 0 ? "" : format("; %,d %s", writes, text);
+  }
+
+  private Paragraph staleReads() {
+    double count = measure(Measure.STALE_READS);
+    return Paragraph.onlyIf(
+        count > 0,
+        format(
+            "Stale reads: %,.0f (%s of the reads), out of date by up to %s.",
+            count,
+            Sentences.amount(Measure.STALE_READ_SHARE, measure(Measure.STALE_READ_SHARE)),
+            Sentences.amount(Measure.STALE_READ_AGE, measure(Measure.STALE_READ_AGE))));
+  }
+
+  private double measure(Measure measure) {
+    return report.measures().getOrDefault(measure.label(), 0).doubleValue();
+  }
+
+  private static String format(String pattern, Object... values) {
+    return String.format(Locale.ROOT, pattern, values);
   }
 
   private static long figure(Criterion criterion, String name) {

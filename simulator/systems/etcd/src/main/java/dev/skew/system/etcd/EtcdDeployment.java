@@ -38,7 +38,9 @@ import dev.skew.system.etcd.server.RaftWal;
 import dev.skew.system.etcd.server.VoteEvent;
 import dev.skew.world.check.CheckOptions;
 import dev.skew.world.check.CheckSuite;
+import dev.skew.world.check.DataCopies;
 import dev.skew.world.check.StoreView;
+import dev.skew.world.check.WriteLedger;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.StreamSettings;
@@ -329,6 +331,16 @@ final class EtcdDeployment extends Deployment
   @Override
   public WriteProtocol writeProtocol(WriteSink sink) {
     return new EtcdWriteProtocol(this, cluster, sink);
+  }
+
+  @Override
+  public DataCopies copies() {
+    return new EtcdCopies(group, directories);
+  }
+
+  @Override
+  public void feed(WriteLedger ledger) {
+    EtcdLedgerFeed.start(group, cluster, ledger);
   }
 
   @Override

@@ -136,29 +136,6 @@ final class EtcdWriteProtocol implements WriteProtocol {
     return etcd.members().stream().filter(each -> !cluster.isOutside(each)).toList();
   }
 
-  /** The other keys also vanish with their leases, and with the deletion of a range. */
-  @Override
-  public Semantics semantics(String key) {
-    return etcd.workloadKeys().contains(key) ? Semantics.REGISTER : Semantics.VOLATILE;
-  }
-
-  /** The latest leader has all committed writes once it has applied an entry of its own term. */
-  @Override
-  public boolean isSettled(String key) {
-    long latestTerm =
-        etcd.members().stream()
-            .filter(etcd.group()::isCurrent)
-            .flatMap(each -> serverOf(each).stream())
-            .mapToLong(each -> each.state().term())
-            .max()
-            .orElse(0);
-    return etcd.leader()
-        .flatMap(this::serverOf)
-        .filter(each -> each.appliedTerm() == latestTerm)
-        .filter(each -> each.appliedIndex() >= each.state().commit())
-        .isPresent();
-  }
-
   @Override
   public String leaderTitle() {
     return "leader";

@@ -24,6 +24,8 @@ import dev.skew.rehearse.writes.WriteSource;
 import dev.skew.world.check.CausalityInspector.Issue;
 import dev.skew.world.check.CheckOptions;
 import dev.skew.world.check.CheckSuite;
+import dev.skew.world.check.DataCopies;
+import dev.skew.world.check.WriteLedger;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.Mitigation;
 import dev.skew.world.fault.Untruth;
@@ -236,6 +238,18 @@ final class StoreDeployment extends Deployment implements DeployTargets, WriteSo
   @Override
   public WriteProtocol writeProtocol(WriteSink sink) {
     return new StoreWriteProtocol(store, plan, sink);
+  }
+
+  @Override
+  public DataCopies copies() {
+    return new StoreCopies(store, plan, this::software);
+  }
+
+  @Override
+  public void feed(WriteLedger ledger) {
+    for (NodeId member : members()) {
+      software(member).observeData(new StoreLedgerFeed(cluster.queue(), ledger));
+    }
   }
 
   @Override

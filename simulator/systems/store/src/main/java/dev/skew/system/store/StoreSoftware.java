@@ -7,6 +7,8 @@ import dev.skew.world.node.DiskUsage;
 import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.node.WalDisk;
+import dev.skew.world.quorum.Row;
+import dev.skew.world.quorum.RowObserver;
 import dev.skew.world.quorum.StorageStatus;
 import dev.skew.world.quorum.StoreInput;
 import dev.skew.world.quorum.StoreNode;
@@ -30,6 +32,7 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
   private final WalDisk<Long> disk;
   private final StoreInstallation installation;
   private StoreNode node;
+  private RowObserver observer = RowObserver.NONE;
   private boolean hasBooted;
   private @Nullable StoreServer server;
   private double timeoutFactor = 1;
@@ -96,6 +99,7 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
       node = node.afterCrash(lastDurable, installed);
     }
     hasBooted = true;
+    node.data().observeRows(observer);
     if (!installed.version().equals(running)) {
       context.trace(new VersionStarted(context.self(), running, installed.version()));
     }
@@ -193,6 +197,21 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
       usage.add(new DiskUsage("data/" + table.keyspace(), table.totalBytes(), files));
     }
     return usage;
+  }
+
+  /** Sets the observer of the rows of all later processes. */
+  void observeData(RowObserver added) {
+    observer = added;
+  }
+
+  /** The row of a key on the disk of a stopped node. */
+  Optional<Row> savedRow(String key) {
+    return node.data().savedRow(key, lastDurable);
+  }
+
+  /** The hints for a key on the disk of a stopped node, merged. */
+  Optional<Row> savedHint(String key) {
+    return node.data().savedHint(key, lastDurable);
   }
 
   /** The node of the current or last process, or the initial one before the first boot. */

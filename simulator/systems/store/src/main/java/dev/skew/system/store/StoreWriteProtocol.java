@@ -13,6 +13,7 @@ import dev.skew.world.quorum.KeyspaceSettings;
 import dev.skew.world.quorum.StoreEvent.WriteVersioned;
 import dev.skew.world.quorum.StoreMessage;
 import dev.skew.world.quorum.StoreMessage.Cause;
+import dev.skew.world.quorum.Versioning;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -166,7 +167,7 @@ final class StoreWriteProtocol implements WriteProtocol {
       return hasValue && candidate.stampNanos() == row.row().changedAtNanos();
     }
     boolean showsInRow =
-        semantics(row.key()) != Semantics.OPAQUE && candidate.write().value().isPresent();
+        store.versioningOf(row.key()) != Versioning.CRDT && candidate.write().value().isPresent();
     return hasValue || (isFromCoordinator && !showsInRow);
   }
 
@@ -178,21 +179,6 @@ final class StoreWriteProtocol implements WriteProtocol {
   @Override
   public List<NodeId> replicas(String key) {
     return plan.owners(key);
-  }
-
-  @Override
-  public Semantics semantics(String key) {
-    return switch (store.versioningOf(key)) {
-      case LAST_WRITE_WINS, HLC, DB_TIMESTAMP -> Semantics.REGISTER;
-      case VECTOR_CLOCK -> Semantics.SIBLINGS;
-      case CRDT -> Semantics.OPAQUE;
-    };
-  }
-
-  /** In a sloppy quorum, only hints on other nodes may have the write. */
-  @Override
-  public boolean isSettled(String key) {
-    return !keyspaceOf(key).isSloppy() && store.owners(key).size() == replicas(key).size();
   }
 
   private KeyspaceSettings keyspaceOf(String key) {

@@ -100,6 +100,7 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
   private final ArrayDeque<Entry> superseded = new ArrayDeque<>();
   private HardState hardState = HardState.EMPTY;
   private Snapshot snapshot;
+  private long version;
   private final ArrayList<Entry> entries = new ArrayList<>();
 
   /** Creates a disk that holds only the bootstrap snapshot. */
@@ -110,6 +111,7 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
 
   @Override
   public void onDurable(LogRecord record) {
+    version++;
     if (record.hardState() != null) {
       hardState = record.hardState();
     }
@@ -132,6 +134,16 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
     return file;
   }
 
+  /** A number that changes whenever the contents do. */
+  public long version() {
+    return version;
+  }
+
+  /** The term of the last entry. */
+  public long lastTerm() {
+    return entries.isEmpty() ? snapshot.term() : entries.get(entries.size() - 1).term();
+  }
+
   /** A copy of everything that the member boots from. */
   public Backup backup() {
     return new Backup(identity, hardState, snapshot, EntryList.of(entries));
@@ -139,6 +151,7 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
 
   /** Replaces the whole data directory. */
   void restore(Backup backup, int generation) {
+    version++;
     identity = new Identity(backup.identity().cluster(), backup.identity().lineage(), generation);
     file.replaceWith(backup.snapshot());
     hardState = backup.hardState();

@@ -30,6 +30,8 @@ import dev.skew.system.mysql.server.ServerConfig;
 import dev.skew.system.mysql.status.HeartbeatTable;
 import dev.skew.system.mysql.status.MysqlExporter;
 import dev.skew.world.check.CheckOptions;
+import dev.skew.world.check.DataCopies;
+import dev.skew.world.check.WriteLedger;
 import dev.skew.world.host.HostSpec;
 import dev.skew.world.node.MachineChanged;
 import dev.skew.world.node.ServerSoftware;
@@ -170,7 +172,19 @@ public final class MysqlDeployment extends Deployment implements WriteSource {
 
   @Override
   public WriteProtocol writeProtocol(WriteSink sink) {
-    return new MysqlWriteProtocol(servers, cluster, sink);
+    MysqlWriteProtocol protocol = new MysqlWriteProtocol(servers, cluster, sink);
+    AdminWrites.follow(servers, cluster, protocol);
+    return protocol;
+  }
+
+  @Override
+  public DataCopies copies() {
+    return new MysqlCopies(servers, member -> software(member).node());
+  }
+
+  @Override
+  public void feed(WriteLedger ledger) {
+    MysqlLedgerFeed.start(servers, cluster, ledger);
   }
 
   @Override

@@ -11,25 +11,21 @@ import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
-import dev.skew.world.network.WireMessage;
-import dev.skew.world.replica.AdminStatement;
 import dev.skew.world.replica.Gtid;
 import dev.skew.world.replica.LoggedTransaction;
 import dev.skew.world.replica.ReplicaEvent;
 import dev.skew.world.replica.ReplicaMessage;
 import dev.skew.world.replica.RowChange;
-import dev.skew.world.replica.ServerOrder;
 import dev.skew.world.replica.ServerView;
 import dev.skew.world.replica.StatementResult;
 import dev.skew.world.topology.NodeId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Follows a transaction through the binary log to the replicas. */
-final class MysqlWriteProtocol implements WriteProtocol {
+final class MysqlWriteProtocol implements WriteProtocol, AdminWrites.Listener {
 
   private final ReplicationObservation servers;
   private final Cluster cluster;
@@ -38,11 +34,6 @@ final class MysqlWriteProtocol implements WriteProtocol {
 
   /** It tells apart the writes of the same value, such as deletions, when a replica lags. */
   private final Map<Gtid, Long> commitNanos = new HashMap<>(); // never iterated
-
-  private final List<Statement> running = new ArrayList<>();
-
-  /** An administrator's write, by its number among the statements of a server's process. */
-  private record Statement(NodeId server, long number) {}
 
   MysqlWriteProtocol(ReplicationObservation servers, Cluster cluster, WriteSink sink) {
     this.servers = servers;
@@ -90,37 +81,25 @@ final class MysqlWriteProtocol implements WriteProtocol {
   }
 
   @Override
-  public void beforeInput(NodeId server, WireMessage message) {
-    if (message instanceof ServerOrder.Execute order
-        && order.statement() instanceof AdminStatement.Write write) {
-      viewOf(server).ifPresent(view -> begin(server, view.adminStatements() + 1, write));
-    }
-  }
-
-  private void begin(NodeId server, long number, AdminStatement.Write write) {
+  public void onBegun(AdminWrites.Statement statement) {
+    String key = statement.write().key();
     Operation operation =
-        write.verb() == AdminStatement.Verb.DELETE
-            ? new Operation.Delete(write.key())
-            : new Operation.Put(write.key(), write.value());
-    running.add(new Statement(server, number));
-    sink.onLocalRequest(server, new ClientRequest(number, operation, "", 0));
+        statement
+            .value()
+            .<Operation>map(value -> new Operation.Put(key, value))
+            .orElseGet(() -> new Operation.Delete(key));
+    sink.onLocalRequest(
+        statement.server(), new ClientRequest(statement.number(), operation, "", 0));
   }
 
   @Override
-  public void afterInput(NodeId server) {
-    for (Statement each : List.copyOf(running)) {
-      Optional<ServerView> view =
-          viewOf(each.server()).filter(now -> now.adminStatements() >= each.number());
-      Optional<StatementResult> result = view.flatMap(now -> now.adminResult(each.number()));
-      result.ifPresent(ended -> sink.onLocalResponse(each.server(), responseOf(each, ended)));
-      if (view.isEmpty() || result.isPresent()) {
-        running.remove(each);
-      }
-    }
+  public void onEnded(AdminWrites.Statement statement, StatementResult result) {
+    sink.onLocalResponse(statement.server(), responseOf(statement, result));
   }
 
   /** A statement that affects no row has written nothing. */
-  private static ClientResponse responseOf(Statement statement, StatementResult result) {
+  private static ClientResponse responseOf(
+      AdminWrites.Statement statement, StatementResult result) {
     if (result.rows() > 0) {
       return new ClientResponse(statement.number(), Outcome.OK, List.of(), "", 0, "");
     }

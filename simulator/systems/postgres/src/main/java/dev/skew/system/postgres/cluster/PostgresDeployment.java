@@ -33,12 +33,15 @@ import dev.skew.system.postgres.server.DatabaseHost;
 import dev.skew.system.postgres.server.PostgresSettings;
 import dev.skew.system.postgres.server.PostgresSoftware;
 import dev.skew.world.check.CheckOptions;
+import dev.skew.world.check.DataCopies;
+import dev.skew.world.check.WriteLedger;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Endpoints;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The database hosts of one run. The first starts as the primary, the others as its standbys. */
@@ -190,6 +193,16 @@ public final class PostgresDeployment extends Deployment implements WriteSource 
   }
 
   @Override
+  public DataCopies copies() {
+    return new PostgresCopies(servers);
+  }
+
+  @Override
+  public void feed(WriteLedger ledger) {
+    cluster.observe(members(), new PostgresLedgerFeed(servers, cluster, ledger));
+  }
+
+  @Override
   public Optional<Checks> checks() {
     return Optional.of(new Checks(CheckOptions.forReplicas(), servers));
   }
@@ -217,7 +230,7 @@ public final class PostgresDeployment extends Deployment implements WriteSource 
 
   @Override
   public List<MeasureType> reportedMeasures() {
-    return PostgresMeters.ADDED;
+    return Stream.concat(PostgresMeters.ADDED.stream(), Stream.of(Measure.COMMITS_LOST)).toList();
   }
 
   @Override

@@ -22,14 +22,8 @@ public final class PostgresMeters {
           "no-primary-time", Measure.Unit.DURATION, "total time without a primary (postgres)");
   static final MeasureType PROMOTIONS =
       MeasureType.of("promotions", Measure.Unit.COUNT, "promotions of a standby (postgres)");
-  static final MeasureType COMMITS_LOST =
-      MeasureType.of(
-          "commits-lost",
-          Measure.Unit.COUNT,
-          "acknowledged commits outside the history of the latest primary (postgres)");
-
   public static final List<MeasureType> ADDED =
-      List.of(TWO_PRIMARIES_TIME, NO_PRIMARY_TIME, PROMOTIONS, COMMITS_LOST);
+      List.of(TWO_PRIMARIES_TIME, NO_PRIMARY_TIME, PROMOTIONS);
 
   private PostgresMeters() {}
 
@@ -45,7 +39,7 @@ public final class PostgresMeters {
           PostgresEvent.class,
           event -> ((PostgresEvent) event).type() == PostgresEvent.Kind.PROMOTED);
     }
-    if (type.equals(COMMITS_LOST) || type == Measure.TRANSACTIONS_LOST) {
+    if (type == Measure.COMMITS_LOST || type == Measure.TRANSACTIONS_LOST) {
       return atNanos -> servers.lostCommits();
     }
     if (!(type instanceof Measure measure)) {

@@ -118,9 +118,14 @@ public final class Servers implements StoreView, HealthCheck {
     return newest;
   }
 
+  /** Whether that server runs as a primary. */
+  boolean isNewestPrimary() {
+    return primaries.get(newest.index());
+  }
+
   /** That server, if it runs as a primary. */
   public Optional<NodeId> primary() {
-    return primaries.get(newest.index()) ? Optional.of(newest) : primaries().stream().findFirst();
+    return isNewestPrimary() ? Optional.of(newest) : primaries().stream().findFirst();
   }
 
   /** The total time with more than one primary. */

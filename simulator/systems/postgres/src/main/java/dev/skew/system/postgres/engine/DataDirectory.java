@@ -193,10 +193,15 @@ public final class DataDirectory {
     return isManaged && parameter.isSetByPatroni() ? base : altered.getOrDefault(parameter, base);
   }
 
+  /** The records of its WAL that it has yet to apply. */
+  public List<WalRecord> unapplied() {
+    return wal.between(replayed.lsn(), wal.endLsn());
+  }
+
   /** Whether a transaction is prepared once all of the WAL is applied. */
   public boolean hasPreparedTransaction() {
     boolean isPrepared = database.prepared().isPresent();
-    for (WalRecord each : wal.between(replayed.lsn(), wal.endLsn())) {
+    for (WalRecord each : unapplied()) {
       isPrepared =
           each.change() instanceof WalRecord.TwoPhase change
               ? change.transaction() != null

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Pairs the requests to one system with their responses, and keeps the history of each key. */
-final class WriteLedger implements WriteSink {
+final class WriteFollower implements WriteSink {
 
   private static final int WRITE_BYTES = 400;
   private static final int CALL_BYTES = 300;
@@ -34,6 +34,7 @@ final class WriteLedger implements WriteSink {
   private final Predicate<String> isFollowed;
   private final Optional<KeyJournal> journal;
   private final Timeouts timeouts;
+  private final LedgerEntries decisions;
   private final Map<String, KeyHistory> keys = new LinkedHashMap<>();
   private final Map<Call, Attempt> writing = new HashMap<>(); // never iterated
   private final Map<Call, PendingRead> reading = new HashMap<>(); // never iterated
@@ -52,7 +53,7 @@ final class WriteLedger implements WriteSink {
   /**
    * @param drawnKey the key whose messages are recorded too
    */
-  WriteLedger(
+  WriteFollower(
       Cluster cluster,
       Deployment deployment,
       Predicate<String> isFollowed,
@@ -62,25 +63,18 @@ final class WriteLedger implements WriteSink {
             cluster,
             deployment,
             deployment.checks().orElseThrow().data(),
+            ((WriteSource) deployment).copies(),
             ((WriteSource) deployment).writeProtocol(this));
+    this.decisions = new LedgerEntries(system, isFollowed);
     this.servers = Set.copyOf(deployment.members());
     this.isFollowed = isFollowed;
     this.timeouts = new Timeouts(isFollowed);
     this.journal = drawnKey.map(key -> new KeyJournal(system, key));
   }
 
-  /** Starts to observe the inputs of the servers. */
+  /** Starts to observe the servers, their clients and the ledger. */
   void attach() {
-    for (NodeId server : system.deployment().members()) {
-      system
-          .handle(server)
-          .observeInputs(
-              (process, input) -> {
-                if (input != null) {
-                  system.protocol().beforeInput(server, input.message());
-                }
-              });
-    }
+    decisions.attach();
     system.cluster().observe(system.deployment().members(), this::afterInput);
     system.history().observe(timeouts);
   }
@@ -92,7 +86,6 @@ final class WriteLedger implements WriteSink {
     if (current.isPresent() && !current.equals(leader)) {
       leader = current;
       journal.ifPresent(each -> each.servers().onPromoted(current.get()));
-      keys.values().forEach(this::findLosses);
     }
   }
 
@@ -151,7 +144,7 @@ final class WriteLedger implements WriteSink {
       if (passage.hasArrived() && isLate) {
         write.onLateResponse();
       } else if (passage.hasArrived()) {
-        onReply(write, response);
+        write.onResponse(system.nowNanos(), response);
       }
     }
   }
@@ -189,27 +182,15 @@ final class WriteLedger implements WriteSink {
   }
 
   private Write beginWrite(KeyHistory key, Optional<String> value, Origin origin, Passage passage) {
-    findLosses(key);
     writeCount++;
     Write write = key.onRequest(value, origin);
     journal.ifPresent(each -> each.onRequest(write, passage));
     return write;
   }
 
-  private void onReply(Write write, ClientResponse response) {
-    boolean wasAcknowledged = write.outcome() == Outcome.OK;
-    write.onResponse(system.nowNanos(), response);
-    if (!wasAcknowledged && response.outcome() == Outcome.OK) {
-      KeyHistory key = historyOf(write.id().key()).orElseThrow();
-      key.onAcknowledged(write);
-      findLosses(key);
-    }
-  }
-
   private void onResult(PendingRead read, Passage passage, ClientResponse response) {
     if (passage.hasArrived() && response.outcome() == Outcome.OK) {
-      read.key().onRead(read.origin().sentNanos(), system.nowNanos(), response.values());
-      findLosses(read.key());
+      read.key().onRead(system.nowNanos(), response.values());
       journal.ifPresent(
           each -> each.onRead(read.origin(), read.request(), passage, response.values()));
     }
@@ -219,18 +200,13 @@ final class WriteLedger implements WriteSink {
     return isFollowed.test(key)
         ? Optional.of(
             keys.computeIfAbsent(
-                key,
-                absent -> new KeyHistory(system.role(), key, system.protocol().semantics(key))))
+                key, absent -> new KeyHistory(system.role(), key, system.copies().semantics(key))))
         : Optional.empty();
   }
 
-  private void findLosses(KeyHistory key) {
-    key.findLosses(system.holdings(key.key()), false);
-  }
-
-  /** Takes the last look at the data. */
+  /** Takes over the decisions of the ledger, at the end of the replay. */
   void finish() {
-    keys.values().forEach(key -> key.findLosses(system.holdings(key.key()), true));
+    decisions.applyTo(key -> historyOf(key).orElseThrow());
   }
 
   @Override
@@ -291,6 +267,7 @@ final class WriteLedger implements WriteSink {
     return (writeCount + keys.size()) * WRITE_BYTES
         + (long) (writing.size() + reading.size()) * CALL_BYTES
         + timeouts.estimatedBytes()
+        + decisions.estimatedBytes()
         + journal.map(KeyJournal::estimatedBytes).orElse(0L);
   }
 }

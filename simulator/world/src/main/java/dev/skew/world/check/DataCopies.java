@@ -1,0 +1,53 @@
+package dev.skew.world.check;
+
+import java.util.List;
+
+/**
+ * The copies of each key in a data store, as a {@link WriteLedger} reads them. A copy is the list
+ * of its values: none for an absent key, and several for siblings.
+ */
+public interface DataCopies {
+
+  KeySemantics semantics(String key);
+
+  /** The copies that decide what clients get: the leader's, or those of the running replicas. */
+  List<List<String>> serving(String key);
+
+  /** What those copies will become without any operator, from hints or unapplied log entries. */
+  default List<List<String>> pending(String key) {
+    return List.of();
+  }
+
+  /** The copies on stopped servers that would count if those servers started. */
+  default List<List<String>> stopped(String key) {
+    return List.of();
+  }
+
+  /** The copies that do not count while another server leads, such as a former primary's. */
+  default List<List<String>> disregarded(String key) {
+    return List.of();
+  }
+
+  /** Why the store can acknowledge a write of which it has no copy that counts. */
+  LossCause causeOfFalseAcknowledgment();
+
+  /** A store whose copies cannot be read, so that none of its writes is found lost. */
+  static DataCopies unreadable(KeySemantics semantics) {
+    return new DataCopies() {
+      @Override
+      public KeySemantics semantics(String key) {
+        return semantics;
+      }
+
+      @Override
+      public List<List<String>> serving(String key) {
+        return List.of();
+      }
+
+      @Override
+      public LossCause causeOfFalseAcknowledgment() {
+        return LossCause.DISCARDED;
+      }
+    };
+  }
+}
