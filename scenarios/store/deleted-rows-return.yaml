@@ -51,6 +51,7 @@ timeline:
 expect:
   - { alert: StoreReplicaDown }
   - { measure: resurrected-rows, comparator: at-least, value: 10 }
+  - { invariant: acknowledged-writes, verdict: violated, comment: the deletions are lost }
   - measure: divergent-keys
     comparator: equal
     value: 0

@@ -35,6 +35,9 @@ expect:
     verdict: violated
   - invariant: committed-agreement
     verdict: violated
+  - invariant: acknowledged-writes
+    verdict: violated
+    comment: the majority never gets the writes that the minority acknowledges
   - measure: minority-writes-succeeded
     comparator: at-least
     value: 10

@@ -4,6 +4,7 @@ import dev.skew.world.workload.Invocation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -34,7 +35,12 @@ final class KeyAccount {
   private long acknowledgedCount;
   private long lastLossNanos = -1;
 
-  /** The time of the newest value with which the lost writes were last compared. */
+  /**
+   * The longest time from an acknowledgment to a loss, which bounds the search for restored writes.
+   */
+  private long longestDelayNanos;
+
+  /** The time of a value that is known to undo no loss, so that it is not compared again. */
   private long comparedNanos = -1;
 
   private long droppedCount;
@@ -82,7 +88,9 @@ final class KeyAccount {
     if (!losses.isEmpty()) {
       lost.merge(losses.stream().map(each -> new Loss(each, branchNanos)).toList());
       lastLossNanos = atNanos;
-      comparedNanos = valueNanos;
+      longestDelayNanos =
+          Math.max(longestDelayNanos, atNanos - losses.get(0).write().acknowledgedNanos());
+      comparedNanos = comparedNanos <= valueNanos ? comparedNanos : -1;
     }
     return losses;
   }
@@ -92,26 +100,37 @@ final class KeyAccount {
   }
 
   /**
-   * Takes back the losses that a copy undoes. A value that took effect before a write was lost has
-   * come back with that write. A value that took effect later is a new write, which undoes nothing.
+   * Takes back the losses that some copies undo. A value that took effect before a write was lost
+   * has come back with that write. A value that took effect later is new, and undoes nothing.
    */
-  List<LostWrite> restoreBy(List<String> copy) {
-    long valueNanos = times.of(copy);
-    if (valueNanos <= comparedNanos || valueNanos > lastLossNanos) {
+  List<LostWrite> restoreBy(List<List<String>> copies) {
+    long newestNanos = -1;
+    for (int i = 0; i < copies.size(); i++) {
+      long valueNanos = times.of(copies.get(i));
+      newestNanos = valueNanos > lastLossNanos ? newestNanos : Math.max(newestNanos, valueNanos);
+    }
+    if (newestNanos < 0 || newestNanos == comparedNanos) {
       return List.of();
     }
-    comparedNanos = valueNanos;
-    long branchNanos =
-        lost.matching(each -> each.isUndoneBy(valueNanos)).stream()
+    comparedNanos = newestNanos;
+    return restoreBy(newestNanos);
+  }
+
+  private List<LostWrite> restoreBy(long valueNanos) {
+    OptionalLong branchNanos =
+        lost.acknowledgedAfter(valueNanos - longestDelayNanos - 1).stream()
+            .filter(each -> each.isUndoneBy(valueNanos))
             .mapToLong(Loss::branchNanos)
-            .min()
-            .orElse(Long.MAX_VALUE);
+            .min();
+    if (branchNanos.isEmpty()) {
+      return List.of();
+    }
     List<LostWrite> restored =
         lost
             .remove(
                 each ->
                     each.lost.write().startNanos() <= valueNanos
-                        && each.lost.atNanos() >= branchNanos)
+                        && each.lost.atNanos() >= branchNanos.getAsLong())
             .stream()
             .map(Loss::lost)
             .toList();
@@ -121,7 +140,7 @@ final class KeyAccount {
 
   /** The lost writes that are still retained. */
   List<LostWrite> losses() {
-    return lost.matching(each -> true).stream().map(Loss::lost).toList();
+    return lost.acknowledgedAfter(-1).stream().map(Loss::lost).toList();
   }
 
   /** Compares the result of a read with the writes that were acknowledged before it began. */

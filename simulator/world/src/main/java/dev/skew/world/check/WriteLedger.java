@@ -237,7 +237,7 @@ public final class WriteLedger {
       return;
     }
     if (account.hasLosses()) {
-      serving.forEach(copy -> account.restoreBy(copy).forEach(this::onRestored));
+      account.restoreBy(serving).forEach(this::onRestored);
     }
     if (isCoveredByAny(account, serving)) {
       noticeForgottenValues(account, serving);

@@ -47,23 +47,24 @@ final class WriteSequence<T> {
     }
   }
 
+  /** A view of the last entries, which is valid until the sequence changes. */
+  List<T> acknowledgedAfter(long nanos) {
+    return entries.subList(countAcknowledgedBy(nanos), entries.size());
+  }
+
   List<T> startedAfter(long nanos) {
-    return tailAfter(nanos).stream().filter(each -> hasStartedAfter(each, nanos)).toList();
+    return acknowledgedAfter(nanos).stream().filter(each -> hasStartedAfter(each, nanos)).toList();
   }
 
   List<T> removeStartedAfter(long nanos) {
     List<T> removed = startedAfter(nanos);
-    tailAfter(nanos).removeIf(each -> hasStartedAfter(each, nanos));
+    acknowledgedAfter(nanos).removeIf(each -> hasStartedAfter(each, nanos));
     findLatestStart();
     return removed;
   }
 
-  List<T> matching(Predicate<T> filter) {
-    return entries.stream().filter(filter).toList();
-  }
-
   List<T> remove(Predicate<T> filter) {
-    List<T> removed = matching(filter);
+    List<T> removed = entries.stream().filter(filter).toList();
     entries.removeIf(filter);
     findLatestStart();
     return removed;
@@ -99,10 +100,6 @@ final class WriteSequence<T> {
       }
     }
     return Optional.empty();
-  }
-
-  private List<T> tailAfter(long nanos) {
-    return entries.subList(countAcknowledgedBy(nanos), entries.size());
   }
 
   private int countAcknowledgedBy(long nanos) {

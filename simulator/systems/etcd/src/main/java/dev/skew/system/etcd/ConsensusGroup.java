@@ -47,7 +47,8 @@ final class ConsensusGroup implements EtcdObservation, HealthCheck {
     NodeId leader = null;
     long highest = -1;
     for (NodeId member : members) {
-      if (isCurrent(member)
+      if (server(member) != null // a process that fails to start is up for an instant
+          && isCurrent(member)
           && isLeader(member)
           && isCandidate.test(member)
           && term(member) > highest) {

@@ -30,6 +30,11 @@ final class DataDirectories {
     return ++lastClusterId;
   }
 
+  /** Whether an operator has created a cluster other than the first. */
+  boolean mayHaveSeveralClusters() {
+    return lastClusterId > 0;
+  }
+
   EtcdSoftware software(NodeId node) {
     return (EtcdSoftware) cluster.software(node);
   }

@@ -5,6 +5,7 @@ import dev.skew.system.etcd.server.RaftWal;
 import dev.skew.world.check.DataCopies;
 import dev.skew.world.check.KeySemantics;
 import dev.skew.world.check.LossCause;
+import dev.skew.world.raft.Configuration;
 import dev.skew.world.raft.Entry;
 import dev.skew.world.raft.RaftState;
 import dev.skew.world.topology.NodeId;
@@ -14,12 +15,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The values of a key on the members of the current cluster. Only the leader's value counts, unless
  * a later leader may have committed entries that it lacks. Otherwise, any member can become the
  * next leader.
+ *
+ * <p>If an operator has split the members into two clusters, the older one counts for as long as
+ * enough of its members run to form a quorum.
  */
 final class EtcdCopies implements DataCopies {
 
@@ -33,20 +39,41 @@ final class EtcdCopies implements DataCopies {
   }
 
   /** The leader whose data counts, if there is one. */
-  Optional<NodeId> authority() {
-    return group.leader().filter(leader -> !isOutdated(leader));
+  private Optional<NodeId> authority() {
+    return group.leaderAmong(inMainCluster()).filter(leader -> !isOutdated(leader));
   }
 
   private boolean isOutdated(NodeId leader) {
     long term = group.term(leader);
-    int cluster = directories.software(leader).identity().cluster();
     for (NodeId member : group.members()) {
       if (directories.software(member).wal().lastTerm() > term
-          && directories.software(member).identity().cluster() == cluster) {
+          && clusterOf(member) == clusterOf(leader)) {
         return true;
       }
     }
     return false;
+  }
+
+  private Predicate<NodeId> inMainCluster() {
+    if (!directories.mayHaveSeveralClusters()) {
+      return member -> true;
+    }
+    OptionalInt oldest = running().filter(this::mayHaveQuorum).mapToInt(this::clusterOf).min();
+    return member -> oldest.isEmpty() || clusterOf(member) == oldest.getAsInt();
+  }
+
+  private boolean mayHaveQuorum(NodeId member) {
+    Configuration configuration = group.state(member).configuration();
+    long voters =
+        running()
+            .filter(peer -> configuration.voters().contains(peer))
+            .filter(peer -> clusterOf(peer) == clusterOf(member))
+            .count();
+    return voters >= configuration.quorum();
+  }
+
+  private int clusterOf(NodeId member) {
+    return directories.software(member).identity().cluster();
   }
 
   @Override
@@ -59,14 +86,14 @@ final class EtcdCopies implements DataCopies {
     Optional<NodeId> leader = authority();
     return leader.isPresent()
         ? List.of(appliedOn(leader.get(), key))
-        : running().map(member -> appliedOn(member, key)).toList();
+        : running().filter(inMainCluster()).map(member -> appliedOn(member, key)).toList();
   }
 
   @Override
   public List<List<String>> pending(String key) {
     return authority()
         .map(Stream::of)
-        .orElseGet(this::running)
+        .orElseGet(() -> running().filter(inMainCluster()))
         .flatMap(member -> unappliedOn(member, key).stream())
         .toList();
   }
@@ -78,6 +105,7 @@ final class EtcdCopies implements DataCopies {
     }
     return group.members().stream()
         .filter(member -> group.server(member) == null)
+        .filter(inMainCluster())
         .filter(member -> directories.software(member).identity().lineage() == group.lineage())
         .map(member -> savedOn(member).copyOf(key))
         .toList();
