@@ -23,11 +23,13 @@ import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.world.check.Verdict;
+import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,7 @@ final class ExpectationEvaluator {
   private final long endOfRunNanos;
   private final boolean hasUndecidedVerdict;
   private final boolean rejectsEmptyMeter;
+  private final boolean needsOperations;
   private final Edge edge;
   private Meter baselineMeter = atNanos -> 0;
 
@@ -55,6 +58,10 @@ final class ExpectationEvaluator {
   private double value;
   private boolean everHeld;
   private boolean everFailed;
+  private boolean hadOperations;
+
+  /** Why no run of the scenario can decide the expectation, if none can. */
+  private Optional<String> refusal = Optional.empty();
 
   /** Why the last value could not be compared; empty if it could. */
   private String undecidedAtEnd = "";
@@ -79,6 +86,12 @@ final class ExpectationEvaluator {
     this.endOfRunNanos = scenario.duration().toNanos();
     this.hasUndecidedVerdict = ModelFeature.UNDECIDED_VERDICT.isIn(scenario.model());
     this.rejectsEmptyMeter = ModelFeature.NO_GAP_WITHOUT_WRITES.isIn(scenario.model());
+    this.needsOperations =
+        ModelFeature.UNIFORM_MEASURES.isIn(scenario.model())
+            && meter.followsCompletions()
+            && measure() instanceof Measure measure
+            && measure != Measure.OPERATIONS
+            && measure != Measure.GHOST_WRITES;
     this.edge =
         isKnownAtEndOnly() && ModelFeature.FINAL_MEASURES.isIn(scenario.model())
             ? Edge.END
@@ -90,6 +103,11 @@ final class ExpectationEvaluator {
     startNanos = timed.span().start().toNanos();
     Duration end = timed.span().end();
     endNanos = end == null ? endOfRunNanos : Math.min(endOfRunNanos, end.toNanos());
+  }
+
+  /** Leaves the expectation undecided, because it does not apply to the scenario. */
+  void refuse(String reason) {
+    refusal = Optional.of(reason);
   }
 
   /** Keeps the span from starting, until {@link #countFrom} gives it a time. */
@@ -136,7 +154,21 @@ final class ExpectationEvaluator {
 
   /** The meter that receives events at a time: the span's, or outside it the baseline meter. */
   Meter meterAt(long atNanos) {
-    return started && !ended && atNanos <= endNanos ? meter : baselineMeter;
+    return covers(atNanos) ? meter : baselineMeter;
+  }
+
+  private boolean covers(long atNanos) {
+    return started && !ended && atNanos <= endNanos;
+  }
+
+  void onInvoked(Invocation invocation) {
+    hadOperations |= covers(invocation.invokedNanos());
+    meterAt(invocation.invokedNanos()).onInvoked(invocation);
+  }
+
+  void onCompleted(Invocation invocation, Completion completion) {
+    hadOperations |= covers(completion.atNanos());
+    meterAt(completion.atNanos()).onCompleted(invocation, completion);
   }
 
   /** The meter of the span. The baseline meter subscribes to the same events. */
@@ -206,6 +238,20 @@ final class ExpectationEvaluator {
 
   ExpectationResult evaluate(boolean stopped, long stoppedNanos, TelemetryMeters telemetry) {
     String description = Sentences.of(expectation);
+    if (refusal.isPresent()) {
+      return ExpectationResult.inapplicable(description, refusal.get());
+    }
+    ExpectationResult result = decide(description, stopped, stoppedNanos, telemetry);
+    boolean lacksEvidence =
+        needsOperations && !hadOperations && result.met() && !result.undecided();
+    return lacksEvidence
+        ? ExpectationResult.inapplicable(
+            description, "no operation completed in its window; move or widen the window")
+        : result;
+  }
+
+  private ExpectationResult decide(
+      String description, boolean stopped, long stoppedNanos, TelemetryMeters telemetry) {
     boolean isCutShort = hasUndecidedVerdict && !stopped && stoppedNanos < endOfRunNanos;
     boolean isIncomplete = stoppedNanos < endNanos || (isCutShort && isKnownAtEndOnly());
     Scope scope =

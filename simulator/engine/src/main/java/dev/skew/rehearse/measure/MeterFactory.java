@@ -10,45 +10,118 @@ import dev.skew.rehearse.meter.StaleReadMeter;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.monitor.TelemetryMeters;
+import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Alarm;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.Ledgers;
-import dev.skew.world.check.CheckKind;
 import dev.skew.world.check.WriteLedger;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.network.LinkCounters;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Invocation;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongFunction;
+import java.util.function.LongToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the meter for each measure, or delegates to the system that provides it. */
 record MeterFactory(
     Cluster cluster,
     RecoveryMeter recovery,
+    StoreMeasures stores,
     Verdicts verdicts,
     TelemetryMeters telemetry,
     int exactSamples) {
 
-  private static final Meter ZERO = atNanos -> 0;
+  /** The systems that the operations of a scope can reach, without stores that have no servers. */
+  static List<Deployment> systemsIn(WorkloadScope scope, Cluster cluster) {
+    return cluster.deployments().stream()
+        .filter(each -> scope.reaches(each.system().name()))
+        .filter(each -> !each.members().isEmpty() || each.checks().isEmpty())
+        .toList();
+  }
 
-  /** A measure of a system that the scenario does not have is 0. */
-  Meter of(MeasureType type, WorkloadScope scope) {
-    MeterContext context = new MeterContext(verdicts, exactSamples, scope);
-    Meter meter = type instanceof Measure measure ? fromLedgers(measure, scope) : null;
-    meter = meter == null && type instanceof Measure measure ? shared(measure) : meter;
-    for (Deployment system : cluster.deployments()) {
-      meter = meter == null ? system.meter(type, context) : meter;
+  /** A new meter, or null if no system in scope has the measure. */
+  @Nullable Meter of(MeasureType type, WorkloadScope scope) {
+    Meter shared = ofEngine(type, scope);
+    if (shared != null) {
+      return shared;
     }
-    return meter == null ? ZERO : meter;
+
+    List<Meter> meters = meters(type, scope, systemsIn(scope, cluster)).toList();
+    boolean countsLeaders = type == Measure.LEADERS || type == Measure.PRIMARIES;
+    return meters.isEmpty()
+        ? null
+        : WorstMeter.of(meters, countsLeaders ? WorstMeter.FARTHEST_FROM_ONE : WorstMeter.LARGEST);
+  }
+
+  /** A frozen model measures the first system that has a measure, whether or not it is in scope. */
+  @Nullable Meter asInFrozenModels(MeasureType type, WorkloadScope scope) {
+    Meter shared = ofEngine(type, scope);
+    return shared != null
+        ? shared
+        : meters(type, scope, cluster.deployments()).findFirst().orElse(null);
+  }
+
+  /** The systems in scope that have their own meter for a measure. */
+  List<Deployment> providers(MeasureType type, WorkloadScope scope) {
+    return systemsIn(scope, cluster).stream()
+        .filter(each -> each.meter(type, context(WorkloadScope.ALL)) != null)
+        .toList();
+  }
+
+  private @Nullable Meter ofEngine(MeasureType type, WorkloadScope scope) {
+    if (!(type instanceof Measure measure)) {
+      return null;
+    }
+    Meter meter = fromLedgers(measure, scope);
+    return meter == null ? shared(measure, scope) : meter;
+  }
+
+  private Stream<Meter> meters(MeasureType type, WorkloadScope scope, List<Deployment> systems) {
+    if (!(type instanceof Measure measure && MeasureScope.of(measure).isSameForEveryStore())) {
+      return systems.stream().flatMap(each -> Stream.ofNullable(each.meter(type, context(scope))));
+    }
+    return isUniform()
+        ? StoreMeasures.candidates(measure, systems).stream()
+            .flatMap(each -> stores.meter(measure, each, context(scope)).stream())
+        : systems.stream().flatMap(each -> formerMeter(measure, each, scope).stream());
+  }
+
+  private Optional<Meter> formerMeter(Measure measure, Deployment system, WorkloadScope scope) {
+    return Optional.ofNullable(system.formerMeter(measure))
+        .or(() -> Optional.ofNullable(system.meter(measure, context(scope))));
+  }
+
+  /** The meters that a report has for each data store, if the scenario has several with one. */
+  Map<MeasureType, Meter> ofEachStore(Measure measure) {
+    Map<MeasureType, Meter> meters = new LinkedHashMap<>();
+    for (Deployment each : StoreMeasures.candidates(measure, cluster.deployments())) {
+      stores
+          .meter(measure, each, context(WorkloadScope.ALL))
+          .ifPresent(meter -> meters.put(measure.ofStore(each.system().name()), meter));
+    }
+    return meters.size() > 1 ? meters : Map.of();
+  }
+
+  private MeterContext context(WorkloadScope scope) {
+    return new MeterContext(verdicts, exactSamples, scope);
+  }
+
+  private boolean isUniform() {
+    return ModelFeature.UNIFORM_MEASURES.isIn(cluster.scenario().model());
   }
 
   /** Frozen models keep their own meaning of the measures that they had. */
@@ -63,7 +136,7 @@ record MeterFactory(
           new LostWriteMeter(ledgers.judging(), verdicts, scope, LostWriteMeter.Form.COUNT);
       case DATA_LOSS ->
           new LostWriteMeter(ledgers.judging(), verdicts, scope, LostWriteMeter.Form.SHARE);
-      case TRANSACTIONS_LOST, COMMITS_LOST -> lostByPrimaries();
+      case TRANSACTIONS_LOST, COMMITS_LOST -> lostByPrimaries(scope);
       case STALE_READS -> StaleReadMeter.of(ledgers.all(), scope, StaleReadMeter.Form.COUNT);
       case STALE_READ_SHARE -> StaleReadMeter.of(ledgers.all(), scope, StaleReadMeter.Form.SHARE);
       case STALE_READ_AGE ->
@@ -73,10 +146,10 @@ record MeterFactory(
   }
 
   /** Null without such a store, so that an extension can supply the measure. */
-  private @Nullable Meter lostByPrimaries() {
+  private @Nullable Meter lostByPrimaries(WorkloadScope scope) {
     List<WriteLedger> ledgers =
-        cluster.deployments().stream()
-            .filter(MeterFactory::hasPrimary)
+        systemsIn(scope, cluster).stream()
+            .filter(StoreMeasures::hasPrimary)
             .flatMap(store -> cluster.ledgers().judging(store).stream())
             .toList();
     return ledgers.isEmpty()
@@ -84,42 +157,34 @@ record MeterFactory(
         : atNanos -> ledgers.stream().mapToLong(WriteLedger::lostCount).sum();
   }
 
-  /** Whether a store has a leader that is not one of a consensus group. */
-  private static boolean hasPrimary(Deployment store) {
-    return store.system().hasLeader()
-        && store
-            .checks()
-            .filter(checks -> !checks.options().includes(CheckKind.ONE_LEADER_PER_TERM))
-            .isPresent();
-  }
-
-  private @Nullable Meter shared(Measure measure) {
+  private @Nullable Meter shared(Measure measure, WorkloadScope scope) {
+    OperationKinds kinds = new OperationKinds(cluster);
     return switch (measure) {
       case ACKNOWLEDGED_WRITES_LOST -> lostWrites();
       case DATA_LOSS -> lowerBound(verdicts::dataLoss, verdicts::dataLossBeyondRetention);
-      case PHANTOM_WRITES -> violations("phantom-writes");
-      case DUPLICATE_WRITES -> violations("duplicate-writes");
+      case PHANTOM_WRITES -> violations(Invariant.PHANTOM_WRITES, scope);
+      case DUPLICATE_WRITES -> violations(Invariant.DUPLICATE_WRITES, scope);
       case GHOST_WRITES -> new GhostWriteMeter(cluster);
-      case CAUSALITY_VIOLATIONS, CAUSALITY_PARADOX -> violations("causality");
-      case STALE_READS -> violations("read-your-writes");
-      case BACKWARD_READS -> violations("monotonic-reads");
-      case RECOVERY_TIME -> atNanos -> recovery.recoverySeconds();
-      case CONVERGENCE_TIME -> atNanos -> recovery.convergenceSeconds();
-      case STORM_TIME -> atNanos -> recovery.storm().seconds();
-      case WRITE_AVAILABILITY -> availability(OperationMeters::isWrite);
-      case READ_AVAILABILITY -> availability(invocation -> !OperationMeters.isWrite(invocation));
+      case CAUSALITY_VIOLATIONS, CAUSALITY_PARADOX -> violations(Invariant.CAUSALITY, scope);
+      case STALE_READS -> violations(Invariant.READ_YOUR_WRITES, scope);
+      case BACKWARD_READS -> violations(Invariant.MONOTONIC_READS, scope);
+      case RECOVERY_TIME -> since(recovery::recoverySecondsSince);
+      case CONVERGENCE_TIME -> isUniform() ? null : atNanos -> recovery.convergenceSeconds();
+      case STORM_TIME -> since(recovery.storm()::secondsSince);
+      case WRITE_AVAILABILITY -> availability(kinds::isWrite);
+      case READ_AVAILABILITY -> availability(kinds::isRead);
       case OPERATIONS -> OperationMeters.invoked();
-      case OPERATIONS_FAILED -> completedWith(Outcome.FAILED);
-      case OPERATIONS_UNKNOWN -> completedWith(Outcome.UNKNOWN);
+      case OPERATIONS_FAILED -> completedWith(kinds, Outcome.FAILED);
+      case OPERATIONS_UNKNOWN -> completedWith(kinds, Outcome.UNKNOWN);
       case FAILED_TIME -> degradation(DegradationMeter::failedSeconds);
       case DEGRADED_TIME -> degradation(DegradationMeter::degradedSeconds);
       case LONGEST_OUTAGE -> degradation(meter -> meter.longestUnpagedSeconds(List.of()));
       case LONGEST_UNPAGED_OUTAGE -> longestUnpagedOutage();
-      case LONGEST_WRITE_GAP -> OperationMeters.longestWriteGap();
-      case WRITE_P50 -> latency(true, 0.5);
-      case WRITE_P99 -> latency(true, 0.99);
-      case READ_P50 -> latency(false, 0.5);
-      case READ_P99 -> latency(false, 0.99);
+      case LONGEST_WRITE_GAP -> OperationMeters.longestWriteGap(kinds::isWrite);
+      case WRITE_P50 -> latency(kinds::isWrite, 0.5);
+      case WRITE_P99 -> latency(kinds::isWrite, 0.99);
+      case READ_P50 -> latency(kinds::isRead, 0.5);
+      case READ_P99 -> latency(kinds::isRead, 0.99);
       case RETRANSMISSIONS -> new IncreaseMeter(this::retransmissions);
       case WRITES_FROZEN ->
           OperationMeters.completed(
@@ -128,14 +193,20 @@ record MeterFactory(
       case NODES_UP -> atNanos -> nodesUp();
       case BYZANTINE_ACCUSATIONS -> new IncreaseMeter(cluster.lies()::accusations);
       case FALSE_ACCUSATIONS -> new IncreaseMeter(cluster.lies()::falseAccusations);
-      case QUARANTINE_TIME -> atNanos -> cluster.lies().quarantineSeconds();
+      case QUARANTINE_TIME -> since(cluster.lies()::quarantineSecondsSince);
       case QUARANTINED_NODES -> atNanos -> cluster.lies().quarantined();
       default -> null;
     };
   }
 
-  private static Meter completedWith(Outcome outcome) {
-    return OperationMeters.completed((invocation, completion) -> completion.outcome() == outcome);
+  /** A frozen model counts from the start of the run, whatever the window. */
+  private Meter since(LongToDoubleFunction valueSince) {
+    return isUniform() ? new SinceMeter(valueSince) : atNanos -> valueSince.applyAsDouble(0);
+  }
+
+  private static Meter completedWith(OperationKinds kinds, Outcome outcome) {
+    return OperationMeters.completed(
+        (invocation, completion) -> kinds.outcomeOf(invocation, completion) == outcome);
   }
 
   private static Meter availability(Predicate<Invocation> filter) {
@@ -155,9 +226,8 @@ record MeterFactory(
     return DegradationMeter.of(cluster, value);
   }
 
-  private Meter latency(boolean ofWrites, double quantile) {
-    return OperationMeters.latency(
-        invocation -> OperationMeters.isWrite(invocation) == ofWrites, quantile, exactSamples);
+  private Meter latency(Predicate<Invocation> filter, double quantile) {
+    return OperationMeters.latency(filter, quantile, exactSamples);
   }
 
   private Meter lostWrites() {
@@ -166,8 +236,19 @@ record MeterFactory(
         () -> verdicts.beyondRetention("acknowledged-writes"));
   }
 
-  private Meter violations(String checker) {
-    return lowerBound(() -> verdicts.violations(checker), () -> verdicts.beyondRetention(checker));
+  private Meter violations(Invariant invariant, WorkloadScope scope) {
+    DoubleSupplier unchecked = () -> verdicts.beyondRetention(invariant.label());
+    if (!isUniform()) {
+      return lowerBound(() -> verdicts.violations(invariant.label()), unchecked);
+    }
+    List<WorkloadTarget> targets =
+        WorkloadTarget.all().stream().filter(each -> scope.reaches(each.role())).toList();
+    return new IncreaseMeter(
+        () ->
+            targets.stream()
+                .mapToDouble(each -> (double) verdicts.violations(invariant, each.name()))
+                .sum(),
+        unchecked);
   }
 
   private static Meter lowerBound(DoubleSupplier value, DoubleSupplier uncertainty) {

@@ -24,9 +24,13 @@ import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -50,15 +54,24 @@ public final class Observers implements StepObserver, HistoryObserver {
           Measure.DATA_LOSS,
           Measure.RECOVERY_TIME);
 
+  /** Stands in where there is nothing to measure. Only a frozen model compares its value. */
+  private static final Meter UNUSED = atNanos -> 0;
+
   private final Cluster cluster;
   private final Nemesis nemesis;
   private final RecoveryMeter recovery;
+  private final StoreMeasures stores;
+  private final boolean isUniform;
   private final Verdicts verdicts;
   private final TelemetryMeters telemetry;
   private final List<ExpectationEvaluator> evaluators = new ArrayList<>();
   private final List<ExpectationEvaluator> ofScenario;
   private final List<StepExpectations> ofSteps = new ArrayList<>();
   private final Map<MeasureType, Meter> reported = new LinkedHashMap<>();
+
+  /** Why expectations do not apply, by their index among all expectations of the scenario. */
+  private final Map<Integer, String> inapplicable = new TreeMap<>();
+
   private final List<Meter> meters;
 
   /** Null if the report has no measures. */
@@ -88,10 +101,13 @@ public final class Observers implements StepObserver, HistoryObserver {
     this.nemesis = nemesis;
     this.verdicts = verdicts;
     this.recovery = new RecoveryMeter(cluster, nemesis::isFaultActive);
+    this.stores = new StoreMeasures(cluster, nemesis::isFaultActive);
+    this.isUniform = ModelFeature.UNIFORM_MEASURES.isIn(scenario.model());
     MeterFactory factory =
         new MeterFactory(
             cluster,
             recovery,
+            stores,
             verdicts,
             telemetry,
             scenario.machinery().retention().quantileSamples());
@@ -120,7 +136,20 @@ public final class Observers implements StepObserver, HistoryObserver {
           List.of(Measure.STALE_READS, Measure.STALE_READ_SHARE, Measure.STALE_READ_AGE));
     }
     cluster.deployments().forEach(system -> measures.addAll(system.reportedMeasures()));
-    measures.forEach(measure -> reported.put(measure, factory.of(measure, WorkloadScope.ALL)));
+    if (isUniform) {
+      for (Measure measure : StoreMeasures.reported(cluster.deployments())) {
+        measures.add(measure);
+        reported.putAll(factory.ofEachStore(measure));
+      }
+    }
+    for (MeasureType measure : measures) {
+      reported.computeIfAbsent(
+          measure,
+          any ->
+              isUniform
+                  ? factory.of(measure, WorkloadScope.ALL)
+                  : factory.asInFrozenModels(measure, WorkloadScope.ALL));
+    }
     DegradationMeter meter = DegradationMeter.of(cluster, DegradationMeter::degradedSeconds);
     reported.put(Measure.DEGRADED_TIME, meter);
     return meter;
@@ -128,10 +157,18 @@ public final class Observers implements StepObserver, HistoryObserver {
 
   private List<ExpectationEvaluator> addEvaluators(
       List<Expectation> expectations, MeterFactory factory, Scenario scenario) {
-    List<ExpectationEvaluator> added =
-        expectations.stream().map(each -> newEvaluator(each, factory, scenario)).toList();
-    evaluators.addAll(added);
+    List<ExpectationEvaluator> added = new ArrayList<>();
+    for (Expectation each : expectations) {
+      ExpectationEvaluator evaluator = newEvaluator(each, factory, scenario);
+      evaluators.add(evaluator);
+      added.add(evaluator);
+    }
     return added;
+  }
+
+  /** Why expectations do not apply, by their index in {@link Scenario#allExpectations}. */
+  public Map<Integer, String> inapplicableExpectations() {
+    return Collections.unmodifiableMap(inapplicable);
   }
 
   /** The expectations of the step at an index of the scenario's story. */
@@ -190,6 +227,7 @@ public final class Observers implements StepObserver, HistoryObserver {
       recovery.onSample(atNanos);
       recovery.storm().onSample(atNanos);
     }
+    stores.onSample(atNanos);
     for (Meter meter : meters) {
       meter.onSample(atNanos);
     }
@@ -216,7 +254,9 @@ public final class Observers implements StepObserver, HistoryObserver {
     reported.forEach(
         (measure, meter) -> {
           double value = meter.value(atNanos);
-          if (Double.isFinite(value)) {
+          boolean isGapOfNoWrites =
+              isUniform && measure == Measure.LONGEST_WRITE_GAP && meter.isEmpty();
+          if (Double.isFinite(value) && !isGapOfNoWrites) {
             values.put(measure.label(), value);
           }
         });
@@ -282,7 +322,7 @@ public final class Observers implements StepObserver, HistoryObserver {
     for (int i = 0; i < invocationEvaluators.size(); i++) {
       ExpectationEvaluator evaluator = invocationEvaluators.get(i);
       if ((isUsers || evaluator.meter().followsServers()) && evaluator.includes(invocation)) {
-        evaluator.meterAt(invocation.invokedNanos()).onInvoked(invocation);
+        evaluator.onInvoked(invocation);
       }
     }
   }
@@ -302,7 +342,7 @@ public final class Observers implements StepObserver, HistoryObserver {
     for (int i = 0; i < completionEvaluators.size(); i++) {
       ExpectationEvaluator evaluator = completionEvaluators.get(i);
       if ((isUsers || evaluator.meter().followsServers()) && evaluator.includes(invocation)) {
-        evaluator.meterAt(completion.atNanos()).onCompleted(invocation, completion);
+        evaluator.onCompleted(invocation, completion);
       }
     }
     verdicts.endCompletion();
@@ -310,9 +350,17 @@ public final class Observers implements StepObserver, HistoryObserver {
 
   private ExpectationEvaluator newEvaluator(
       Expectation expectation, MeterFactory factory, Scenario scenario) {
-    Meter meter = atNanos -> 0;
+    Meter meter = UNUSED;
+    Optional<String> problem = Optional.empty();
     if (expectation.probe() instanceof Probe.OfMeasure probe) {
-      meter = factory.of(probe.type(), WorkloadScope.of(scenario, expectation.workload()));
+      WorkloadScope scope = WorkloadScope.of(scenario, expectation.workload());
+      Meter inScope = factory.of(probe.type(), scope);
+      problem = new Applicability(factory, expectation).problemOf(probe.type(), inScope);
+      meter =
+          Objects.requireNonNullElse(
+              isUniform ? inScope : factory.asInFrozenModels(probe.type(), scope), UNUSED);
+    } else if (expectation.probe() instanceof Probe.OfInvariant probe) {
+      problem = new Applicability(factory, expectation).problemOf(probe);
     } else if (expectation.probe() instanceof Probe.OfEvent probe) {
       meter = Meter.events(TraceEvent.class, new EventFilter(probe.kind(), probe.where()));
     } else if (expectation.probe() instanceof Probe.OfAlert probe) {
@@ -324,14 +372,18 @@ public final class Observers implements StepObserver, HistoryObserver {
         new ExpectationEvaluator(expectation, meter, verdicts, scenario);
     if (expectation.probe() instanceof Probe.OfMeasure probe
         && probe.type() == Measure.COMMIT_WAIT_GROWTH) {
-      evaluator.compareWith(factory.of(probe.type(), WorkloadScope.ALL));
+      evaluator.compareWith(
+          Objects.requireNonNullElse(factory.of(probe.type(), WorkloadScope.ALL), UNUSED));
     }
+    problem.ifPresent(reason -> inapplicable.put(evaluators.size(), reason));
+    problem.filter(any -> isUniform).ifPresent(evaluator::refuse);
     return evaluator;
   }
 
   /** Estimated heap usage of all meters. */
   public long estimatedBytes() {
-    return meters.stream().mapToLong(Meter::estimatedBytes).sum()
+    return stores.estimatedBytes()
+        + meters.stream().mapToLong(Meter::estimatedBytes).sum()
         + evaluators.stream().mapToLong(ExpectationEvaluator::estimatedBytes).sum();
   }
 }

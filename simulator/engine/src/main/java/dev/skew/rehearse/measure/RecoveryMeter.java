@@ -131,9 +131,9 @@ public final class RecoveryMeter {
     }
   }
 
-  /** The longest recovery time in seconds; infinite if not recovered. */
-  double recoverySeconds() {
-    return isLosingWrites() ? Double.POSITIVE_INFINITY : apparentRecoverySeconds();
+  /** The longest recovery that had not ended before a time, in seconds; infinite if it goes on. */
+  double recoverySecondsSince(long fromNanos) {
+    return isLosingWrites() ? Double.POSITIVE_INFINITY : apparentRecoverySeconds(fromNanos);
   }
 
   private boolean isLosingWrites() {
@@ -141,11 +141,12 @@ public final class RecoveryMeter {
   }
 
   /** The same if the latest lost write is taken to be the last. */
-  private double apparentRecoverySeconds() {
-    return Math.max(health.seconds(), storm.hasServices() ? storm.seconds() : 0);
+  private double apparentRecoverySeconds(long fromNanos) {
+    double ofRequests = storm.hasServices() ? storm.secondsSince(fromNanos) : 0;
+    return Math.max(health.secondsSince(fromNanos), ofRequests);
   }
 
-  /** The longest convergence time in seconds; infinite while replicas differ. */
+  /** The convergence time of frozen models, in seconds; infinite while replicas differ. */
   double convergenceSeconds() {
     return convergence.seconds();
   }
@@ -155,7 +156,7 @@ public final class RecoveryMeter {
     return new Criteria.Recovery(
         lastFaultNanos() >= 0,
         isFaultActive.getAsBoolean(),
-        apparentRecoverySeconds(),
+        apparentRecoverySeconds(0),
         health.isRecovered() ? storm.unhealthySeconds(atNanos) : health.unhealthySeconds(atNanos),
         neededOperator);
   }

@@ -1,6 +1,8 @@
 package dev.skew.rehearse.measure;
 
 import dev.skew.kernel.SimTime;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The longest time to recover in a run, measured from the end of a fault, or from its start if it
@@ -15,7 +17,9 @@ final class RecoveryTime {
   private long recoveredNanos = NOT_YET;
   private boolean isRecovering; // a fault has ended, without a recovery since
   private long unhealthyNanos; // accumulated before the latest change
-  private long longestNanos;
+  private final List<Recovery> earlier = new ArrayList<>();
+
+  private record Recovery(long endNanos, long nanos) {}
 
   /**
    * Records the start or end of a fault.
@@ -26,7 +30,9 @@ final class RecoveryTime {
   void onChange(long atNanos, boolean ends, boolean wasActive) {
     if (recoveredNanos != NOT_YET) {
       if (isRecovering || !wasActive) {
-        longestNanos = Math.max(longestNanos, latestNanos());
+        // A shorter recovery before this one is not the longest of any window.
+        earlier.removeIf(each -> each.nanos() <= latestNanos());
+        earlier.add(new Recovery(recoveredNanos, latestNanos()));
       }
       isRecovering = false;
       unhealthyNanos = 0;
@@ -61,6 +67,11 @@ final class RecoveryTime {
     return changedNanos == NOT_YET || recoveredNanos != NOT_YET;
   }
 
+  /** Whether a fault has ended, without a recovery since. */
+  boolean isRecovering() {
+    return isRecovering && !isRecovered();
+  }
+
   /** Whether it had recovered from the latest change before a time. */
   boolean hasRecoveredBefore(long atNanos) {
     return recoveredNanos != NOT_YET && recoveredNanos < atNanos;
@@ -68,12 +79,19 @@ final class RecoveryTime {
 
   /** The longest recovery time in seconds; infinite if not recovered, 0 without a fault. */
   double seconds() {
-    if (changedNanos == NOT_YET) {
-      return 0;
+    return secondsSince(0);
+  }
+
+  /** The same among the recoveries that had not ended before a time. */
+  double secondsSince(long fromNanos) {
+    if (!isRecovered()) {
+      return Double.POSITIVE_INFINITY;
     }
-    return recoveredNanos == NOT_YET
-        ? Double.POSITIVE_INFINITY
-        : (double) Math.max(longestNanos, latestNanos()) / SimTime.SECOND;
+    long longestNanos = recoveredNanos >= fromNanos ? latestNanos() : 0;
+    for (Recovery each : earlier) {
+      longestNanos = Math.max(longestNanos, each.endNanos() >= fromNanos ? each.nanos() : 0);
+    }
+    return (double) longestNanos / SimTime.SECOND;
   }
 
   /** How long it has been unhealthy, if it has not recovered. */

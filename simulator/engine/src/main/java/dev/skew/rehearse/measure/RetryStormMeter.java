@@ -78,9 +78,9 @@ final class RetryStormMeter {
     return recovery.isRecovered();
   }
 
-  /** The longest time until requests recovered, in seconds; infinite if they have not. */
-  double seconds() {
-    return recovery.seconds();
+  /** The longest recovery that had not ended before a time, in seconds; infinite if it goes on. */
+  double secondsSince(long fromNanos) {
+    return recovery.secondsSince(fromNanos);
   }
 
   /** How long requests have been failing, if they have not recovered. */

@@ -6,15 +6,31 @@ import java.util.function.DoubleSupplier;
 public final class IncreaseMeter implements Meter {
 
   private final DoubleSupplier total;
+  private final DoubleSupplier uncounted;
   private double before;
+  private double uncountedBefore;
 
   public IncreaseMeter(DoubleSupplier total) {
+    this(total, () -> 0);
+  }
+
+  /**
+   * @param uncounted a counter of the cases that the total may lack because history was dropped
+   */
+  public IncreaseMeter(DoubleSupplier total, DoubleSupplier uncounted) {
     this.total = total;
+    this.uncounted = uncounted;
   }
 
   @Override
   public void begin(long atNanos) {
     before = total.getAsDouble();
+    uncountedBefore = uncounted.getAsDouble();
+  }
+
+  @Override
+  public double uncertainty() {
+    return uncounted.getAsDouble() - uncountedBefore;
   }
 
   @Override

@@ -74,9 +74,17 @@ public final class LieWatch {
    * responses or by proof, to its quarantine; infinite while a detected node is not quarantined.
    */
   public double quarantineSeconds() {
+    return quarantineSecondsSince(0);
+  }
+
+  /** The same without the nodes that were quarantined before a time. */
+  public double quarantineSecondsSince(long fromNanos) {
     double longest = 0;
     for (Map.Entry<NodeId, Long> detected : detectedNanos.entrySet()) {
       Long end = quarantineNanos.get(detected.getKey());
+      if (end != null && end < fromNanos) {
+        continue;
+      }
       double seconds =
           end == null
               ? Double.POSITIVE_INFINITY

@@ -116,7 +116,7 @@ public final class OperationMeters {
    * The longest time in the span without an acknowledged write, in seconds: between two
    * acknowledgments, or from the last one to the last invoked write.
    */
-  public static Meter longestWriteGap() {
+  public static Meter longestWriteGap(Predicate<Invocation> isWrite) {
     return new Meter.OfOperations() {
       private long startNanos;
       private long lastNanos = -1;
@@ -130,7 +130,7 @@ public final class OperationMeters {
 
       @Override
       public void onInvoked(Invocation invocation) {
-        if (isWrite(invocation)) {
+        if (isWrite.test(invocation)) {
           lastInvokedNanos = invocation.invokedNanos();
           lastNanos = lastNanos < 0 ? lastInvokedNanos : lastNanos;
         }
@@ -138,7 +138,7 @@ public final class OperationMeters {
 
       @Override
       public void onCompleted(Invocation invocation, Completion completion) {
-        if (isWrite(invocation) && completion.outcome() == Outcome.OK) {
+        if (isWrite.test(invocation) && completion.outcome() == Outcome.OK) {
           // A write invoked before the span has been pending since the span started.
           long sinceNanos = lastNanos < 0 ? startNanos : lastNanos;
           longestNanos = Math.max(longestNanos, completion.atNanos() - sinceNanos);

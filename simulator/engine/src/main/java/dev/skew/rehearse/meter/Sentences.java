@@ -71,12 +71,9 @@ public final class Sentences {
    * @param name the name of a measure or of a checker's count
    */
   public static String amount(String name, Number value) {
-    for (MeasureType measure : MeasureType.all()) {
-      if (measure.label().equals(name)) {
-        return amount(measure, value.doubleValue());
-      }
-    }
-    return plain(value.doubleValue());
+    return MeasureType.labelled(name)
+        .map(measure -> amount(measure, value.doubleValue()))
+        .orElseGet(() -> plain(value.doubleValue()));
   }
 
   /** A measured value in its unit. */

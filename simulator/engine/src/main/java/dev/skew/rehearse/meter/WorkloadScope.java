@@ -3,6 +3,7 @@ package dev.skew.rehearse.meter;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.History;
 import dev.skew.world.workload.HistoryObserver;
@@ -20,14 +21,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkloadScope {
 
-  public static final WorkloadScope ALL = new WorkloadScope(null, Integer.MAX_VALUE);
+  public static final WorkloadScope ALL = new WorkloadScope(null, Integer.MAX_VALUE, List.of());
 
   private final @Nullable Set<NodeId> clients; // never iterated
 
   /** Placed servers have higher indexes than this. */
   private final int lastExcludedIndex;
 
-  private WorkloadScope(@Nullable Set<NodeId> clients, int lastExcludedIndex) {
+  /** The roles of the workload's target, and of the data stores behind that target. */
+  private final List<String> roles;
+
+  private WorkloadScope(@Nullable Set<NodeId> clients, int lastExcludedIndex, List<String> roles) {
+    this.roles = roles;
     this.clients = clients;
     this.lastExcludedIndex = lastExcludedIndex;
   }
@@ -43,11 +48,20 @@ public final class WorkloadScope {
     List<StoreUse> uses =
         scenario.workload(workload).map(each -> StoreUse.behind(each, scenario)).orElse(List.of());
     Topology topology = scenario.topology();
+    Stream<String> target =
+        scenario.workload(workload).stream()
+            .map(each -> WorkloadTarget.named(each.targetName()).role());
     return new WorkloadScope(
         Stream.concat(own, uses.stream().map(StoreUse::client)).collect(Collectors.toSet()),
         uses.stream().anyMatch(use -> use.isPlaced(topology))
             ? topology.nodes().size()
-            : Integer.MAX_VALUE);
+            : Integer.MAX_VALUE,
+        Stream.concat(target, uses.stream().map(StoreUse::store)).distinct().toList());
+  }
+
+  /** Whether the operations in scope can reach the system of a role. */
+  public boolean reaches(String role) {
+    return clients == null || roles.contains(role);
   }
 
   public boolean includes(Invocation invocation) {

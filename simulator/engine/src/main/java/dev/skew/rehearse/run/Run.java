@@ -368,6 +368,11 @@ public final class Run implements AutoCloseable {
         story.steps());
   }
 
+  /** Why expectations do not apply, by their index in {@link Scenario#allExpectations}. */
+  Map<Integer, String> inapplicableExpectations() {
+    return observers.inapplicableExpectations();
+  }
+
   /** How far the steps of the story have got. It does not affect the run. */
   public List<StepState> steps() {
     return steps.steps().stream().map(StepState::of).toList();

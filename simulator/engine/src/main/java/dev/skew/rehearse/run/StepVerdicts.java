@@ -212,7 +212,8 @@ final class StepVerdicts {
         result.met(),
         result.detail(),
         result.scope(),
-        result.untested());
+        result.untested(),
+        result.inapplicable());
   }
 
   private StepResult result(

@@ -7,8 +7,8 @@ public enum Measure implements MeasureType, Labelled.ByName {
   ACKNOWLEDGED_WRITES_LOST(
       Unit.COUNT,
       "acknowledged writes that were lost and did not come back, even if later writes replaced"
-          + " them (data stores)"),
-  DATA_LOSS(Unit.SHARE, "lost writes as a percentage of acknowledged writes (data stores)"),
+          + " them (data)"),
+  DATA_LOSS(Unit.SHARE, "lost writes as a percentage of acknowledged writes (data)"),
   PHANTOM_WRITES(Unit.COUNT, "values read that were never written (checkers)"),
   DUPLICATE_WRITES(Unit.COUNT, "writes that took effect more than once (checkers)"),
   GHOST_WRITES(Unit.COUNT, "unacknowledged writes that took effect (operations)"),
@@ -29,27 +29,28 @@ public enum Measure implements MeasureType, Labelled.ByName {
   VECTOR_CLOCK_JUMPS(
       Unit.COUNT, "times a vector clock entry grew by more than 1,000 in one second (store)"),
   STALE_READS(
-      Unit.COUNT,
-      "reads that missed a write which was acknowledged before they began (data stores)"),
+      Unit.COUNT, "reads that missed a write which was acknowledged before they began (data)"),
   BACKWARD_READS(Unit.COUNT, "monotonic-reads violations (checkers)"),
   MINORITY_WRITES_SUCCEEDED(
       Unit.COUNT,
       "writes acknowledged by a node that could not reach a majority at any point in the"
           + " operation (consensus operations)"),
-  LEADERS_AT_ONCE(Unit.COUNT, "maximum number of simultaneous leaders (consensus)"),
-  SPLIT_BRAIN_TIME(Unit.DURATION, "total time with more than one leader (consensus)"),
-  LEADERS(Unit.COUNT, "nodes currently acting as leader (consensus)"),
-  LEADER_CHANGES(Unit.COUNT, "elections won, excluding the first (consensus)"),
+  LEADERS_AT_ONCE(Unit.COUNT, "maximum number of simultaneous leaders or primaries (each store)"),
+  SPLIT_BRAIN_TIME(Unit.DURATION, "total time with more than one leader or primary (each store)"),
+  LEADERS(
+      Unit.COUNT, "servers that act as leader or primary at the end of the window (each store)"),
+  LEADER_CHANGES(
+      Unit.COUNT, "elections won and promotions, excluding the first leader (each store)"),
   ELECTIONS(Unit.COUNT, "election campaigns started (consensus)"),
   FORK_LENGTH(Unit.COUNT, "longest log suffix that conflicts with the committed log (consensus)"),
-  LEADERLESS_TIME(Unit.DURATION, "longest time without a leader (consensus)"),
+  LEADERLESS_TIME(Unit.DURATION, "longest time without a leader or primary (each store)"),
   RECOVERY_TIME(
       Unit.DURATION,
       "longest time from the end of a fault until all members agree on a leader, writes succeed"
           + " everywhere, replicas converge and service requests succeed (cluster)"),
   CONVERGENCE_TIME(
       Unit.DURATION,
-      "longest time from the end of a fault until the quorum store's replicas of every key match; other systems always count as matching (cluster)"),
+      "longest time from the end of a fault until the running replicas have caught up (each store)"),
   WRITE_AVAILABILITY(Unit.SHARE, "write success rate (operations)"),
   WRITE_AVAILABILITY_MAJORITY(
       Unit.SHARE,
@@ -60,7 +61,9 @@ public enum Measure implements MeasureType, Labelled.ByName {
       "serializable read success rate on nodes that could not reach a majority (consensus"
           + " operations)"),
   OPERATIONS(Unit.COUNT, "operations issued (operations)"),
-  OPERATIONS_FAILED(Unit.COUNT, "operations that definitely failed (operations)"),
+  OPERATIONS_FAILED(
+      Unit.COUNT,
+      "operations that definitely failed, and requests that got an error status (operations)"),
   OPERATIONS_UNKNOWN(Unit.COUNT, "operations whose outcome is unknown to the client (operations)"),
   FAILED_TIME(Unit.DURATION, "seconds in which all operations on a target failed (operations)"),
   DEGRADED_TIME(
@@ -135,12 +138,12 @@ public enum Measure implements MeasureType, Labelled.ByName {
           + " 5s reaches 95% (services)"),
   REPLICA_LAG_MAX(
       Unit.DURATION,
-      "maximum true replication lag: the age of the oldest primary commit missing from a"
-          + " replica (replicas)"),
-  REPLICA_LAG_P99(Unit.DURATION, "p99 true replication lag, sampled every second (replicas)"),
+      "maximum true replication lag: the age of the oldest committed write missing from a"
+          + " running replica (each store)"),
+  REPLICA_LAG_P99(Unit.DURATION, "p99 true replication lag, sampled every second (each store)"),
   REPORTED_LAG_MAX(Unit.DURATION, "maximum reported Seconds_Behind_Source (replicas)"),
   HIDDEN_LAG_MAX(Unit.DURATION, "maximum excess of true lag over Seconds_Behind_Source (replicas)"),
-  STALE_READ_SHARE(Unit.SHARE, "stale reads as a percentage of successful reads (data stores)"),
+  STALE_READ_SHARE(Unit.SHARE, "stale reads as a percentage of successful reads (data)"),
   TRANSACTIONS_LOST(
       Unit.COUNT,
       "acknowledged writes that are lost at the time, in the stores that have a primary (replicas)"),
@@ -151,10 +154,13 @@ public enum Measure implements MeasureType, Labelled.ByName {
       "running servers with errant transactions, or with rows that differ from the primary's"
           + " after the same transactions (replicas)"),
   REPLICAS_BROKEN(Unit.COUNT, "replicas with a replication thread stopped by an error (replicas)"),
-  PRIMARIES(Unit.COUNT, "running servers that accept writes (replicas)"),
+  PRIMARIES(Unit.COUNT, "same as leaders (primary)"),
+  TWO_PRIMARIES_TIME(Unit.DURATION, "same as split-brain-time (primary)"),
+  NO_PRIMARY_TIME(Unit.DURATION, "total time without a leader or primary (primary)"),
+  PROMOTIONS(Unit.COUNT, "same as leader-changes (primary)"),
   STALE_READ_AGE(
       Unit.DURATION,
-      "longest time for which the result of a stale read had been out of date (data stores)"),
+      "longest time for which the result of a stale read had been out of date (data)"),
   COMMITS_LOST(Unit.COUNT, "same value as transactions-lost (replicas)");
 
   private final Unit unit;

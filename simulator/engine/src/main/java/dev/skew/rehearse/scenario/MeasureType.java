@@ -2,6 +2,7 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +26,15 @@ public interface MeasureType extends Labelled {
     return Plugins.unique("measure", all, MeasureType::label);
   }
 
+  /** The same measure for one of several data stores, as a report lists it. */
+  default MeasureType ofStore(String role) {
+    return of(label() + "." + role, unit(), meaning());
+  }
+
+  /** The measure with a label, which can be that of {@link #ofStore}. */
   static Optional<MeasureType> labelled(String label) {
-    return all().stream().filter(each -> each.label().equals(label)).findFirst();
+    return all().stream()
+        .filter(each -> each.label().equals(label) || label.startsWith(each.label() + "."))
+        .max(Comparator.comparingInt(each -> each.label().length()));
   }
 }

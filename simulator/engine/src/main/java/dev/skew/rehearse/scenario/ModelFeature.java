@@ -219,7 +219,13 @@ public enum ModelFeature {
    * A ledger decides each acknowledged write during the run, so a later write hides no loss. A
    * stale read is one that misses the acknowledged write of any client.
    */
-  WRITE_LEDGER(Model.V7);
+  WRITE_LEDGER(Model.V7),
+
+  /**
+   * Every data store has the measures of leadership, lag and convergence. A measure honors its
+   * window and workload, or else its expectation is undecided.
+   */
+  UNIFORM_MEASURES(Model.V7);
 
   private final Model first;
 

@@ -7,8 +7,11 @@ import dev.skew.observe.log.LogLine;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.rehearse.cluster.ClientProtocol;
 import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.Leadership;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.meter.Replicas;
+import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
@@ -22,6 +25,7 @@ import dev.skew.world.fault.Mitigation;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Endpoints;
 import java.util.List;
 import java.util.Optional;
@@ -120,6 +124,16 @@ public abstract class Deployment {
     return Optional.empty();
   }
 
+  /** The servers that act as its leader or primary, if it is a data store that has one. */
+  public Optional<Leadership> leadership() {
+    return Optional.empty();
+  }
+
+  /** Starts to follow the lag of its replicas, if it has any. Called before the run starts. */
+  public Optional<Replicas> watchReplicas() {
+    return Optional.empty();
+  }
+
   /** The invariants to check against the history of its workloads. */
   public Optional<Checks> checks() {
     return Optional.empty();
@@ -143,6 +157,29 @@ public abstract class Deployment {
   /** A new meter, or null if the measure is not one of this system. */
   public @Nullable Meter meter(MeasureType type, MeterContext context) {
     return null;
+  }
+
+  /**
+   * A new meter of leadership or lag for a frozen model, in which each system had only some of
+   * these measures; null for the others.
+   */
+  public @Nullable Meter formerMeter(Measure measure) {
+    return null;
+  }
+
+  /** Why its settings rule out one of its measures, with a remedy; empty if they do not. */
+  public Optional<String> whyNotMeasured(MeasureType type) {
+    return Optional.empty();
+  }
+
+  /** Whether the mix of a workload decides which requests read and which write. */
+  public boolean hasReadsAndWrites() {
+    return true;
+  }
+
+  /** Whether a request whose effect is unknown got an error status, and so failed for its user. */
+  public boolean isErrorStatus(Completion completion) {
+    return false;
   }
 
   /** Starts to follow the requests of users to one of its services; empty if it has no such one. */

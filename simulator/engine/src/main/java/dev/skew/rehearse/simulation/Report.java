@@ -219,11 +219,23 @@ public record Report(
    * @param what a human-readable description
    * @param detail the value found, and when
    * @param untested whether the run could not exercise it, in which case it is not met
+   * @param inapplicable whether it is undecided because there was nothing to measure, and not
+   *     because the run stopped early
    */
   public record ExpectationResult(
-      String what, boolean met, String detail, Scope scope, boolean untested) {
+      String what,
+      boolean met,
+      String detail,
+      Scope scope,
+      boolean untested,
+      boolean inapplicable) {
 
     private static final String NOT_TESTED = "not tested: ";
+
+    public ExpectationResult(
+        String what, boolean met, String detail, Scope scope, boolean untested) {
+      this(what, met, detail, scope, untested, false);
+    }
 
     public ExpectationResult(String what, boolean met, String detail, Scope scope) {
       this(what, met, detail, scope, false);
@@ -233,12 +245,17 @@ public record Report(
       return new ExpectationResult(what, false, NOT_TESTED + reason, scope, true);
     }
 
+    /** The result of an expectation whose measure or invariant does not apply. */
+    public static ExpectationResult inapplicable(String what, String reason) {
+      return new ExpectationResult(what, false, reason, Scope.NO_SEED, false, true);
+    }
+
     /** The detail, for output that shows the status separately. */
     public String reason() {
       return detail.startsWith(NOT_TESTED) ? detail.substring(NOT_TESTED.length()) : detail;
     }
 
-    /** Whether the run stopped before the result was certain. */
+    /** Whether it does not apply, or the run stopped before the result was certain. */
     public boolean undecided() {
       return scope == Scope.NO_SEED;
     }
@@ -255,7 +272,7 @@ public record Report(
     EVERY_SEED,
     /** In at least one, to show that a failure is possible. */
     SOME_SEED,
-    /** In none: the run was stopped before the expectation was decided. */
+    /** In none, because the expectation is undecided. */
     NO_SEED
   }
 

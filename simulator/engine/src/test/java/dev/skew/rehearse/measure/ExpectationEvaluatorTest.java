@@ -142,7 +142,11 @@ class ExpectationEvaluatorTest {
         scenario(model, "measure: longest-write-gap, comparator: at-most, value: 5s");
 
     ExpectationResult result =
-        run(scenario, evaluator(scenario, OperationMeters.longestWriteGap()), 3, false);
+        run(
+            scenario,
+            evaluator(scenario, OperationMeters.longestWriteGap(OperationMeters::isWrite)),
+            3,
+            false);
 
     assertThat(result.met()).isEqualTo(met);
     assertThat(result.detail()).isEqualTo(detail);

@@ -9,15 +9,12 @@ import dev.skew.rehearse.monitor.TelemetryMeters;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.LiveRun;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SystemFactory;
 import dev.skew.rehearse.timeline.TimelineWriter;
 import dev.skew.world.plugin.Plugins;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MeterFactoryIT {
@@ -41,45 +38,47 @@ class MeterFactoryIT {
           - { name: web }
       """;
 
-  /** A measure that gets the fallback meter. */
-  private record Unprovided(String label, Measure.Unit unit, String meaning)
-      implements MeasureType {}
-
-  /** A measure without a provider would silently be 0, and a second provider would be ignored. */
   @Test
-  void everyBuiltInMeasureHasExactlyOneProvider() {
+  void everyMeasureHasAMeterIfAllSystemsAreDeployed() {
     try (LiveRun run = new LiveRun(ALL_SYSTEMS)) {
       Cluster cluster = run.cluster();
+      MeterFactory factory = factory(cluster);
 
       assertThat(cluster.deployments()).hasSameSizeAs(Plugins.of(SystemFactory.class));
-      assertThat(Measure.values())
+      assertThat(MeasureType.all())
           .isNotEmpty()
-          .allSatisfy(measure -> assertThat(providers(measure, cluster)).hasSize(1));
+          .allSatisfy(measure -> assertThat(factory.of(measure, WorkloadScope.ALL)).isNotNull());
+      assertThat(factory.of(MeasureType.of("none", Measure.Unit.COUNT, ""), WorkloadScope.ALL))
+          .isNull();
     }
   }
 
-  private static List<String> providers(Measure measure, Cluster cluster) {
-    Verdicts verdicts = new Verdicts();
+  /** A system's own meter for one of these would never be used. */
+  @Test
+  void noSystemHasItsOwnMeterOfLeadershipOrLag() {
+    try (LiveRun run = new LiveRun(ALL_SYSTEMS)) {
+      MeterContext context = new MeterContext(new Verdicts(), SAMPLES, WorkloadScope.ALL);
+
+      assertThat(Measure.values())
+          .filteredOn(measure -> MeasureScope.of(measure).isSameForEveryStore())
+          .isNotEmpty()
+          .allSatisfy(
+              measure ->
+                  assertThat(run.cluster().deployments())
+                      .allMatch(each -> each.meter(measure, context) == null));
+    }
+  }
+
+  private static MeterFactory factory(Cluster cluster) {
     TelemetryMeters telemetry =
         new TelemetryMeters(
             RunRequest.of(cluster.scenario(), 1), RunListener.NONE, new TimelineWriter());
-    Cluster bare =
-        new Cluster(
-            cluster.scenario(), cluster.seed(), cluster.actors(), cluster.queue(), cluster.trace());
-    MeterFactory shared =
-        new MeterFactory(bare, new RecoveryMeter(bare, () -> false), verdicts, telemetry, SAMPLES);
-    List<String> providers = new ArrayList<>();
-    if (!shared
-        .of(measure, WorkloadScope.ALL)
-        .equals(
-            shared.of(new Unprovided("none", Measure.Unit.COUNT, "nothing"), WorkloadScope.ALL))) {
-      providers.add("shared");
-    }
-    for (Deployment each : cluster.deployments()) {
-      if (each.meter(measure, new MeterContext(verdicts, SAMPLES, WorkloadScope.ALL)) != null) {
-        providers.add(each.system().name());
-      }
-    }
-    return providers;
+    return new MeterFactory(
+        cluster,
+        new RecoveryMeter(cluster, () -> false),
+        new StoreMeasures(cluster, () -> false),
+        new Verdicts(),
+        telemetry,
+        SAMPLES);
   }
 }

@@ -18,7 +18,7 @@ class OperationMetersTest {
 
   @Test
   void longestWriteGapLiesBetweenTwoAcknowledgements() {
-    Meter meter = OperationMeters.longestWriteGap();
+    Meter meter = OperationMeters.longestWriteGap(OperationMeters::isWrite);
     meter.begin(0);
 
     meter.onInvoked(write(10));
@@ -31,7 +31,7 @@ class OperationMetersTest {
 
   @Test
   void writeInFlightAtSpanStartCountsFromTheStart() {
-    Meter meter = OperationMeters.longestWriteGap();
+    Meter meter = OperationMeters.longestWriteGap(OperationMeters::isWrite);
     meter.begin(20 * SECOND);
 
     meter.onCompleted(write(19), acknowledged(22));
@@ -42,7 +42,7 @@ class OperationMetersTest {
 
   @Test
   void unacknowledgedWritesLeaveAnOpenGap() {
-    Meter meter = OperationMeters.longestWriteGap();
+    Meter meter = OperationMeters.longestWriteGap(OperationMeters::isWrite);
     meter.begin(0);
 
     meter.onInvoked(write(1));

@@ -17,6 +17,7 @@ import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.input.BadInputException;
 import java.util.ArrayList;
@@ -30,6 +31,9 @@ import java.util.function.Predicate;
 final class RegressionCheck {
   /** Failures and lost writes may grow by this factor. */
   private static final double TOLERANCE = 1.1;
+
+  private static final List<Measure> AVAILABILITY =
+      List.of(Measure.READ_AVAILABILITY, Measure.WRITE_AVAILABILITY, Measure.REQUEST_SUCCESS);
 
   private static final int PAGE_TOLERANCE_SECONDS = 60;
 
@@ -101,19 +105,36 @@ final class RegressionCheck {
   }
 
   private void expectAvailability() {
-    run.overview()
-        .traffic()
-        .byOperation()
-        .forEach(
-            (operation, traffic) -> {
-              double failed = 1 - traffic.availability(0, ClientTraffic.INTERVALS);
-              double least = Math.floor(1e4 * Math.max(0, 0.999 - TOLERANCE * failed)) / 100;
-              if (least > 0) {
-                expectations.add(
-                    "measure: %s, comparator: at-least, value: %s%%"
-                        .formatted(operation.replaceFirst("s$", "-availability"), least));
-              }
-            });
+    if (!hasRequestsToServices()) {
+      run.overview()
+          .traffic()
+          .byOperation()
+          .forEach(
+              (operation, traffic) ->
+                  expectAbout(
+                      operation.replaceFirst("s$", "-availability"),
+                      traffic.availability(0, ClientTraffic.INTERVALS)));
+      return;
+    }
+    for (Measure measure : AVAILABILITY) {
+      Number availability = run.report().measures().get(measure.label());
+      if (availability != null) {
+        expectAbout(measure.label(), availability.doubleValue());
+      }
+    }
+  }
+
+  /** Requests to endpoints are neither reads nor writes, so only request-success covers them. */
+  private boolean hasRequestsToServices() {
+    return ModelFeature.UNIFORM_MEASURES.isIn(run.report().model())
+        && run.report().measures().containsKey(Measure.REQUEST_SUCCESS.label());
+  }
+
+  private void expectAbout(String measure, double availability) {
+    double least = Math.floor(1e4 * Math.max(0, 0.999 - TOLERANCE * (1 - availability))) / 100;
+    if (least > 0) {
+      expectations.add("measure: %s, comparator: at-least, value: %s%%".formatted(measure, least));
+    }
   }
 
   /**

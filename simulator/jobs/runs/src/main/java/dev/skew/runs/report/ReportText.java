@@ -44,9 +44,13 @@ public final class ReportText {
     if (untested > 0) {
       reasons.add(Sentences.count(untested, "expectation") + " not tested");
     }
-    int undecided = report.undecidedExpectations().size();
-    if (undecided > 0 && report.verdict() == Report.Verdict.UNDECIDED) {
-      reasons.add("the run stopped too early for " + Sentences.count(undecided, "expectation"));
+    int inapplicable = inapplicable(report).size();
+    if (inapplicable > 0) {
+      reasons.add("nothing to measure for " + Sentences.count(inapplicable, "expectation"));
+    }
+    if (cutShort(report) > 0 && report.verdict() == Report.Verdict.UNDECIDED) {
+      reasons.add(
+          "the run stopped too early for " + Sentences.count(cutShort(report), "expectation"));
     }
     if (!report.invalidCommands().isEmpty()) {
       reasons.add(Sentences.count(report.invalidCommands().size(), "invalid command"));
@@ -61,6 +65,15 @@ public final class ReportText {
                   DisplayText.clock(first.atNanos())));
     }
     return reasons.isEmpty() ? "" : ": " + String.join(", ", reasons);
+  }
+
+  private static List<ExpectationResult> inapplicable(Report report) {
+    return report.expectations().stream().filter(ExpectationResult::inapplicable).toList();
+  }
+
+  /** The number of expectations that are undecided because the run ended early. */
+  private static int cutShort(Report report) {
+    return report.undecidedExpectations().size() - inapplicable(report).size();
   }
 
   /** How much of its story a run has reproduced; empty if its scenario has none. */
@@ -82,11 +95,16 @@ public final class ReportText {
     }
     if (report.verdict() == Report.Verdict.FAILED) {
       fixes.addAll(failures(report));
-    } else if (report.verdict() == Report.Verdict.UNDECIDED
-        && !report.undecidedExpectations().isEmpty()) {
+    } else if (report.verdict() == Report.Verdict.UNDECIDED && cutShort(report) > 0) {
       fixes.add(RUN_TO_END);
     }
+    inapplicable(report).forEach(each -> fixes.add(correction(each)));
     return fixes;
+  }
+
+  static String correction(ExpectationResult inapplicable) {
+    return "Correct the expectation \"%s\": %s."
+        .formatted(inapplicable.what(), inapplicable.detail());
   }
 
   private static List<String> failures(Report report) {
@@ -112,10 +130,12 @@ public final class ReportText {
   /** For example {@code 3 of 4 met}. */
   public static String metExpectations(Report report) {
     List<ExpectationResult> all = report.expectations();
-    int undecided = report.undecidedExpectations().size();
+    int inapplicable = inapplicable(report).size();
+    int undecided = cutShort(report);
     long met =
         all.stream().filter(each -> each.met() && each.scope() != Report.Scope.NO_SEED).count();
     return (all.isEmpty() ? "none" : met + " of " + all.size() + " met")
+        + (inapplicable == 0 ? "" : ", " + inapplicable + " undecided with nothing to measure")
         + (undecided == 0 ? "" : ", " + undecided + " undecided because the run ended early");
   }
 

@@ -72,7 +72,9 @@ public final class RunOpening {
       opening.step("Try more seeds, or find out why an expectation above was met in no run.");
     }
 
-    if (sweep.undecided() > 0 && !sweep.undecidedExpectations().isEmpty()) {
+    sweep.inapplicableExpectations().forEach(each -> opening.step(ReportText.correction(each)));
+    if (sweep.undecided() > 0
+        && sweep.undecidedExpectations().size() > sweep.inapplicableExpectations().size()) {
       opening.step(ReportText.RUN_TO_END);
     }
     if (sweep.refusals().stream().anyMatch(each -> each.first().invalid())) {

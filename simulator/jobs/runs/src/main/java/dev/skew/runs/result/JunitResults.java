@@ -164,7 +164,9 @@ public final class JunitResults implements ResultWriter {
       Report report = run.report();
       List<Case> cases = new ArrayList<>();
       for (ExpectationResult expectation : report.expectations()) {
-        if (expectation.undecided()) {
+        if (expectation.inapplicable()) {
+          cases.add(undecided(report, expectation.what(), expectation.detail()));
+        } else if (expectation.undecided()) {
           cases.add(
               undecided(
                   report,

@@ -29,6 +29,7 @@ public final class SweepSummary {
   private final Map<String, CriterionCounts> criteria = new LinkedHashMap<>();
   private final List<String> historyWarnings = new ArrayList<>();
   private final Set<String> undecidedExpectations = new LinkedHashSet<>();
+  private final Map<String, ExpectationResult> inapplicableExpectations = new LinkedHashMap<>();
   private final Map<String, RefusalCount> refusals = new LinkedHashMap<>();
   private List<ExpectationResult> firstFailures = List.of();
   private List<String> assumptions = List.of();
@@ -77,6 +78,9 @@ public final class SweepSummary {
       } else if (expectation.undecided()) {
         undecidedExpectations.add(expectation.what());
       }
+      if (expectation.inapplicable()) {
+        inapplicableExpectations.putIfAbsent(expectation.what(), expectation);
+      }
     }
     addRefusals(run);
   }
@@ -102,6 +106,11 @@ public final class SweepSummary {
   /** The expectations that at least one run left undecided. */
   public List<String> undecidedExpectations() {
     return List.copyOf(undecidedExpectations);
+  }
+
+  /** The undecided expectations that had nothing to measure in some run. */
+  public List<ExpectationResult> inapplicableExpectations() {
+    return List.copyOf(inapplicableExpectations.values());
   }
 
   /**

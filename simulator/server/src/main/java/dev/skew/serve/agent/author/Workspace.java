@@ -6,6 +6,7 @@ import dev.skew.monitoring.input.ScenarioRules;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.run.ExpectationWarnings;
 import dev.skew.rehearse.scenario.AwaitedRules;
 import dev.skew.rehearse.scenario.ProfileWarnings;
 import dev.skew.rehearse.scenario.Scenario;
@@ -63,6 +64,8 @@ final class Workspace {
     if (tooLarge.isPresent()) {
       throw new BadInputException(tooLarge.get());
     }
+    ExpectationWarnings.of("scenario", scenarioText, scenario)
+        .forEach(each -> warnings.add(each.toString()));
     return new Replay(scenarioText, RunRequest.of(scenario, seed), alerting, hasOwnRules, warnings);
   }
 

@@ -251,7 +251,7 @@ public final class CheckCommand extends CliCommand {
       Optional<DrillChecks.Result> drill) {
     json.put("file", checked.file().toString()).put("problems", checked.problems());
     report.writeTo(json, checked.rules(), checked.routing(), Instant.now());
-    json.put("notes", checked.notes());
+    json.put("notes", checked.remarks());
     drill.ifPresent(each -> each.writeTo(json.putObject("drill")));
   }
 }

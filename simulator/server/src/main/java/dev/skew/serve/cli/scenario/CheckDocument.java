@@ -58,6 +58,7 @@ record CheckDocument(
   private List<String> remarksOn(CheckedFile checked) {
     List<String> lines = new ArrayList<>();
     checked.notes().forEach(note -> lines.add("note: " + note));
+    checked.warnings().forEach(warning -> lines.add("warning: " + warning));
     checked
         .rules()
         .ifPresent(file -> file.skipped().forEach(rule -> lines.add("warning: " + rule)));

@@ -7,6 +7,7 @@ import dev.skew.judge.ValidationStep;
 import dev.skew.kernel.text.Listing;
 import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
+import dev.skew.kernel.text.Problem;
 import dev.skew.observe.lint.Finding;
 import dev.skew.rehearse.meter.Sentences;
 import java.nio.file.Path;
@@ -55,6 +56,7 @@ record CheckOpening(List<CheckedFile> files, CheckReport report, DrillChecks dri
           "Correct %s in %s, and check it again."
               .formatted(Sentences.count(each.problems().size(), "problem"), each.file()));
     }
+    files.forEach(each -> addFixesOfWarnings(each, opening));
     report.wiring().ifPresent(wiring -> wiring.addFixesTo(opening));
     for (CheckedFile each : files) {
       if (drills.of(each.file()).filter(DrillChecks.Result::fails).isPresent()) {
@@ -91,5 +93,11 @@ record CheckOpening(List<CheckedFile> files, CheckReport report, DrillChecks dri
       next.addTo(opening);
     }
     return opening;
+  }
+
+  private static void addFixesOfWarnings(CheckedFile checked, Opening opening) {
+    for (Problem each : checked.warnings()) {
+      opening.fix("Correct the expectation at %s:%d.".formatted(each.file(), each.line()));
+    }
   }
 }

@@ -4,16 +4,19 @@ import dev.skew.alerts.CheckReport;
 import dev.skew.alerts.ledger.Decision;
 import dev.skew.history.review.AnswerReader;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Problem;
 import dev.skew.monitoring.input.FoundRouting;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.ruletest.RuleTestFile;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.run.ExpectationWarnings;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ProfileWarnings;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
@@ -32,17 +35,19 @@ import org.jspecify.annotations.Nullable;
  * @param problems errors that make the file unusable
  * @param findings lint findings and notes in valid rules
  * @param notes messages that do not affect the exit code
+ * @param warnings the expectations that no run can decide, which do not affect it either
  */
 record CheckedFile(
     Path file,
     List<String> problems,
     List<Finding> findings,
     List<String> notes,
+    List<Problem> warnings,
     Optional<RuleFile> rules,
     Optional<Routing> routing) {
 
   CheckedFile(Path file, List<String> problems, List<String> notes) {
-    this(file, problems, List.of(), notes, Optional.empty(), Optional.empty());
+    this(file, problems, List.of(), notes, List.of(), Optional.empty(), Optional.empty());
   }
 
   /** Reads a file of any kind. Rules are linted later, as a set. */
@@ -57,6 +62,7 @@ record CheckedFile(
     String text = input.text();
     try {
       List<String> notes = new ArrayList<>();
+      List<Problem> warnings = new ArrayList<>();
       Optional<RuleFile> rules = Optional.empty();
       Optional<Routing> routing = Optional.empty();
       switch (input.kind()) {
@@ -78,12 +84,14 @@ record CheckedFile(
         case EPISODES -> AnswerReader.read(name, text);
         case LESSON -> Lesson.read(name, text);
         case RUNBOOK -> Runbook.check(name, text, Shell::validate);
-        case SCENARIO ->
-            ProfileWarnings.of(ScenarioFile.parse(name, text, model))
-                .forEach(warning -> notes.add(name + ": " + warning));
+        case SCENARIO -> {
+          Scenario scenario = ScenarioFile.parse(name, text, model);
+          ProfileWarnings.of(scenario).forEach(warning -> notes.add(name + ": " + warning));
+          warnings.addAll(ExpectationWarnings.of(name, text, scenario));
+        }
       }
       routing.ifPresent(read -> read.notes().forEach(note -> notes.add(note.toString())));
-      return new CheckedFile(file, List.of(), List.of(), notes, rules, routing);
+      return new CheckedFile(file, List.of(), List.of(), notes, warnings, rules, routing);
     } catch (BadInputException e) {
       return new CheckedFile(file, e.problems(), List.of());
     } catch (BadFileException e) {
@@ -91,14 +99,25 @@ record CheckedFile(
     }
   }
 
+  /** The notes, followed by the warnings. */
+  List<String> remarks() {
+    return Stream.concat(notes.stream(), warnings.stream().map(Problem::toString)).toList();
+  }
+
   CheckedFile withProblem(String problem) {
     List<String> all = Stream.concat(problems.stream(), Stream.of(problem)).distinct().toList();
-    return new CheckedFile(file, all, findings, notes, rules, routing);
+    return new CheckedFile(file, all, findings, notes, warnings, rules, routing);
   }
 
   CheckedFile withFindingsOf(CheckReport report) {
     return new CheckedFile(
-        file, problems, rules.map(report::findingsOf).orElse(List.of()), notes, rules, routing);
+        file,
+        problems,
+        rules.map(report::findingsOf).orElse(List.of()),
+        notes,
+        warnings,
+        rules,
+        routing);
   }
 
   boolean hasFindings() {

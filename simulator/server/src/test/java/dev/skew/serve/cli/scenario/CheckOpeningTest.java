@@ -41,6 +41,35 @@ class CheckOpeningTest {
         .doesNotContain("Nothing to fix", "invalid");
   }
 
+  @Test
+  void anExpectationThatDoesNotApplyIsAWarningAndLeavesARunUndecided() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("zebra.yaml"),
+            """
+            name: zebra
+            duration: 2s
+            topology: { nodes: [{ role: mysql }] }
+            expect:
+              - { measure: elections, comparator: equal, value: 0 }
+            """);
+
+    Answer check =
+        Terminal.real()
+            .type("check", FakeRunner.scenarioIn(directory).toString(), file.toString())
+            .unwrapped();
+    Answer run = Terminal.real().type("run", file.toString()).unwrapped();
+
+    assertThat(check.exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(check.out())
+        .containsSubsequence("Correct the expectation at", "warning: ", "zebra.yaml:5:5: expect[0]")
+        .doesNotContain("Nothing to fix");
+    assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(run.out())
+        .contains("UNDECIDED: nothing to measure for 1 expectation", "has the measure elections")
+        .doesNotContain("too early", "to its end");
+  }
+
   private Answer checkWithAScenario() throws IOException {
     return Terminal.real()
         .type(

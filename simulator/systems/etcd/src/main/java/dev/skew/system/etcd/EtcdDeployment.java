@@ -11,8 +11,12 @@ import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.rehearse.cluster.ClientProtocol;
 import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.LeaderMeters;
+import dev.skew.rehearse.meter.Leadership;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.meter.Replicas;
+import dev.skew.rehearse.meter.Seconds;
 import dev.skew.rehearse.monitor.AddedClients;
 import dev.skew.rehearse.scenario.ConsensusSettings;
 import dev.skew.rehearse.scenario.Measure;
@@ -82,7 +86,7 @@ final class EtcdDeployment extends Deployment
   private final Map<String, Long> addedClients = new TreeMap<>();
   private final WatchClients watchClients;
   private final Certificates certificates = new Certificates(this::wallNanos);
-  private final LeadershipTracker leadership = new LeadershipTracker();
+  private final Leadership leadership;
   private final QuorumReachability sides;
 
   EtcdDeployment(EtcdSystem system, Cluster cluster) {
@@ -109,7 +113,7 @@ final class EtcdDeployment extends Deployment
     cluster
         .network()
         .configure(Channel.RAFT_PIPELINE, StreamSettings.raftPipeline(settings.election()));
-    leadership.listenTo(cluster.trace());
+    leadership = LeadershipTracker.follow(cluster);
     sides.listenTo(cluster.trace());
     cluster.trace().on(VoteEvent.class, this::onVote);
   }
@@ -329,6 +333,16 @@ final class EtcdDeployment extends Deployment
   }
 
   @Override
+  public Optional<Leadership> leadership() {
+    return members().isEmpty() ? Optional.empty() : Optional.of(leadership);
+  }
+
+  @Override
+  public Optional<Replicas> watchReplicas() {
+    return Optional.of(new FollowerLag(cluster, group));
+  }
+
+  @Override
   public WriteProtocol writeProtocol(WriteSink sink) {
     return new EtcdWriteProtocol(this, cluster, sink);
   }
@@ -382,13 +396,22 @@ final class EtcdDeployment extends Deployment
       case MINORITY_WRITES_SUCCEEDED -> ConsensusMeters.minorityWritesSucceeded(sides);
       case WRITE_AVAILABILITY_MAJORITY -> ConsensusMeters.majorityWriteAvailability(sides);
       case MINORITY_READ_AVAILABILITY -> ConsensusMeters.minorityReadAvailability(sides);
-      case LEADERS_AT_ONCE -> ConsensusMeters.maxConcurrentLeaders(leadership);
-      case SPLIT_BRAIN_TIME -> ConsensusMeters.splitBrainTime(leadership);
-      case LEADERS -> ConsensusMeters.leaders(leadership);
-      case LEADERLESS_TIME -> ConsensusMeters.leaderlessTime(leadership);
-      case LEADER_CHANGES -> ConsensusMeters.leaderChanges();
       case ELECTIONS -> ConsensusMeters.elections(cluster.scenario().model());
       case FORK_LENGTH -> ConsensusMeters.forkLength(group);
+      default -> null;
+    };
+  }
+
+  @Override
+  public @Nullable Meter formerMeter(Measure measure) {
+    LeaderMeters meters =
+        new LeaderMeters(leadership, LeaderMeters.Startup.COUNTED, Seconds.SCALED);
+    return switch (measure) {
+      case LEADERS -> meters.now();
+      case LEADERS_AT_ONCE -> meters.atOnce();
+      case SPLIT_BRAIN_TIME -> meters.totalTimeWithSeveral();
+      case LEADERLESS_TIME -> meters.longestTimeWithout();
+      case LEADER_CHANGES -> meters.changes();
       default -> null;
     };
   }

@@ -6,7 +6,6 @@ import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.lever.LeverProvider;
 import dev.skew.rehearse.lever.LeverSource;
-import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
@@ -23,7 +22,6 @@ import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.rehearse.tune.CauseSource;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.system.postgres.cluster.PostgresDeployment;
-import dev.skew.system.postgres.cluster.PostgresMeters;
 import dev.skew.system.postgres.engine.Postgres;
 import dev.skew.system.postgres.engine.PostgresEvent;
 import dev.skew.system.postgres.engine.ProgramLog;
@@ -129,11 +127,6 @@ public final class PostgresSystem
   @Override
   public LeverSource levers() {
     return new PostgresLevers(name());
-  }
-
-  @Override
-  public List<MeasureType> measures() {
-    return PostgresMeters.ADDED;
   }
 
   @Override

@@ -48,6 +48,7 @@ import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceInput;
 import dev.skew.world.service.ServiceSettings;
 import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Endpoints;
 import dev.skew.world.workload.History;
 import java.time.Duration;
@@ -401,6 +402,23 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
                 services, context.exactSamples(), () -> context.scope().trackRequests(history))
             .of(measure)
         : null;
+  }
+
+  @Override
+  public Optional<String> whyNotMeasured(MeasureType type) {
+    return ServiceMeters.whyNotMeasured(type, graph);
+  }
+
+  /** An endpoint has its own method, and is chosen regardless of a workload's mix. */
+  @Override
+  public boolean hasReadsAndWrites() {
+    return graph.application().components().values().stream()
+        .allMatch(each -> each.endpoints().isEmpty());
+  }
+
+  @Override
+  public boolean isErrorStatus(Completion completion) {
+    return ServiceProtocol.isErrorStatus(completion.error());
   }
 
   @Override

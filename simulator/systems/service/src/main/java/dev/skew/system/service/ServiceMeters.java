@@ -6,6 +6,7 @@ import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.OperationMeters;
 import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.node.GuestExited;
 import dev.skew.world.node.MachineChanged;
@@ -13,6 +14,7 @@ import dev.skew.world.service.CircuitBreaker;
 import dev.skew.world.service.EdgeName;
 import dev.skew.world.service.EffectLedger;
 import dev.skew.world.service.ServiceEvent;
+import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceNode;
 import dev.skew.world.service.Status;
 import dev.skew.world.topology.NodeId;
@@ -21,6 +23,7 @@ import dev.skew.world.workload.Invocation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -30,6 +33,14 @@ import org.jspecify.annotations.Nullable;
 record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<LongPredicate> scope) {
 
   private static final String OK = Status.OK.label();
+  private static final String SAMPLED =
+      "sampled requests cannot be told apart; remove sample from the workload";
+
+  static Optional<String> whyNotMeasured(MeasureType type, ServiceGraph graph) {
+    boolean followsRequests = type == Measure.WASTED_WORK || type == Measure.DUPLICATE_EFFECTS;
+    return Optional.of(SAMPLED)
+        .filter(any -> followsRequests && graph.application().conditions().sampled());
+  }
 
   /** Returns the meter of a service measure that needs no watch, or null for any other measure. */
   @Nullable Meter of(Measure measure) {
@@ -67,7 +78,7 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
 
       @Override
       public String excuse() {
-        return "sampled requests cannot be told apart; remove sample from the workload";
+        return SAMPLED;
       }
     };
   }

@@ -14,6 +14,7 @@ import dev.skew.world.service.ServiceMessage;
 import dev.skew.world.service.ServiceRequest;
 import dev.skew.world.service.Status;
 import dev.skew.world.workload.Invocation;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,11 @@ final class ServiceProtocol implements ClientProtocol {
   @Override
   public WireMessage cancel(long id) {
     return new ServiceMessage.Cancel(id);
+  }
+
+  /** Whether the error of a response is the status of a reply, and not a timeout or the like. */
+  static boolean isErrorStatus(String error) {
+    return Arrays.stream(Status.values()).anyMatch(status -> status.label().equals(error));
   }
 
   /** A refused connection to a gateway is a definite failure. */

@@ -84,13 +84,13 @@ class ServiceSimulationTest {
   }
 
   @Test
-  void expectationOfAnUncheckedInvariantFails() {
+  void expectationOfAnUncheckedInvariantIsUndecided() {
     Report report = simulate(SHOP + "expect: [{ invariant: linearizability }]\n");
 
     assertThat(report.expectations())
         .singleElement()
         .satisfies(one -> assertThat(one.met()).isFalse())
-        .satisfies(one -> assertThat(one.detail()).isEqualTo("nothing to check"));
+        .satisfies(one -> assertThat(one.inapplicable()).isTrue());
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.meter.LieWatch;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.meter.Replicas;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.ModelFeature;
@@ -30,6 +31,7 @@ import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.Mitigation;
 import dev.skew.world.fault.Untruth;
 import dev.skew.world.node.ServerSoftware;
+import dev.skew.world.quorum.KeyspaceSettings;
 import dev.skew.world.quorum.Launch;
 import dev.skew.world.quorum.OpenConflict;
 import dev.skew.world.quorum.StorageEvent;
@@ -49,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The quorum store of one run. */
@@ -258,6 +261,14 @@ final class StoreDeployment extends Deployment implements DeployTargets, WriteSo
   }
 
   @Override
+  public Optional<Replicas> watchReplicas() {
+    String target = system().target().orElseThrow().name();
+    return hasKeyspace(each -> each.replication().copies() > 1)
+        ? Optional.of(new ReplicaLag(cluster, target, store, plan))
+        : Optional.empty();
+  }
+
+  @Override
   public void attach(CheckSuite suite) {
     terminal.reportTo(suite);
   }
@@ -309,6 +320,33 @@ final class StoreDeployment extends Deployment implements DeployTargets, WriteSo
       case VECTOR_CLOCK_JUMPS -> VectorClockMeters.jumps(store);
       default -> null;
     };
+  }
+
+  @Override
+  public Optional<String> whyNotMeasured(MeasureType type) {
+    if (type.equals(ResurrectionDetector.RESURRECTED_ROWS)
+        || type.equals(ResurrectionDetector.EXPIRED_TOMBSTONES)) {
+      return unless(plan.settings().engine().isEnabled(), "set store.storage.enabled to true");
+    }
+    if (type == Measure.COMMIT_WAIT_P99 || type == Measure.COMMIT_WAIT_GROWTH) {
+      return unless(
+          hasKeyspace(KeyspaceSettings::isCommitWaiting),
+          "no keyspace waits for commits; set commitWait in one");
+    }
+    if (type == Measure.VECTOR_CLOCK_GAPS || type == Measure.VECTOR_CLOCK_JUMPS) {
+      return unless(
+          hasKeyspace(each -> !each.versioning().isByTimestamp()),
+          "no keyspace has vector clocks; change the versioning of one");
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<String> unless(boolean isMeasured, String reason) {
+    return isMeasured ? Optional.empty() : Optional.of(reason);
+  }
+
+  private boolean hasKeyspace(Predicate<KeyspaceSettings> condition) {
+    return store.keyspaces().stream().anyMatch(condition);
   }
 
   @Override

@@ -6,8 +6,13 @@ import dev.skew.observe.telemetry.Exporter;
 import dev.skew.rehearse.cluster.ClientProtocol;
 import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.LagMeter;
+import dev.skew.rehearse.meter.LeaderMeters;
+import dev.skew.rehearse.meter.Leadership;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.meter.Replicas;
+import dev.skew.rehearse.meter.Seconds;
 import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
@@ -198,6 +203,16 @@ public final class MysqlDeployment extends Deployment implements WriteSource {
   }
 
   @Override
+  public Optional<Leadership> leadership() {
+    return Optional.of(servers.leadership());
+  }
+
+  @Override
+  public Optional<Replicas> watchReplicas() {
+    return Optional.of(new ReplicaLag(servers));
+  }
+
+  @Override
   public RecoveryCheck recoveryCheck() {
     return new MysqlRecoveryCheck(servers, cluster);
   }
@@ -210,9 +225,30 @@ public final class MysqlDeployment extends Deployment implements WriteSource {
   @Override
   public @Nullable Meter meter(MeasureType type, MeterContext context) {
     return type instanceof Measure measure
-        ? new ReplicaMeters(servers, context.verdicts(), context.exactSamples(), this::countsAsRead)
+        ? new ReplicaMeters(
+                servers,
+                context.verdicts(),
+                context.exactSamples(),
+                cluster.scenario().model(),
+                this::countsAsRead)
             .of(measure)
         : null;
+  }
+
+  @Override
+  public @Nullable Meter formerMeter(Measure measure) {
+    return switch (measure) {
+      case PRIMARIES -> new LeaderMeters(servers.leadership()).now();
+      case REPLICA_LAG_MAX -> formerLag(1);
+      case REPLICA_LAG_P99 -> formerLag(0.99);
+      default -> null;
+    };
+  }
+
+  private Meter formerLag(double quantile) {
+    int exactSamples = cluster.scenario().machinery().retention().quantileSamples();
+    return LagMeter.of(new ReplicaLag(servers), quantile, exactSamples)
+        .asInFrozenModels(Seconds.SCALED);
   }
 
   /** A user's request must not count in addition to the queries that it causes. */

@@ -1,23 +1,27 @@
 package dev.skew.system.mysql.cluster;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.meter.LagMeter;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.OperationMeters;
-import dev.skew.rehearse.meter.Quantiles;
+import dev.skew.rehearse.meter.Seconds;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.system.mysql.server.ReplicationObservation;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.replica.MysqlNode;
 import dev.skew.world.replica.ReplicaStatus;
-import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Meters for asynchronous replicas: actual lag, reported lag and divergence.
+ * Meters for asynchronous replicas: reported lag and divergence.
  *
  * @param isCounted selects the operations among which stale reads are counted
  */
@@ -25,23 +29,20 @@ record ReplicaMeters(
     ReplicationObservation replication,
     Verdicts verdicts,
     int exactSamples,
+    Model model,
     Predicate<Invocation> isCounted) {
-
-  private static final double SECONDS_PER_NANO = 1e-9;
 
   @Nullable Meter of(Measure measure) {
     return switch (measure) {
-      case REPLICA_LAG_MAX -> sampled(1, (node, at) -> replication.lagNanos(node, at));
-      case REPLICA_LAG_P99 -> sampled(0.99, (node, at) -> replication.lagNanos(node, at));
-      case REPORTED_LAG_MAX -> sampled(1, ReplicaMeters::reportedNanos);
-      case HIDDEN_LAG_MAX -> sampled(1, this::hiddenNanos);
+      case REPORTED_LAG_MAX -> maximum(ReplicaMeters::reportedNanos);
+      case HIDDEN_LAG_MAX -> maximum(this::hiddenNanos);
       case STALE_READ_SHARE -> staleReadFraction();
       case TRANSACTIONS_LOST -> atNanos -> replication.transactionsLost();
       case ERRANT_TRANSACTIONS ->
           atNanos -> replication.liveNodes().mapToLong(replication::errant).sum();
       case DIVERGED_REPLICAS -> atNanos -> count(replication::isDiverged);
       case REPLICAS_BROKEN -> atNanos -> count(node -> isBroken(node, atNanos));
-      case PRIMARIES -> atNanos -> replication.writable().size();
+
       default -> null;
     };
   }
@@ -65,36 +66,19 @@ record ReplicaMeters(
         : Long.valueOf(Math.max(0, replication.lagNanos(node, atNanos) - reported));
   }
 
-  private Meter sampled(double quantile, LagSampler sampler) {
-    return new Meter() {
-      private final Quantiles values = new Quantiles(exactSamples);
+  private Meter maximum(LagSampler sampler) {
+    LagMeter meter = new LagMeter(atNanos -> samples(sampler, atNanos), 1, exactSamples);
+    return ModelFeature.UNIFORM_MEASURES.isIn(model)
+        ? meter
+        : meter.asInFrozenModels(Seconds.SCALED);
+  }
 
-      @Override
-      public void onSample(long atNanos) {
-        for (NodeId replica : replication.replicas()) {
-          MysqlNode node = replication.node(replica);
-          Long nanos = node == null ? null : sampler.of(node, atNanos);
-          if (nanos != null) {
-            values.add(nanos);
-          }
-        }
-      }
-
-      @Override
-      public double value(long atNanos) {
-        return values.at(quantile) * SECONDS_PER_NANO;
-      }
-
-      @Override
-      public double uncertainty() {
-        return values.uncertainty(quantile) * SECONDS_PER_NANO;
-      }
-
-      @Override
-      public long estimatedBytes() {
-        return values.estimatedBytes();
-      }
-    };
+  private LongStream samples(LagSampler sampler, long atNanos) {
+    return replication
+        .liveNodes()
+        .filter(node -> node.source().isPresent())
+        .flatMap(node -> Stream.ofNullable(sampler.of(node, atNanos)))
+        .mapToLong(Long::longValue);
   }
 
   private Meter staleReadFraction() {

@@ -5,9 +5,11 @@ import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
 import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.Leadership;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.check.StoreView;
+import dev.skew.world.node.MachineChanged;
 import dev.skew.world.replica.Gtid;
 import dev.skew.world.replica.GtidSet;
 import dev.skew.world.replica.MysqlNode;
@@ -55,6 +57,7 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
 
   private final Map<NodeId, Integer> executedUpTo = new HashMap<>(); // never iterated
   private NodeId primary;
+  private final Leadership leadership;
 
   /** The transactions that each replica has skipped, which its promotion would lose. */
   private final Map<NodeId, List<Gtid>> skipped = new HashMap<>(); // never iterated
@@ -85,6 +88,7 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
     this.members = List.copyOf(members);
     this.cluster = cluster;
     this.primary = firstPrimary();
+    this.leadership = new Leadership(Leadership.Kind.PRIMARY, cluster.queue(), cluster.trace());
   }
 
   public NodeId firstPrimary() {
@@ -101,6 +105,18 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
 
   public void listenTo(Trace trace) {
     trace.listen(this, List.of(ReplicaEvent.class));
+    trace.on(MachineChanged.class, (atNanos, event) -> reportLeadership(event.node()));
+    cluster.observe(members, this::reportLeadership);
+  }
+
+  private void reportLeadership(NodeId member) {
+    MysqlNode server = node(member);
+    leadership.report(member, server != null && !server.isReadOnly());
+  }
+
+  /** Every running server that accepts writes acts as a primary. */
+  public Leadership leadership() {
+    return leadership;
   }
 
   public List<NodeId> members() {
@@ -241,6 +257,11 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
         : node.executed().equals(source.executed()) && !node.rows().equals(source.rows());
   }
 
+  /** Like {@link #isDiverged}, but it compares rows only if they may have been edited. */
+  public boolean hasOwnChanges(MysqlNode node) {
+    return isEdited ? isDiverged(node) : errant(node) > 0;
+  }
+
   @Override
   public void onTraceEvent(long atNanos, TraceEvent event) {
     if (event instanceof ReplicaEvent.Committed committed) {
@@ -338,6 +359,9 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
   }
 
   private void setPrimary(NodeId node) {
+    if (!node.equals(primary)) {
+      leadership.reportTakeover();
+    }
     primary = node;
     executedUpTo.clear();
     skipped.getOrDefault(node, List.of()).forEach(this::supersede);

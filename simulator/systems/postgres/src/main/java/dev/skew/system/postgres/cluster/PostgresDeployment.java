@@ -3,8 +3,10 @@ package dev.skew.system.postgres.cluster;
 import dev.skew.kernel.Checks;
 import dev.skew.rehearse.cluster.ClientProtocol;
 import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.Leadership;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.meter.Replicas;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.ModelFeature;
@@ -41,7 +43,6 @@ import dev.skew.world.workload.Endpoints;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The database hosts of one run. The first starts as the primary, the others as its standbys. */
@@ -188,6 +189,16 @@ public final class PostgresDeployment extends Deployment implements WriteSource 
   }
 
   @Override
+  public Optional<Leadership> leadership() {
+    return Optional.of(servers.leadership());
+  }
+
+  @Override
+  public Optional<Replicas> watchReplicas() {
+    return Optional.of(new StandbyLag(servers));
+  }
+
+  @Override
   public WriteProtocol writeProtocol(WriteSink sink) {
     return new PostgresWriteProtocol(servers, sink);
   }
@@ -217,20 +228,23 @@ public final class PostgresDeployment extends Deployment implements WriteSource 
     return new PostgresRecoveryCheck(servers, () -> isFailoverRequested);
   }
 
-  /** The built-in measures of replicas describe another system if the scenario has one. */
   @Override
   public @Nullable Meter meter(MeasureType type, MeterContext context) {
-    boolean isTaken =
-        type instanceof Measure
-            && cluster.deployments().stream()
-                .takeWhile(each -> !each.equals(this))
-                .anyMatch(each -> each.meter(type, context) != null);
-    return isTaken ? null : PostgresMeters.of(type, servers);
+    return PostgresMeters.of(type, servers);
+  }
+
+  @Override
+  public @Nullable Meter formerMeter(Measure measure) {
+    return PostgresMeters.former(measure, servers);
   }
 
   @Override
   public List<MeasureType> reportedMeasures() {
-    return Stream.concat(PostgresMeters.ADDED.stream(), Stream.of(Measure.COMMITS_LOST)).toList();
+    return List.of(
+        Measure.TWO_PRIMARIES_TIME,
+        Measure.NO_PRIMARY_TIME,
+        Measure.PROMOTIONS,
+        Measure.COMMITS_LOST);
   }
 
   @Override

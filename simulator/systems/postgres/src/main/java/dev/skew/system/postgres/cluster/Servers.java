@@ -2,6 +2,7 @@ package dev.skew.system.postgres.cluster;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.Leadership;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.postgres.engine.DataDirectory;
 import dev.skew.system.postgres.engine.Parameter;
@@ -41,15 +42,13 @@ public final class Servers implements StoreView, HealthCheck {
   private final long[] lastAcknowledged;
   private final BitSet primaries = new BitSet();
   private NodeId newest;
-  private long changedNanos;
-  private long twoPrimariesNanos;
-  private long noPrimaryNanos;
-  private boolean hasStarted;
+  private final Leadership leadership;
 
   Servers(Cluster cluster, List<NodeId> members) {
     this.cluster = cluster;
     this.members = members;
     this.newest = members.get(0);
+    this.leadership = new Leadership(Leadership.Kind.PRIMARY, cluster.queue(), cluster.trace());
     this.lastAcknowledged = new long[cluster.members().size()];
     cluster.observe(members, this::update);
     cluster.trace().on(MachineChanged.class, (atNanos, event) -> onMachineChanged(event.node()));
@@ -57,7 +56,10 @@ public final class Servers implements StoreView, HealthCheck {
   }
 
   private void onEvent(PostgresEvent event) {
-    newest = event.type() == PostgresEvent.Kind.PROMOTED ? event.node() : newest;
+    if (event.type() == PostgresEvent.Kind.PROMOTED) {
+      newest = event.node();
+      leadership.reportTakeover();
+    }
   }
 
   private void onMachineChanged(NodeId node) {
@@ -69,14 +71,8 @@ public final class Servers implements StoreView, HealthCheck {
   private void update(NodeId node) {
     Postgres server = postgres(node).orElse(null);
     boolean isPrimary = server != null && !server.isInRecovery();
-    if (isPrimary != primaries.get(node.index())) {
-      long nowNanos = cluster.queue().nowNanos();
-      twoPrimariesNanos = twoPrimariesNanos(nowNanos);
-      noPrimaryNanos = noPrimaryNanos(nowNanos);
-      changedNanos = nowNanos;
-      hasStarted = true;
-      primaries.set(node.index(), isPrimary);
-    }
+    primaries.set(node.index(), isPrimary);
+    leadership.report(node, isPrimary);
     if (isPrimary && primaries.cardinality() == 1) {
       newest = node;
     }
@@ -128,14 +124,8 @@ public final class Servers implements StoreView, HealthCheck {
     return isNewestPrimary() ? Optional.of(newest) : primaries().stream().findFirst();
   }
 
-  /** The total time with more than one primary. */
-  long twoPrimariesNanos(long atNanos) {
-    return twoPrimariesNanos + (primaries.cardinality() > 1 ? atNanos - changedNanos : 0);
-  }
-
-  /** The total time without a primary. */
-  long noPrimaryNanos(long atNanos) {
-    return noPrimaryNanos + (hasStarted && primaries.isEmpty() ? atNanos - changedNanos : 0);
+  Leadership leadership() {
+    return leadership;
   }
 
   /** The acknowledged commits that the history of the {@link #newest} server lacks. */
@@ -180,8 +170,12 @@ public final class Servers implements StoreView, HealthCheck {
   }
 
   boolean isLagging(Postgres standby, long atNanos) {
-    long delayNanos = standby.parameters().amount(Parameter.RECOVERY_MIN_APPLY_DELAY);
-    return lagNanos(standby, atNanos) > MAX_LAG_NANOS + delayNanos;
+    return lagNanos(standby, atNanos) > MAX_LAG_NANOS + delayNanos(standby);
+  }
+
+  /** The lag that a standby is configured to have. */
+  static long delayNanos(Postgres standby) {
+    return standby.parameters().amount(Parameter.RECOVERY_MIN_APPLY_DELAY);
   }
 
   @Override
@@ -201,9 +195,13 @@ public final class Servers implements StoreView, HealthCheck {
 
   @Override
   public IntSupplier watchDivergence() {
-    return () ->
-        (int)
-            members.stream().filter(each -> postgres(each).isPresent() && isDiverged(each)).count();
+    return this::divergedServers;
+  }
+
+  /** The number of running servers whose history has left that of the {@link #newest} server. */
+  int divergedServers() {
+    return (int)
+        members.stream().filter(each -> postgres(each).isPresent() && isDiverged(each)).count();
   }
 
   @Override

@@ -82,7 +82,7 @@ class PostgresRecoveryCheckTest {
           .containsExactly("PostgreSQL has 2 primaries", "postgres-2 has diverged from postgres-1");
       assertThat(avoidableLoss(run)).isPositive().isEqualTo(missing);
       assertThat(measure(run, Measure.TRANSACTIONS_LOST)).isEqualTo(missing);
-      assertThat(measure(run, Measure.PRIMARIES)).isEqualTo(2);
+      assertThat(run.deployment().servers().leadership().count()).isEqualTo(2);
       assertThat(measure(run, Measure.DIVERGED_REPLICAS)).isEqualTo(2);
       assertThat(measure(run, Measure.REPLICAS_BROKEN)).isEqualTo(1);
     }
