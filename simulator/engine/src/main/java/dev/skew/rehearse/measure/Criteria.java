@@ -4,9 +4,9 @@ import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
+import dev.skew.rehearse.simulation.DataLoss;
 import dev.skew.world.check.CheckSuite;
 import dev.skew.world.check.LossCause;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -29,43 +29,6 @@ final class Criteria {
   private Criteria() {}
 
   /**
-   * What has become of the acknowledged writes of all stores.
-   *
-   * @param isFinal whether the run reached its end; only then is a loss permanent
-   * @param unchecked writes of which it is not known whether they were lost
-   * @param outOfReach writes that only stopped servers have
-   * @param causes the lost writes by cause, as far as that is known
-   * @param isLowerBound whether a later write can have hidden a loss
-   */
-  record Loss(
-      boolean isFinal,
-      long acknowledged,
-      long lost,
-      long unchecked,
-      long outOfReach,
-      Map<LossCause, Long> causes,
-      boolean isLowerBound) {
-
-    static Loss of(Verdicts verdicts, boolean isFinal) {
-      ToLongFunction<String> count = name -> (long) verdicts.measure("acknowledged-writes", name);
-      Map<LossCause, Long> causes = new EnumMap<>(LossCause.class);
-      for (LossCause cause : LossCause.values()) {
-        if (count.applyAsLong(cause.label()) > 0) {
-          causes.put(cause, count.applyAsLong(cause.label()));
-        }
-      }
-      return new Loss(
-          isFinal,
-          count.applyAsLong("acknowledged"),
-          count.applyAsLong("lost"),
-          (long) verdicts.unjudgedWrites(),
-          count.applyAsLong(CheckSuite.OUT_OF_REACH),
-          causes,
-          verdicts.mayMissLosses());
-    }
-  }
-
-  /**
    * The cluster's recovery from faults.
    *
    * @param hadFault whether any fault occurred
@@ -81,48 +44,53 @@ final class Criteria {
       double unhealthySeconds,
       boolean neededOperator) {}
 
+  /** The totals of the checkers of all stores. */
+  static DataLoss lossIn(Verdicts verdicts) {
+    ToLongFunction<String> count = name -> (long) verdicts.measure("acknowledged-writes", name);
+    return new DataLoss(
+        count.applyAsLong("acknowledged"),
+        count.applyAsLong("lost"),
+        (long) verdicts.unjudgedWrites(),
+        count.applyAsLong(CheckSuite.OUT_OF_REACH),
+        LossCause.counted(count),
+        verdicts.mayMissLosses());
+  }
+
   /**
+   * @param isFinal whether the run reached its end; until then, a write can still be lost
    * @param isBeyondRetention whether dropped history may hide a loss
    */
-  static Criterion dataLoss(Loss loss, boolean isBeyondRetention) {
-    double fraction = loss.acknowledged() == 0 ? 0 : (double) loss.lost() / loss.acknowledged();
-    Map<String, Number> figures = new LinkedHashMap<>();
-    figures.put("acknowledged", loss.acknowledged());
-    figures.put("lost", loss.lost());
-    figures.put("share", fraction);
-    figures.put("unjudged", loss.unchecked());
-    figures.put("out-of-reach", loss.outOfReach());
-    figures.put("lower-bound", loss.isLowerBound() ? 1 : 0);
-    loss.causes().forEach((cause, count) -> figures.put(cause.label(), count));
-    Judgement judgement = loss.lost() == 0 ? Judgement.MET : Judgement.NOT_MET;
-    String detail =
-        format(
-            "%s%,d of %,d acknowledged writes lost (%s)",
-            loss.isLowerBound() ? "at least " : "",
-            loss.lost(),
-            loss.acknowledged(),
-            percent(fraction));
-    if (loss.outOfReach() > 0) {
-      detail += format(", %,d out of reach on stopped nodes", loss.outOfReach());
-    }
-    if (loss.unchecked() > 0) {
-      detail += format(", %,d could not be checked", loss.unchecked());
-    }
-    if (!loss.isFinal() && loss.lost() == 0) {
+  static Criterion dataLoss(DataLoss loss, boolean isFinal, boolean isBeyondRetention) {
+    Judgement judgement = judgementOf(loss.lost() == 0);
+    String detail = describe(loss);
+    if (!isFinal && loss.lost() == 0) {
       judgement = Judgement.NOT_APPLICABLE;
       detail = "the run was stopped early; data loss is checked only at the end";
     } else if (loss.acknowledged() == 0) {
       judgement = Judgement.NOT_APPLICABLE;
       detail = "no acknowledged writes";
-    } else if (loss.lost() == 0 && (isBeyondRetention || isTooMuchUnchecked(loss))) {
+    } else if (loss.lost() == 0 && (isBeyondRetention || isTooMuchUnjudged(loss))) {
       judgement = Judgement.NOT_APPLICABLE;
     }
-    return new Criterion("no-data-loss", "no permanent data loss", judgement, detail, figures);
+    return new Criterion(
+        DataLoss.CRITERION, "no permanent data loss", judgement, detail, loss.figures());
+  }
+
+  private static String describe(DataLoss loss) {
+    boolean isAtLeast = loss.isLowerBound() && loss.lost() > 0;
+    return format(
+            "%s%,d of %,d acknowledged writes lost (%s)",
+            isAtLeast ? "at least " : "", loss.lost(), loss.acknowledged(), percent(loss.share()))
+        + (loss.isLowerBound() && !isAtLeast ? ", unless overwritten" : "")
+        + (loss.outOfReach() > 0
+            ? format(", %,d out of reach on stopped nodes", loss.outOfReach())
+            : "")
+        + (loss.unjudged() > 0 ? format(", %,d could not be checked", loss.unjudged()) : "");
   }
 
   /** A lower bound speaks only of the writes that could be checked. */
-  private static boolean isTooMuchUnchecked(Loss loss) {
-    return loss.isLowerBound() ? loss.unchecked() == loss.acknowledged() : loss.unchecked() > 0;
+  private static boolean isTooMuchUnjudged(DataLoss loss) {
+    return loss.isLowerBound() ? loss.unjudged() == loss.acknowledged() : loss.unjudged() > 0;
   }
 
   /**

@@ -15,6 +15,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoryStep;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Criterion;
+import dev.skew.rehearse.simulation.DataLoss;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.world.check.LossCause;
 import dev.skew.world.fault.nemesis.Nemesis;
@@ -273,9 +274,9 @@ public final class Observers implements StepObserver, HistoryObserver {
     if (degradation == null) {
       return List.of();
     }
-    Criteria.Loss loss = Criteria.Loss.of(verdicts, isFinal);
+    DataLoss loss = Criteria.lossIn(verdicts);
     return List.of(
-        Criteria.dataLoss(loss, verdicts.dataLossBeyondRetention() > 0),
+        Criteria.dataLoss(loss, isFinal, verdicts.dataLossBeyondRetention() > 0),
         Criteria.conflicts(
             (long) value(Measure.CONFLICTS, atNanos),
             value(Measure.CONFLICTS_RESOLVED, atNanos),

@@ -2,10 +2,10 @@ package dev.skew.rehearse.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.measure.Criteria.Loss;
 import dev.skew.rehearse.measure.Criteria.Recovery;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
+import dev.skew.rehearse.simulation.DataLoss;
 import java.util.Map;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
@@ -16,8 +16,8 @@ class CriteriaTest {
 
   @Test
   void oneLostWriteIsDataLoss() {
-    Criterion none = Criteria.dataLoss(loss(true, 10_000, 0, 0), false);
-    Criterion one = Criteria.dataLoss(loss(true, 10_000, 1, 0), false);
+    Criterion none = dataLoss(true, 10_000, 0, 0, false);
+    Criterion one = dataLoss(true, 10_000, 1, 0, false);
 
     assertThat(none.judgement()).isEqualTo(Judgement.MET);
     assertThat(one.judgement()).isEqualTo(Judgement.NOT_MET);
@@ -26,17 +26,14 @@ class CriteriaTest {
 
   @Test
   void dataLossIsNotApplicableWithoutEvidence() {
-    assertThat(Criteria.dataLoss(loss(true, 0, 0, 0), false).judgement())
-        .isEqualTo(Judgement.NOT_APPLICABLE);
-    assertThat(Criteria.dataLoss(loss(false, 10, 0, 0), false).judgement())
-        .isEqualTo(Judgement.NOT_APPLICABLE);
-    assertThat(Criteria.dataLoss(loss(true, 10, 0, 10), false).judgement())
-        .isEqualTo(Judgement.NOT_APPLICABLE);
+    assertThat(dataLoss(true, 0, 0, 0, false).judgement()).isEqualTo(Judgement.NOT_APPLICABLE);
+    assertThat(dataLoss(false, 10, 0, 0, false).judgement()).isEqualTo(Judgement.NOT_APPLICABLE);
+    assertThat(dataLoss(true, 10, 0, 10, false).judgement()).isEqualTo(Judgement.NOT_APPLICABLE);
   }
 
   @Test
   void aFewUncheckedWritesLeaveDataLossOpen() {
-    Criterion criterion = Criteria.dataLoss(loss(true, 10_000, 0, 3), false);
+    Criterion criterion = dataLoss(true, 10_000, 0, 3, false);
 
     assertThat(criterion.judgement()).isEqualTo(Judgement.NOT_APPLICABLE);
     assertThat(criterion.figures()).containsEntry("unjudged", 3L);
@@ -44,8 +41,8 @@ class CriteriaTest {
 
   @Test
   void aCountFromFinalValuesIsShownAsALowerBound() {
-    Criterion none = Criteria.dataLoss(new Loss(true, 10_000, 0, 3, 0, Map.of(), true), false);
-    Criterion some = Criteria.dataLoss(new Loss(true, 100, 2, 0, 0, Map.of(), true), false);
+    Criterion none = Criteria.dataLoss(new DataLoss(10_000, 0, 3, 0, Map.of(), true), true, false);
+    Criterion some = Criteria.dataLoss(new DataLoss(100, 2, 0, 0, Map.of(), true), true, false);
 
     assertThat(none.judgement()).isEqualTo(Judgement.MET);
     assertThat(none.figures()).containsEntry("unjudged", 3L).containsEntry("lower-bound", 1);
@@ -54,7 +51,8 @@ class CriteriaTest {
 
   @Test
   void writesOnStoppedNodesAreNamedAndNotLost() {
-    Criterion criterion = Criteria.dataLoss(new Loss(true, 100, 0, 0, 7, Map.of(), false), false);
+    Criterion criterion =
+        Criteria.dataLoss(new DataLoss(100, 0, 0, 7, Map.of(), false), true, false);
 
     assertThat(criterion.judgement()).isEqualTo(Judgement.MET);
     assertThat(criterion.detail()).endsWith("7 out of reach on stopped nodes");
@@ -117,7 +115,7 @@ class CriteriaTest {
       boolean isBeyondRetention,
       Judgement judgement,
       String detail) {
-    Criterion loss = Criteria.dataLoss(loss(isFinal, writes, lost, unchecked), isBeyondRetention);
+    Criterion loss = dataLoss(isFinal, writes, lost, unchecked, isBeyondRetention);
 
     assertThat(loss.judgement()).isEqualTo(judgement);
     assertThat(loss.detail()).isEqualTo(detail);
@@ -181,7 +179,9 @@ class CriteriaTest {
         .judgement();
   }
 
-  private static Loss loss(boolean isFinal, long acknowledged, long lost, long unchecked) {
-    return new Loss(isFinal, acknowledged, lost, unchecked, 0, Map.of(), false);
+  private static Criterion dataLoss(
+      boolean isFinal, long acknowledged, long lost, long unjudged, boolean isBeyondRetention) {
+    DataLoss loss = new DataLoss(acknowledged, lost, unjudged, 0, Map.of(), false);
+    return Criteria.dataLoss(loss, isFinal, isBeyondRetention);
   }
 }

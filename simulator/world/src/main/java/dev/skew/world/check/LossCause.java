@@ -1,8 +1,10 @@
 package dev.skew.world.check;
 
 import dev.skew.kernel.text.Keyword;
+import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** Why an acknowledged write was lost. */
@@ -25,6 +27,18 @@ public enum LossCause implements Keyword {
   /** Whether it destroys new writes as they come, and not earlier ones at a single moment. */
   public boolean isOngoing() {
     return this == DISCARDED || this == WRONG_LEADER;
+  }
+
+  /** The causes that have any losses, from a count that is given by their labels. */
+  public static Map<LossCause, Long> counted(ToLongFunction<String> countOfLabel) {
+    Map<LossCause, Long> counts = new EnumMap<>(LossCause.class);
+    for (LossCause cause : values()) {
+      long count = countOfLabel.applyAsLong(cause.label());
+      if (count > 0) {
+        counts.put(cause, count);
+      }
+    }
+    return counts;
   }
 
   /** The causes of some losses in words, with their numbers if there is more than one cause. */

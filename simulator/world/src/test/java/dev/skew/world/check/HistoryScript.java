@@ -23,7 +23,11 @@ final class HistoryScript {
   private long nowNanos;
 
   HistoryScript(CheckOptions options) {
-    this.suite = new CheckSuite(options, violations::add);
+    this(options, WriteLog.DEFAULT_DIGEST_LIMIT, Integer.MAX_VALUE);
+  }
+
+  HistoryScript(CheckOptions options, int writeDigests, int acknowledgedWrites) {
+    this.suite = new CheckSuite(options, writeDigests, acknowledgedWrites, violations::add);
     history.observe(suite);
   }
 

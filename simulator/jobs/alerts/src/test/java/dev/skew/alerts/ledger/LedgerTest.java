@@ -27,11 +27,16 @@ class LedgerTest {
           Duration.ofDays(30),
           new Prices(60, 6, 4, 1000));
 
-  private static final ConflictCounts NO_REPAIRS = new ConflictCounts(50, 0, 0, 0);
+  private static final ConflictCounts NO_REPAIRS = new ConflictCounts(50, 0, 0, 0, 0);
 
   @Test
   void aConflictCostsWorkAndRevenue() {
     assertThat(DECISION.prices().cost(10)).isEqualTo(10 * 0.1 * 60 + 10 * 4);
+  }
+
+  @Test
+  void aWriteLostInAFailoverIsNoneOfTheLostUpdates() {
+    assertThat(new ConflictCounts(9, 0, 5, 7, 4).manualRepairs()).isEqualTo(5 + 4);
   }
 
   @Test
@@ -41,7 +46,7 @@ class LedgerTest {
             DECISION,
             Duration.ofMinutes(1),
             List.of(NO_REPAIRS, NO_REPAIRS),
-            List.of(new ConflictCounts(9, 2, 3, 1), new ConflictCounts(9, 2, 1, 3)));
+            List.of(new ConflictCounts(9, 2, 3, 1, 0), new ConflictCounts(9, 2, 1, 3, 0)));
 
     assertThat(ledger.with().dailyCost()).isEqualTo(new Estimate(25, 25, 25));
     assertThat(ledger.with().totalDebt().mean()).isEqualTo(750);
@@ -60,7 +65,8 @@ class LedgerTest {
             Duration.ofMinutes(1),
             List.of(NO_REPAIRS, NO_REPAIRS),
             List.of(
-                new ConflictCounts(9, firstFixes, 0, 0), new ConflictCounts(9, secondFixes, 0, 0)));
+                new ConflictCounts(9, firstFixes, 0, 0, 0),
+                new ConflictCounts(9, secondFixes, 0, 0, 0)));
 
     assertThat(TerminalWriter.text(DebtDocument.of(ledger))).contains("What to do\n  - " + advice);
   }

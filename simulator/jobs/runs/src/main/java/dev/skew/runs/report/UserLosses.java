@@ -5,6 +5,7 @@ import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.simulation.Criterion;
+import dev.skew.rehearse.simulation.DataLoss;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.runs.document.Block;
 import dev.skew.runs.document.Paragraph;
@@ -17,7 +18,6 @@ import dev.skew.runs.result.DisplayText;
 import dev.skew.world.check.LossCause;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -118,43 +118,37 @@ record UserLosses(Report report, RunOverview overview) {
   private Paragraph lostWrites() {
     Optional<Criterion> found =
         overview.harm().criteria(report).stream()
-            .filter(each -> each.name().equals("no-data-loss"))
-            .filter(each -> figure(each, "acknowledged") > 0)
+            .filter(each -> each.name().equals(DataLoss.CRITERION))
+            .filter(each -> DataLoss.of(each).acknowledged() > 0)
             .findFirst();
     if (found.isEmpty()) {
       return Paragraph.of("");
     }
-    Criterion loss = found.get();
-    return switch (loss.judgement()) {
+    DataLoss loss = DataLoss.of(found.get());
+    return switch (found.get().judgement()) {
       case MET -> Paragraph.of(count(loss));
       case NOT_MET -> Paragraph.of(Tone.BAD, count(loss));
-      case NOT_APPLICABLE -> Paragraph.of("Whether writes were lost is not known.");
+      case NOT_APPLICABLE ->
+          Paragraph.of(
+              loss.isLowerBound() || loss.unjudged() == 0
+                  ? "Whether writes were lost is not known."
+                  : count(loss));
     };
   }
 
-  private static String count(Criterion loss) {
-    long lost = figure(loss, "lost");
-    boolean isLowerBound = figure(loss, "lower-bound") > 0;
+  private static String count(DataLoss loss) {
     String count =
         format(
             "Lost writes: %s%,d of the %,d that were acknowledged",
-            isLowerBound && lost > 0 ? "at least " : "", lost, figure(loss, "acknowledged"));
+            loss.isLowerBound() && loss.lost() > 0 ? "at least " : "",
+            loss.lost(),
+            loss.acknowledged());
     return count
-        + (isLowerBound && lost == 0 ? ", unless overwritten" : "")
-        + causes(loss)
-        + remark(figure(loss, "out-of-reach"), "are out of reach on stopped nodes")
-        + remark(figure(loss, "unjudged"), "could not be checked")
+        + (loss.isLowerBound() && loss.lost() == 0 ? ", unless overwritten" : "")
+        + (loss.causes().isEmpty() ? "" : " (" + LossCause.describe(loss.causes()) + ")")
+        + remark(loss.outOfReach(), "out of reach on stopped nodes")
+        + remark(loss.unjudged(), "could not be checked")
         + ".";
-  }
-
-  private static String causes(Criterion loss) {
-    Map<LossCause, Long> causes = new EnumMap<>(LossCause.class);
-    for (LossCause cause : LossCause.values()) {
-      if (figure(loss, cause.label()) > 0) {
-        causes.put(cause, figure(loss, cause.label()));
-      }
-    }
-    return causes.isEmpty() ? "" : " (" + LossCause.describe(causes) + ")";
   }
 
   private static String remark(long writes, String text) {
@@ -178,10 +172,6 @@ record UserLosses(Report report, RunOverview overview) {
 
   private static String format(String pattern, Object... values) {
     return String.format(Locale.ROOT, pattern, values);
-  }
-
-  private static long figure(Criterion criterion, String name) {
-    return criterion.figures().getOrDefault(name, 0).longValue();
   }
 
   private Paragraph wrongAnswers() {

@@ -1,0 +1,65 @@
+package dev.skew.rehearse.simulation;
+
+import dev.skew.world.check.LossCause;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * What has become of the acknowledged writes of all stores in a run. A report carries it as the
+ * figures of one criterion.
+ *
+ * @param unjudged writes of which it is not known whether they were lost
+ * @param outOfReach writes that only stopped servers have
+ * @param causes the lost writes by cause, as far as a ledger has found them
+ * @param isLowerBound whether some store was judged by its final values, which can hide a loss
+ */
+public record DataLoss(
+    long acknowledged,
+    long lost,
+    long unjudged,
+    long outOfReach,
+    Map<LossCause, Long> causes,
+    boolean isLowerBound) {
+
+  /** The name of that criterion. */
+  public static final String CRITERION = "no-data-loss";
+
+  /** Empty for a report without criteria. */
+  public static Optional<DataLoss> of(Report report) {
+    return report.criteria().stream()
+        .filter(each -> each.name().equals(CRITERION))
+        .findFirst()
+        .map(DataLoss::of);
+  }
+
+  /** Reads the form of {@link #figures}. */
+  public static DataLoss of(Criterion criterion) {
+    ToLongFunction<String> figure = name -> criterion.figures().getOrDefault(name, 0).longValue();
+    return new DataLoss(
+        figure.applyAsLong("acknowledged"),
+        figure.applyAsLong("lost"),
+        figure.applyAsLong("unjudged"),
+        figure.applyAsLong("out-of-reach"),
+        LossCause.counted(figure),
+        figure.applyAsLong("lower-bound") > 0);
+  }
+
+  /** The fraction of the acknowledged writes that are lost. */
+  public double share() {
+    return acknowledged == 0 ? 0 : (double) lost / acknowledged;
+  }
+
+  public Map<String, Number> figures() {
+    Map<String, Number> figures = new LinkedHashMap<>();
+    figures.put("acknowledged", acknowledged);
+    figures.put("lost", lost);
+    figures.put("share", share());
+    figures.put("unjudged", unjudged);
+    figures.put("out-of-reach", outOfReach);
+    figures.put("lower-bound", isLowerBound ? 1 : 0);
+    causes.forEach((cause, count) -> figures.put(cause.label(), count));
+    return figures;
+  }
+}
