@@ -98,7 +98,7 @@ class LostWritesIT {
     assertThat(judgement(losing, "automatic-recovery")).isEqualTo(Judgement.NOT_MET);
     assertThat(losing.measures()).doesNotContainKey("recovery-time");
     // The rows that the clock stamped 30 s ahead outrank new writes for that long after the fault.
-    assertThat(measure(ended, "recovery-time")).isEqualTo(30);
+    assertThat(measure(ended, "recovery-time")).isBetween(29.0, 30.0);
     assertThat(judgement(ended, "conflicts-resolved")).isEqualTo(Judgement.NOT_MET);
   }
 
@@ -141,7 +141,7 @@ class LostWritesIT {
             services:
               graph:
                 - name: web
-                  endpoints: [{ name: POST /orders, calls: [mysql] }]
+                  endpoints: [{ name: POST /orders, calls: [{ to: mysql, access: write }] }]
             workloads: [{ name: users, target: services, start: 2s, open: { rate: 10/s }, keys: { count: 2 } }]
             timeline:
               - { at: 5s, fault: chaos replication stop --nodes mysql-1 }

@@ -67,7 +67,7 @@ public final class RecoveryMeter {
         && lastFaultNanos() >= 0
         && (isFaultActive.getAsBoolean() || sinceNanos <= OngoingLoss.MAX_PAUSE_NANOS)) {
       ongoingLoss.onLost(loss);
-      health.onRelapse();
+      health.postponeTo(loss.atNanos());
     }
   }
 

@@ -52,6 +52,11 @@ final class RecoveryTime {
     }
   }
 
+  /** Moves a recovery to a later time, until which the system only looked healthy. */
+  void postponeTo(long atNanos) {
+    recoveredNanos = recoveredNanos == NOT_YET ? NOT_YET : atNanos;
+  }
+
   /** Revokes a recovery that did not last. */
   void onRelapse() {
     recoveredNanos = NOT_YET;

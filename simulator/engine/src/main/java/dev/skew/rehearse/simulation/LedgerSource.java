@@ -10,7 +10,7 @@ public interface LedgerSource {
 
   /**
    * From now on, tells the ledger whenever the copies that count can have become older, as at a
-   * failover. {@link Ledgers} already does so when a server starts or stops.
+   * failover or a restart.
    */
   void feed(WriteLedger ledger);
 }

@@ -2,9 +2,7 @@ package dev.skew.rehearse.simulation;
 
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.world.check.CheckSuite;
-import dev.skew.world.check.LossCause;
 import dev.skew.world.check.WriteLedger;
-import dev.skew.world.node.MachineChanged;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,15 +65,6 @@ public final class Ledgers {
     }
     WriteLedger ledger = suite.keepLedger(source.copies());
     source.feed(ledger);
-    cluster
-        .trace()
-        .on(
-            MachineChanged.class,
-            (atNanos, changed) -> {
-              if (store.members().contains(changed.node())) {
-                ledger.review(atNanos, LossCause.ROLLED_BACK);
-              }
-            });
     return ledger;
   }
 }

@@ -108,8 +108,13 @@ public final class WriteLedger {
   public void review(long atNanos, LossCause cause) {
     lastFailoverNanos = cause == LossCause.FAILOVER ? atNanos : lastFailoverNanos;
     for (KeyAccount account : accounts) {
-      for (List<String> copy : copies.disregarded(account.writes.key)) {
-        copy.forEach(value -> account.times.onStored(value, atNanos));
+      if (account.acknowledgedCount() == 0 && !account.writes.hasTimedOut) {
+        continue;
+      }
+      if (account.writes.hasTimedOut) {
+        for (List<String> copy : copies.disregarded(account.writes.key)) {
+          copy.forEach(value -> account.times.onStored(value, atNanos));
+        }
       }
       decide(account, copies.serving(account.writes.key), atNanos, cause);
     }

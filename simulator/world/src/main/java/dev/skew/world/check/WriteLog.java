@@ -43,6 +43,9 @@ final class WriteLog implements HistoryObserver {
     /** The latest time at which the key may have been written. */
     long lastWriteNanos = BEFORE_ALL;
 
+    /** Whether the outcome of any of its writes has been unknown to the client. */
+    boolean hasTimedOut;
+
     final AcknowledgedTimes acknowledged = new AcknowledgedTimes();
 
     private @Nullable KnownWrite newest;
@@ -215,6 +218,7 @@ final class WriteLog implements HistoryObserver {
       KeyWrites writes = write.keyWrites;
       complete(write, completion);
       write.completed = true;
+      writes.hasTimedOut |= completion.outcome() == Outcome.UNKNOWN;
       write.acknowledged = completion.outcome() == Outcome.OK;
       writes.completed.add(write);
       fullWriteCount++;

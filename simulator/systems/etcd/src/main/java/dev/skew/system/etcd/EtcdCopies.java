@@ -1,6 +1,7 @@
 package dev.skew.system.etcd;
 
 import dev.skew.system.etcd.server.EtcdServer;
+import dev.skew.system.etcd.server.EtcdSoftware;
 import dev.skew.system.etcd.server.RaftWal;
 import dev.skew.world.check.DataCopies;
 import dev.skew.world.check.KeySemantics;
@@ -31,11 +32,13 @@ final class EtcdCopies implements DataCopies {
 
   private final ConsensusGroup group;
   private final DataDirectories directories;
+  private final List<EtcdSoftware> installations;
   private final Map<NodeId, SavedKeys> saved = new HashMap<>(); // never iterated
 
   EtcdCopies(ConsensusGroup group, DataDirectories directories) {
     this.group = group;
     this.directories = directories;
+    this.installations = group.members().stream().map(directories::software).toList();
   }
 
   /** The leader whose data counts, if there is one. */
@@ -45,9 +48,8 @@ final class EtcdCopies implements DataCopies {
 
   private boolean isOutdated(NodeId leader) {
     long term = group.term(leader);
-    for (NodeId member : group.members()) {
-      if (directories.software(member).wal().lastTerm() > term
-          && clusterOf(member) == clusterOf(leader)) {
+    for (EtcdSoftware member : installations) {
+      if (member.wal().lastTerm() > term && member.identity().cluster() == clusterOf(leader)) {
         return true;
       }
     }

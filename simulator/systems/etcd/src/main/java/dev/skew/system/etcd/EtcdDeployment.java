@@ -354,7 +354,7 @@ final class EtcdDeployment extends Deployment
 
   @Override
   public void feed(WriteLedger ledger) {
-    EtcdLedgerFeed.start(group, cluster, ledger);
+    EtcdLedgerFeed.start(group, directories, cluster, ledger);
   }
 
   @Override

@@ -250,9 +250,7 @@ final class StoreDeployment extends Deployment implements DeployTargets, WriteSo
 
   @Override
   public void feed(WriteLedger ledger) {
-    for (NodeId member : members()) {
-      software(member).observeData(new StoreLedgerFeed(cluster.queue(), ledger));
-    }
+    StoreLedgerFeed.start(this, cluster, ledger);
   }
 
   @Override

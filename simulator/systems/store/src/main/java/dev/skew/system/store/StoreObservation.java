@@ -99,9 +99,14 @@ final class StoreObservation implements StoreView {
   @Override
   public List<NodeId> owners(String key) {
     List<NodeId> owners = plan.owners(key);
-    List<NodeId> alive = new ArrayList<>();
+    List<NodeId> alive = new ArrayList<>(owners.size());
+    boolean hasQuarantine = false;
+    for (int i = 0; i < owners.size(); i++) {
+      StoreNode node = node(owners.get(i));
+      hasQuarantine |= node != null && node.quarantineEpoch() > 0;
+    }
     for (NodeId owner : owners) {
-      if (node(owner) != null && !isQuarantined(owner, owners)) {
+      if (node(owner) != null && !(hasQuarantine && isQuarantined(owner, owners))) {
         alive.add(owner);
       }
     }

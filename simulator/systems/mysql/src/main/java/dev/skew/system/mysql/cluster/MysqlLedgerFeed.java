@@ -5,6 +5,7 @@ import dev.skew.system.mysql.server.ReplicationObservation;
 import dev.skew.world.check.AcknowledgedWrite;
 import dev.skew.world.check.LossCause;
 import dev.skew.world.check.WriteLedger;
+import dev.skew.world.node.MachineChanged;
 import dev.skew.world.replica.AdminStatement;
 import dev.skew.world.replica.ReplicaEvent;
 import dev.skew.world.replica.StatementResult;
@@ -28,6 +29,7 @@ final class MysqlLedgerFeed implements AdminWrites.Listener {
   static void start(ReplicationObservation servers, Cluster cluster, WriteLedger ledger) {
     MysqlLedgerFeed feed = new MysqlLedgerFeed(servers, cluster, ledger);
     cluster.trace().on(ReplicaEvent.class, feed::onEvent);
+    cluster.trace().on(MachineChanged.class, feed::onMachineChanged);
     AdminWrites.follow(servers, cluster, feed);
   }
 
@@ -36,6 +38,12 @@ final class MysqlLedgerFeed implements AdminWrites.Listener {
       primary = servers.primary();
       ledger.review(atNanos, LossCause.FAILOVER);
     } else if (event instanceof ReplicaEvent.Rebuilt rebuilt && rebuilt.node().equals(primary)) {
+      ledger.review(atNanos, LossCause.ROLLED_BACK);
+    }
+  }
+
+  private void onMachineChanged(long atNanos, MachineChanged changed) {
+    if (changed.node().equals(primary)) {
       ledger.review(atNanos, LossCause.ROLLED_BACK);
     }
   }
