@@ -64,5 +64,4 @@ expect:
     value: 800ms
     start: 6s
     end: 30s
-  - invariant: linearizability
   - invariant: acknowledged-writes

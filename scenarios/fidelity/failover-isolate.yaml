@@ -78,5 +78,4 @@ expect:
   - measure: leaders
     comparator: equal
     value: 1
-  - invariant: linearizability
   - invariant: acknowledged-writes

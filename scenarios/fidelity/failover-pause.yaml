@@ -54,5 +54,4 @@ expect:
     value: 0
     start: 18s
     comment: resuming the old leader does not change the term
-  - invariant: linearizability
   - invariant: acknowledged-writes

@@ -84,5 +84,4 @@ expect:
     start: 6s
     end: 45s
     comment: one for each of the first two commands, unless etcd-1 was already the leader
-  - invariant: linearizability
   - invariant: acknowledged-writes

@@ -69,4 +69,3 @@ expect:
     value: 0
     start: 5s
     comment: no leader change in 264 s of recording
-  - invariant: linearizability

@@ -66,5 +66,4 @@ expect:
     start: 5s
     in: some-seed
     comment: no leader change in 264 s of recording, which bounds the rate only roughly
-  - invariant: linearizability
   - invariant: acknowledged-writes

@@ -33,4 +33,3 @@ workloads:
 expect:
   - { measure: write-p50, comparator: at-least, value: 1.3ms, comment: recorded 2.04 ms }
   - { measure: write-p50, comparator: at-most, value: 2.8ms }
-  - invariant: linearizability

@@ -48,4 +48,3 @@ expect:
     comparator: equal
     value: 0
     start: 4s
-  - invariant: linearizability

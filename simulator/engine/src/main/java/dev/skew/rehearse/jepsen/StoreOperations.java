@@ -3,6 +3,7 @@ package dev.skew.rehearse.jepsen;
 import dev.skew.rehearse.jepsen.OpWriter.Op;
 import dev.skew.rehearse.jepsen.OpWriter.Type;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.world.check.CheckKind;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.workload.Completion;
@@ -58,10 +59,12 @@ final class StoreOperations implements HistoryObserver {
         .forEach(each -> complete(each, completion));
   }
 
-  /** Skew's checker uses an acknowledgment that came too late for the client. */
+  /** If the store promises linearizability, Skew's checker uses even a late acknowledgment. */
   @Override
   public void onLateAnswer(Invocation invocation, Completion completion) {
-    if (completion.outcome() == Outcome.OK && invocation.operation().isWrite()) {
+    if (completion.outcome() == Outcome.OK
+        && invocation.operation().isWrite()
+        && checks.options().includes(CheckKind.LINEARIZABILITY)) {
       Op late = new Op(Type.INFO, Edn.keyword("observer"), "late-ok", Edn.NIL);
       out.write(completion.atNanos(), late, identityOf(invocation));
     }
@@ -123,8 +126,10 @@ final class StoreOperations implements HistoryObserver {
 
   /** Whether Skew's check of linearizability includes a call. */
   private boolean isJudged(OpenCall open) {
-    return !(open.invocation().operation() instanceof Operation.Get get)
-        || checks.options().linearizes(get.consistency());
+    boolean isWeakRead =
+        open.invocation().operation() instanceof Operation.Get get
+            && !checks.options().linearizes(get.consistency());
+    return !isWeakRead && checks.data().isRegister(open.call().key());
   }
 
   private List<Edn.Field> identityOf(Invocation invocation) {

@@ -47,6 +47,7 @@ final class ExpectationEvaluator {
   private final boolean hasUndecidedVerdict;
   private final boolean rejectsEmptyMeter;
   private final boolean needsOperations;
+  private final boolean linearizesAnyStore;
   private final Edge edge;
   private Meter baselineMeter = atNanos -> 0;
 
@@ -85,6 +86,7 @@ final class ExpectationEvaluator {
     this.clients = WorkloadScope.of(scenario, expectation.workload());
     this.endOfRunNanos = scenario.duration().toNanos();
     this.hasUndecidedVerdict = ModelFeature.UNDECIDED_VERDICT.isIn(scenario.model());
+    this.linearizesAnyStore = ModelFeature.LINEARIZABILITY_OF_ANY_STORE.isIn(scenario.model());
     this.rejectsEmptyMeter = ModelFeature.NO_GAP_WITHOUT_WRITES.isIn(scenario.model());
     this.needsOperations =
         ModelFeature.UNIFORM_MEASURES.isIn(scenario.model())
@@ -265,7 +267,7 @@ final class ExpectationEvaluator {
           description,
           isMet(probe),
           evidence(probe.invariant()),
-          isUndecided ? Scope.NO_SEED : scope);
+          isUndecided || lacksEvidence(probe) ? Scope.NO_SEED : scope);
     }
     if (stopped && isIncomplete) {
       return new ExpectationResult(
@@ -325,6 +327,15 @@ final class ExpectationEvaluator {
       case ALWAYS -> everFailed;
       case END -> isCount() && condition().isSettledBy(value);
     };
+  }
+
+  /** Whether the check of linearizability has neither found a violation nor ruled one out. */
+  private boolean lacksEvidence(Probe.OfInvariant probe) {
+    return linearizesAnyStore
+        && probe.invariant() == Invariant.LINEARIZABILITY
+        && !isSettled(probe)
+        && (verdicts.on(probe.invariant(), target) == Verdict.UNDECIDED
+            || verdicts.checked(probe.invariant(), target) == 0);
   }
 
   /** An invariant can be violated at any time until the run ends. */

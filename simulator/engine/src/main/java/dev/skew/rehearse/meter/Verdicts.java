@@ -138,6 +138,7 @@ public final class Verdicts {
 
   /** A one-line summary of the violations, or of the number of checks. */
   public String detail(Invariant invariant, @Nullable String target) {
+    Verdict worst = on(invariant, target);
     for (CheckReport report : reports(invariant.label(), target)) {
       if (!report.violations().isEmpty()) {
         Violation first = report.violations().get(0);
@@ -147,7 +148,7 @@ public final class Verdicts {
             + ": "
             + first.detail();
       }
-      if (report.verdict() == Verdict.UNDECIDED) {
+      if (report.verdict() == Verdict.UNDECIDED && worst == Verdict.UNDECIDED) {
         return "undecided: " + report.note();
       }
     }

@@ -47,7 +47,8 @@ public final class DrillTraffic {
     return continued(scenario.withStory(story.asDrill()).withExpect(expect));
   }
 
-  private static Expectation open(Invariant invariant) {
+  /** The expectation that keeps a drill going after a violation, and asks for no check. */
+  static Expectation open(Invariant invariant) {
     return new Expectation(
         new Expectation.Probe.OfInvariant(invariant, Expectation.Verdict.OPEN),
         Expectation.Span.WHOLE,

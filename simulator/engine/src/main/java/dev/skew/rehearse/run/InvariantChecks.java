@@ -89,6 +89,9 @@ final class InvariantChecks {
             retention.writeDigests(),
             retention.acknowledgedWrites(),
             violation -> onViolation(target, violation));
+    if (ExpectedLinearizability.covers(target, cluster)) {
+      checks.expectLinearizability(spec.data());
+    }
     verdicts.add(target, checks);
     cluster.ledgers().add(system, checks);
     checkedTargets.add(new CheckedTarget(target, spec.options(), checks, spec.data()));

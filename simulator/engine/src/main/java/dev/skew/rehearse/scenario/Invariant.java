@@ -10,8 +10,7 @@ public enum Invariant implements Labelled.ByName {
   COMMITTED_AGREEMENT(true, "no two nodes commit different entries at the same index"),
   COMMIT_MONOTONE(true, "a node's commit index never decreases"),
   LEADER_COMPLETENESS(true, "a leader has every entry that was committed before its term"),
-  LINEARIZABILITY(
-      true, "operations on each key of the consensus group appear atomic and in real-time order"),
+  LINEARIZABILITY(true, "operations on each key appear atomic and in real-time order"),
   ACKNOWLEDGED_WRITES(true, "no acknowledged write is lost"),
   PHANTOM_WRITES(true, "no read returns a value that was never written"),
   DUPLICATE_WRITES(true, "no write takes effect twice"),

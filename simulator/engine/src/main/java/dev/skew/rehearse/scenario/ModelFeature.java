@@ -225,7 +225,10 @@ public enum ModelFeature {
    * Every data store has the measures of leadership, lag and convergence. A measure honors its
    * window and workload, or else its expectation is undecided.
    */
-  UNIFORM_MEASURES(Model.V7);
+  UNIFORM_MEASURES(Model.V7),
+
+  /** An expectation of linearizability applies to every store, and is undecided without reads. */
+  LINEARIZABILITY_OF_ANY_STORE(Model.V7);
 
   private final Model first;
 

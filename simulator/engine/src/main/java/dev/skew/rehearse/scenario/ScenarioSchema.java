@@ -175,8 +175,15 @@ public final class ScenarioSchema {
         """);
     for (Invariant invariant : Invariant.values()) {
       text.append("| `").append(invariant.label()).append("` | ");
-      text.append(invariant.isAlwaysJudged() ? "always" : "when expected").append(" | ");
+      text.append(enforcement(invariant)).append(" | ");
       text.append(cell(invariant.meaning())).append(" |\n");
     }
+  }
+
+  private static String enforcement(Invariant invariant) {
+    if (invariant == Invariant.LINEARIZABILITY) {
+      return "always if the store promises it, otherwise when expected";
+    }
+    return invariant.isAlwaysJudged() ? "always" : "when expected";
   }
 }

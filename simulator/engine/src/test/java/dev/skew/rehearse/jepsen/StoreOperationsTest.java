@@ -100,6 +100,13 @@ class StoreOperationsTest {
   }
 
   @Test
+  void everyOperationOnAKeyThatIsNoRegisterIsMarked() {
+    begin(0, new Operation.Put("counter", "1"));
+
+    assertThat(text).endsWith(":judged false}\n");
+  }
+
+  @Test
   void siblingsAreASetWithoutDuplicates() {
     end(begin(0, read(Consistency.QUORUM)), Outcome.OK, "a", "b", "a");
 
@@ -170,6 +177,11 @@ class StoreOperationsTest {
   }
 
   private static final class NoData implements StoreView {
+
+    @Override
+    public boolean isRegister(String key) {
+      return !key.equals("counter");
+    }
 
     @Override
     public Collection<String> keys() {

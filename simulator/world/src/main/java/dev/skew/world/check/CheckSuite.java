@@ -37,6 +37,9 @@ public final class CheckSuite implements HistoryObserver {
   private @Nullable ConsensusChecker consensus;
   private long settledNanos = Long.MAX_VALUE;
 
+  /** Null unless linearizability is expected. */
+  private @Nullable ReadEvidence readEvidence;
+
   /**
    * @param listener notified of each violation immediately
    */
@@ -57,7 +60,9 @@ public final class CheckSuite implements HistoryObserver {
     this.options = options;
     this.acknowledgedLimit = acknowledgedWrites;
     for (CheckKind kind : CheckKind.values()) {
-      findings.put(kind, new Findings(kind, options.includes(kind) ? listener : NO_LISTENER));
+      // Linearizability can be expected later, and has no checker until then.
+      boolean isHeard = options.includes(kind) || kind == CheckKind.LINEARIZABILITY;
+      findings.put(kind, new Findings(kind, isHeard ? listener : NO_LISTENER));
     }
     convergence = new Convergence(log, options, findingsFor(CheckKind.CONVERGENCE));
     if (options.includes(CheckKind.LINEARIZABILITY)) {
@@ -117,6 +122,20 @@ public final class CheckSuite implements HistoryObserver {
                 findingsFor(CheckKind.COMMIT_MONOTONE),
                 findingsFor(CheckKind.LEADER_COMPLETENESS),
                 findingsFor(CheckKind.DUPLICATE_WRITES)));
+  }
+
+  /**
+   * Asks for a verdict on linearizability that rests on reads, even if the store does not promise
+   * it. The other checks do not change. Call it before the first operation.
+   */
+  public void expectLinearizability(StoreView store) {
+    if (!options.includes(CheckKind.LINEARIZABILITY)) {
+      Findings found = findingsFor(CheckKind.LINEARIZABILITY);
+      checkers.add(
+          new RegistersOnly(new Linearizability(options, found), store::isRegister, found));
+    }
+    readEvidence = new ReadEvidence(options);
+    checkers.add(readEvidence);
   }
 
   @Override
@@ -232,7 +251,9 @@ public final class CheckSuite implements HistoryObserver {
     checkers.forEach(Checker::measure);
     List<CheckReport> reports = new ArrayList<>();
     for (CheckKind kind : CheckKind.values()) {
-      if (options.includes(kind)) {
+      if (kind == CheckKind.LINEARIZABILITY && readEvidence != null) {
+        reports.add(readEvidence.qualify(findingsFor(kind).report()));
+      } else if (options.includes(kind)) {
         if (kind.compareTo(CheckKind.ONE_LEADER_PER_TERM) >= 0 && consensus == null) {
           findingsFor(kind).undecided(NOT_WATCHED);
         }
