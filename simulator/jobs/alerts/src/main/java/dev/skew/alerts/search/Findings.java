@@ -152,7 +152,7 @@ final class Findings {
         each.runs,
         each.firstRun,
         schedule.seed(),
-        schedule.scenario(scenario + "-" + name, List.of(each.violation.expectation())),
+        schedule.scenario(scenario + "-" + name, each.violation.expectations()),
         each.timeline,
         each.silent);
   }

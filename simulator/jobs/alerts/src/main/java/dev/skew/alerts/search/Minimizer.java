@@ -153,7 +153,7 @@ final class Minimizer {
 
   /** Runs a schedule; empty unless it violates the property. */
   Optional<SearchTrial> reproduce(Schedule schedule) {
-    List<String> expectations = List.of(violation.expectation());
+    List<String> expectations = violation.expectations();
     boolean isResized =
         schedule.seconds() != failing.seconds() || !schedule.template().equals(failing.template());
     Optional<SearchTrial> run =
@@ -163,6 +163,6 @@ final class Minimizer {
     return run.filter(
         trial ->
             property.violations(trial).stream()
-                .anyMatch(each -> each.expectation().equals(violation.expectation())));
+                .anyMatch(each -> each.expectations().equals(expectations)));
   }
 }

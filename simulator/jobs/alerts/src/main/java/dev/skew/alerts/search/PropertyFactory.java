@@ -5,12 +5,16 @@ import dev.skew.rehearse.monitor.PagingIntent;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Invariant;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Builds the properties of a search request for a scenario. */
 record PropertyFactory(SearchSpec request, Scenario scenario, ScenarioTemplate template) {
@@ -31,17 +35,33 @@ record PropertyFactory(SearchSpec request, Scenario scenario, ScenarioTemplate t
   private List<SearchProperty> of(PropertyKind kind, Set<String> noise) {
     return switch (kind) {
       case INVARIANT ->
-          List.of(new SafetyProperty(expectations(true), List.of(Invariant.values())));
+          List.of(
+              new SafetyProperty(
+                  expectations(true), List.of(Invariant.values()), scopedInvariants()));
       case SERVICE_LEVEL ->
           List.of(
               new ServiceLevelProperty(
                   expectations(false), Math.toIntExact(scenario.duration().toSeconds())));
       case MEDAL ->
           List.of(
-              new SafetyProperty(List.of(), List.of(Invariant.ACKNOWLEDGED_WRITES)),
+              new SafetyProperty(List.of(), List.of(Invariant.ACKNOWLEDGED_WRITES), Map.of()),
               new PagingProperty(GOLD, noise));
       case ALERT -> List.of(new PagingProperty(request.grace(), noise));
     };
+  }
+
+  /** A finding must not expect linearizability of a store that the search did not check for it. */
+  private Map<Invariant, List<String>> scopedInvariants() {
+    long stores =
+        WorkloadTarget.all().stream()
+            .filter(each -> !each.has(WorkloadTarget.Feature.APPLICATION))
+            .filter(each -> !scenario.topology().withRole(each.role()).isEmpty())
+            .count();
+    if (stores < 2 || !ModelFeature.LINEARIZABILITY_OF_ANY_STORE.isIn(scenario.model())) {
+      return Map.of();
+    }
+    Probe holds = new Probe.OfInvariant(Invariant.LINEARIZABILITY, Expectation.Verdict.HOLDS);
+    return Map.of(Invariant.LINEARIZABILITY, expectations(holds::equals));
   }
 
   /**
@@ -49,6 +69,10 @@ record PropertyFactory(SearchSpec request, Scenario scenario, ScenarioTemplate t
    * excluded, since they depend on the scenario's own faults.
    */
   private List<String> expectations(boolean ofInvariants) {
+    return expectations(probe -> probe instanceof Probe.OfInvariant == ofInvariants);
+  }
+
+  private List<String> expectations(Predicate<Probe> isIncluded) {
     List<String> texts = new ArrayList<>();
     for (int i = 0; i < scenario.expect().size(); i++) {
       Expectation each = scenario.expect().get(i);
@@ -56,7 +80,7 @@ record PropertyFactory(SearchSpec request, Scenario scenario, ScenarioTemplate t
           each.probe() instanceof Probe.OfInvariant invariant
               && invariant.verdict() != Expectation.Verdict.HOLDS;
       if (each.seeds() == Expectation.Seeds.EVERY
-          && each.probe() instanceof Probe.OfInvariant == ofInvariants
+          && isIncluded.test(each.probe())
           && !(each.probe() instanceof Probe.OfAlert)
           && !allowsViolation) {
         texts.add(template.sections().item("expect", i));

@@ -1,9 +1,20 @@
 package dev.skew.alerts.search;
 
+import java.util.List;
+
 /**
  * A violation of a property.
  *
  * @param description a short description
- * @param expectation the scenario expectation that it fails
+ * @param expectations those with which a scenario fails at this violation
  */
-public record PropertyViolation(String description, String expectation) {}
+public record PropertyViolation(String description, List<String> expectations) {
+
+  public PropertyViolation {
+    expectations = List.copyOf(expectations);
+  }
+
+  PropertyViolation(String description, String expectation) {
+    this(description, List.of(expectation));
+  }
+}

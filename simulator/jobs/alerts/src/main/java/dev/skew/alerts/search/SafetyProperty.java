@@ -4,14 +4,18 @@ import dev.skew.kernel.text.YamlFlow;
 import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Requires that invariants hold.
  *
  * @param expectations the scenario's expectations that name an invariant
  * @param invariants the invariants to check
+ * @param scoped the expectations of a finding, for the invariants whose name alone would turn on
+ *     other checks than the search had
  */
-record SafetyProperty(List<String> expectations, List<Invariant> invariants)
+record SafetyProperty(
+    List<String> expectations, List<Invariant> invariants, Map<Invariant, List<String>> scoped)
     implements SearchProperty {
 
   @Override
@@ -20,13 +24,14 @@ record SafetyProperty(List<String> expectations, List<Invariant> invariants)
         .map(ViolationReport::invariant)
         .distinct()
         .flatMap(label -> invariants.stream().filter(each -> each.label().equals(label)))
-        .map(SafetyProperty::violation)
+        .map(this::violation)
         .toList();
   }
 
-  private static PropertyViolation violation(Invariant invariant) {
+  private PropertyViolation violation(Invariant invariant) {
+    String named = new YamlFlow().put("invariant", invariant.label()).toString();
     return new PropertyViolation(
-        invariant.meaning(), new YamlFlow().put("invariant", invariant.label()).toString());
+        invariant.meaning(), scoped.getOrDefault(invariant, List.of(named)));
   }
 
   /** Safety has no gradient, so only new behavior guides the search. */

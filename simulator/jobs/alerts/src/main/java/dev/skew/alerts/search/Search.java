@@ -8,6 +8,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.scenario.Assumptions;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
@@ -127,6 +128,7 @@ public final class Search {
     failure = trials.get(0).paging().failure();
     trials.get(0).paging().silent().forEach(each -> blind.put(each.name(), each));
     properties.addAll(factory.all(noise));
+    warnOfUndecided(trials.get(0));
     for (SearchTrial trial : trials) {
       requireTested(trial);
       retainBlindAlerts(trial);
@@ -139,6 +141,19 @@ public final class Search {
                   .formatted(request.file(), trial.schedule().seed(), violation.description()));
         }
       }
+    }
+  }
+
+  /** An undecided check reports no violation, which would look like a search without findings. */
+  private void warnOfUndecided(SearchTrial baseline) {
+    if (ModelFeature.LINEARIZABILITY_OF_ANY_STORE.isIn(scenario.model())) {
+      baseline.report().expectations().stream()
+          .filter(each -> each.undecided() && !each.met())
+          .map(
+              each ->
+                  "the search can miss violations of '%s' (%s)"
+                      .formatted(each.what(), each.detail()))
+          .forEach(warnings::add);
     }
   }
 

@@ -12,7 +12,8 @@ import java.util.List;
  * @param findings most frequent first
  * @param coverage every fault variant, ordered by kind
  * @param pairs every pair of kinds
- * @param warnings about the routing of pages and the assumptions of the scenario
+ * @param warnings about the routing of pages, the assumptions of the scenario and undecided
+ *     expectations
  * @param failure why the search fails even without findings; empty if it does not
  */
 public record SearchResult(

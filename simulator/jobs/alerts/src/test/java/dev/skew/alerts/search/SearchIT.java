@@ -3,6 +3,7 @@ package dev.skew.alerts.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Report;
@@ -46,6 +47,20 @@ class SearchIT {
           value: 10s
       """;
 
+  /** The MySQL replica gives stale answers, but nobody expects linearizability of it. */
+  private static final String TWO_STORES =
+      """
+      name: two-stores
+      duration: 40s
+      topology: { nodes: [{ role: store, count: 3 }, { role: mysql, count: 2 }] }
+      store: { keyspaces: [{ name: carts, versioning: %s }] }
+      workloads:
+        - { name: carts, target: store, closed: { sessions: 1, think: 100ms }, keys: { count: 5 }, mix: { quorum: 1, write: 1 } }
+        - { name: orders, target: replicas, open: { rate: 10/s }, keys: { count: 2 }, mix: { one: 1, write: 1 } }
+      expect:
+        - { invariant: linearizability, workload: carts }
+      """;
+
   @Test
   void findingsReproduceAsStandaloneScenarios() throws Exception {
     SearchResult result = search(SMALL, Workers.CALLER);
@@ -66,6 +81,29 @@ class SearchIT {
     } finally {
       threads.shutdown();
     }
+  }
+
+  @Test
+  void findsAViolationOfLinearizabilityInTheStoreOfWhichItIsExpected() throws Exception {
+    String text = TWO_STORES.formatted("last-write-wins");
+
+    SearchResult result = search(text, PropertyKind.INVARIANT, 32, Workers.CALLER);
+
+    assertThat(result.findings())
+        .filteredOn(
+            each -> each.violation().description().equals(Invariant.LINEARIZABILITY.meaning()))
+        .isNotEmpty()
+        .allSatisfy(each -> assertThat(each.scenario()).contains("workload: carts"));
+  }
+
+  @Test
+  void warnsOfAnInvariantThatCannotBeChecked() throws Exception {
+    String text = TWO_STORES.formatted("crdt");
+
+    SearchResult result = search(text, PropertyKind.INVARIANT, 1, Workers.CALLER);
+
+    assertThat(result.warnings())
+        .anyMatch(each -> each.startsWith("the search can miss violations of 'linearizability"));
   }
 
   @ParameterizedTest
@@ -92,15 +130,20 @@ class SearchIT {
 
   private static SearchResult search(String text, Workers workers)
       throws ScenarioException, BadFileException, NothingToSearchException {
+    return search(text, PropertyKind.SERVICE_LEVEL, Soak.ENABLED ? 32 : 8, workers);
+  }
+
+  private static SearchResult search(String text, PropertyKind property, int runs, Workers workers)
+      throws ScenarioException, BadFileException, NothingToSearchException {
     SearchSpec request =
         new SearchSpec(
             "small.yaml",
             text,
-            Set.of(PropertyKind.SERVICE_LEVEL),
+            Set.of(property),
             List.of(),
             "",
             Duration.ofMinutes(2),
-            Soak.ENABLED ? 32 : 8,
+            runs,
             1,
             Optional.empty());
     return Search.run(
