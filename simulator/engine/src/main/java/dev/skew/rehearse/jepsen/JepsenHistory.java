@@ -1,7 +1,7 @@
 package dev.skew.rehearse.jepsen;
 
 import dev.skew.rehearse.jepsen.OpWriter.Op;
-import dev.skew.rehearse.jepsen.OpWriter.Type;
+import dev.skew.rehearse.jepsen.OpWriter.OpType;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
@@ -56,7 +56,7 @@ public final class JepsenHistory implements RunListener {
 
   /** Jepsen pairs the operations of its nemesis, although both of a pair are of the type info. */
   private void writeFault(long atNanos, String function, FaultEvent fault, List<NodeId> nodes) {
-    Op op = new Op(Type.INFO, Edn.keyword("nemesis"), function, Edn.string(fault.description()));
+    Op op = new Op(OpType.INFO, Edn.keyword("nemesis"), function, Edn.string(fault.description()));
     Edn names = Edn.setOf(nodes.stream().map(NodeId::name).toList());
     out.write(atNanos, op, List.of());
     out.write(atNanos, op, List.of(new Edn.Field("nodes", names)));

@@ -10,7 +10,7 @@ import java.util.List;
 final class OpWriter {
 
   /** The stage or outcome of an operation. */
-  enum Type implements Keyword {
+  enum OpType implements Keyword {
     INVOKE,
     OK,
     /** The operation has had no effect. */
@@ -24,7 +24,7 @@ final class OpWriter {
    *
    * @param function the name of its {@code :f}
    */
-  record Op(Type type, Edn process, String function, Edn value) {}
+  record Op(OpType type, Edn process, String function, Edn value) {}
 
   private final Appendable out;
   private long index;

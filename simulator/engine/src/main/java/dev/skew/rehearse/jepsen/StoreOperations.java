@@ -1,7 +1,7 @@
 package dev.skew.rehearse.jepsen;
 
 import dev.skew.rehearse.jepsen.OpWriter.Op;
-import dev.skew.rehearse.jepsen.OpWriter.Type;
+import dev.skew.rehearse.jepsen.OpWriter.OpType;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.world.check.CheckKind;
 import dev.skew.world.kv.Operation;
@@ -47,7 +47,7 @@ final class StoreOperations implements HistoryObserver {
     for (RegisterCall call : RegisterCall.of(invocation.operation())) {
       OpenCall begun = new OpenCall(invocation, call, processes.acquire(sessionOf(invocation)));
       out.write(
-          invocation.invokedNanos(), op(begun, Type.INVOKE, call.argument()), detailsOf(begun));
+          invocation.invokedNanos(), op(begun, OpType.INVOKE, call.argument()), detailsOf(begun));
       calls.add(begun);
     }
     open.put(invocation.id(), calls);
@@ -65,7 +65,7 @@ final class StoreOperations implements HistoryObserver {
     if (completion.outcome() == Outcome.OK
         && invocation.operation().isWrite()
         && checks.options().includes(CheckKind.LINEARIZABILITY)) {
-      Op late = new Op(Type.INFO, Edn.keyword("observer"), "late-ok", Edn.NIL);
+      Op late = new Op(OpType.INFO, Edn.keyword("observer"), "late-ok", Edn.NIL);
       out.write(completion.atNanos(), late, identityOf(invocation));
     }
   }
@@ -79,9 +79,9 @@ final class StoreOperations implements HistoryObserver {
 
   private void complete(OpenCall ended, Completion completion) {
     boolean isWrite = ended.invocation().operation().isWrite();
-    Type type = typeOf(completion.outcome(), isWrite);
+    OpType type = typeOf(completion.outcome(), isWrite);
     Edn value =
-        type == Type.OK && !isWrite
+        type == OpType.OK && !isWrite
             ? RegisterCall.resultOf(completion.values())
             : ended.call().argument();
     List<Edn.Field> details = detailsOf(ended);
@@ -89,22 +89,22 @@ final class StoreOperations implements HistoryObserver {
       details.add(new Edn.Field("error", Edn.string(completion.error())));
     }
     out.write(completion.atNanos(), op(ended, type, value), details);
-    if (type != Type.INFO) {
+    if (type != OpType.INFO) {
       processes.release(sessionOf(ended.invocation()), ended.process());
     }
   }
 
   /** A read has no effect, so Jepsen's clients let it fail when they get no answer. */
-  private static Type typeOf(Outcome outcome, boolean isWrite) {
+  private static OpType typeOf(Outcome outcome, boolean isWrite) {
     return switch (outcome) {
-      case OK -> Type.OK;
-      case FAILED -> Type.FAIL;
-      case UNKNOWN -> isWrite ? Type.INFO : Type.FAIL;
+      case OK -> OpType.OK;
+      case FAILED -> OpType.FAIL;
+      case UNKNOWN -> isWrite ? OpType.INFO : OpType.FAIL;
     };
   }
 
   /** Two stores can have the same key, so the exported key includes the store. */
-  private Op op(OpenCall open, Type type, Edn value) {
+  private Op op(OpenCall open, OpType type, Edn value) {
     Edn key = Edn.string(store + ":" + open.call().key());
     return new Op(type, Edn.number(open.process()), open.call().function(), Edn.vector(key, value));
   }
