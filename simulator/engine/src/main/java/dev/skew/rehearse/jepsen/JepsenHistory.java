@@ -5,6 +5,7 @@ import dev.skew.rehearse.jepsen.OpWriter.OpType;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.LedgerSource;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.world.fault.nemesis.FaultEvent;
@@ -41,7 +42,9 @@ public final class JepsenHistory implements RunListener {
 
   private void follow(Cluster cluster, Deployment system, Deployment.Checks checks) {
     String target = system.system().target().orElseThrow().name();
-    StoreOperations operations = new StoreOperations(target, checks, processes, out);
+    StoreOperations operations =
+        new StoreOperations(
+            target, checks.options(), LedgerSource.registersOf(system), processes, out);
     cluster.history(target).observe(operations);
     stores.add(operations);
   }

@@ -2,8 +2,8 @@ package dev.skew.rehearse.jepsen;
 
 import dev.skew.rehearse.jepsen.OpWriter.Op;
 import dev.skew.rehearse.jepsen.OpWriter.OpType;
-import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.world.check.CheckKind;
+import dev.skew.world.check.CheckOptions;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.workload.Completion;
@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** Writes the operations on one store. Each key of a transaction is a write of its own process. */
 final class StoreOperations implements HistoryObserver {
@@ -21,7 +22,8 @@ final class StoreOperations implements HistoryObserver {
   private static final String RUN_ENDED = "run ended";
 
   private final String store;
-  private final Deployment.Checks checks;
+  private final CheckOptions options;
+  private final Predicate<String> isRegister;
   private final Processes processes;
   private final OpWriter out;
 
@@ -34,9 +36,15 @@ final class StoreOperations implements HistoryObserver {
   /**
    * @param store the name of the workload target
    */
-  StoreOperations(String store, Deployment.Checks checks, Processes processes, OpWriter out) {
+  StoreOperations(
+      String store,
+      CheckOptions options,
+      Predicate<String> isRegister,
+      Processes processes,
+      OpWriter out) {
     this.store = store;
-    this.checks = checks;
+    this.options = options;
+    this.isRegister = isRegister;
     this.processes = processes;
     this.out = out;
   }
@@ -64,7 +72,7 @@ final class StoreOperations implements HistoryObserver {
   public void onLateAnswer(Invocation invocation, Completion completion) {
     if (completion.outcome() == Outcome.OK
         && invocation.operation().isWrite()
-        && checks.options().includes(CheckKind.LINEARIZABILITY)) {
+        && options.includes(CheckKind.LINEARIZABILITY)) {
       Op late = new Op(OpType.INFO, Edn.keyword("observer"), "late-ok", Edn.NIL);
       out.write(completion.atNanos(), late, identityOf(invocation));
     }
@@ -128,8 +136,8 @@ final class StoreOperations implements HistoryObserver {
   private boolean isJudged(OpenCall open) {
     boolean isWeakRead =
         open.invocation().operation() instanceof Operation.Get get
-            && !checks.options().linearizes(get.consistency());
-    return !isWeakRead && checks.data().isRegister(open.call().key());
+            && !options.linearizes(get.consistency());
+    return !isWeakRead && isRegister.test(open.call().key());
   }
 
   private List<Edn.Field> identityOf(Invocation invocation) {

@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.LedgerSource;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
 import dev.skew.rehearse.timeline.LastEvents;
 import dev.skew.rehearse.timeline.TimelineWriter;
@@ -90,7 +91,7 @@ final class InvariantChecks {
             retention.acknowledgedWrites(),
             violation -> onViolation(target, violation));
     if (ExpectedLinearizability.covers(target, cluster)) {
-      checks.expectLinearizability(spec.data());
+      checks.expectLinearizability(LedgerSource.registersOf(system));
     }
     verdicts.add(target, checks);
     cluster.ledgers().add(system, checks);

@@ -2,16 +2,13 @@ package dev.skew.rehearse.jepsen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.world.check.CheckOptions;
-import dev.skew.world.check.StoreView;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
-import java.util.Collection;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +21,8 @@ class StoreOperationsTest {
   private final StoreOperations store =
       new StoreOperations(
           "db",
-          new Deployment.Checks(CheckOptions.forConsensus(), new NoData()),
+          CheckOptions.forConsensus(),
+          key -> !key.equals("counter"),
           new Processes(),
           new OpWriter(text));
   private long nowNanos;
@@ -174,28 +172,5 @@ class StoreOperationsTest {
         .filter(each -> !each.contains(":type :invoke"))
         .map(each -> each.replaceFirst(".*:type (.*), :store .*", "$1"))
         .toList();
-  }
-
-  private static final class NoData implements StoreView {
-
-    @Override
-    public boolean isRegister(String key) {
-      return !key.equals("counter");
-    }
-
-    @Override
-    public Collection<String> keys() {
-      return List.of();
-    }
-
-    @Override
-    public List<NodeId> owners(String key) {
-      return List.of();
-    }
-
-    @Override
-    public List<String> values(NodeId owner, String key) {
-      return List.of();
-    }
   }
 }

@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs all checkers of one run behind a single interface. */
@@ -127,12 +128,13 @@ public final class CheckSuite implements HistoryObserver {
   /**
    * Asks for a verdict on linearizability that rests on reads, even if the store does not promise
    * it. The other checks do not change. Call it before the first operation.
+   *
+   * @param isRegister false for a key that is known to merge its writes
    */
-  public void expectLinearizability(StoreView store) {
+  public void expectLinearizability(Predicate<String> isRegister) {
     if (!options.includes(CheckKind.LINEARIZABILITY)) {
       Findings found = findingsFor(CheckKind.LINEARIZABILITY);
-      checkers.add(
-          new RegistersOnly(new Linearizability(options, found), store::isRegister, found));
+      checkers.add(new RegistersOnly(new Linearizability(options, found), isRegister, found));
     }
     readEvidence = new ReadEvidence(options);
     checkers.add(readEvidence);

@@ -20,9 +20,4 @@ public interface StoreView {
 
   /** The ordered values on a replica: none for an absent key, several for siblings. */
   List<String> values(NodeId owner, String key);
-
-  /** Whether a key has one value, which each write replaces; false for siblings and counters. */
-  default boolean isRegister(String key) {
-    return true;
-  }
 }

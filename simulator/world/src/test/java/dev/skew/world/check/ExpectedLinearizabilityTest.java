@@ -81,7 +81,7 @@ class ExpectedLinearizabilityTest {
   }
 
   private static HistoryScript expecting(HistoryScript script) {
-    script.suite().expectLinearizability(new FakeStore());
+    script.suite().expectLinearizability(key -> true);
     return script;
   }
 

@@ -56,14 +56,6 @@ final class StoreObservation implements StoreView {
     return plan.settings().keyspaceFor(key).versioning();
   }
 
-  @Override
-  public boolean isRegister(String key) {
-    return switch (versioningOf(key)) {
-      case LAST_WRITE_WINS, HLC, DB_TIMESTAMP -> true;
-      case VECTOR_CLOCK, CRDT -> false;
-    };
-  }
-
   String keyspaceOf(String key) {
     return plan.settings().keyspaceFor(key).name();
   }
