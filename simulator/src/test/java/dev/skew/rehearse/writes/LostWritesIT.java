@@ -144,7 +144,7 @@ class LostWritesIT {
                   endpoints: [{ name: POST /orders, calls: [{ to: mysql, access: write }] }]
             workloads: [{ name: users, target: services, start: 2s, open: { rate: 10/s }, keys: { count: 2 } }]
             timeline:
-              - { at: 5s, fault: chaos replication stop --nodes mysql-1 }
+              - { at: 5s, fault: chaos network partition --nodes mysql-0 --peers mysql-1 }
               - { at: 10s, fault: chaos node crash --nodes mysql-0 }
               - { at: 11s, fault: chaos replication promote --node mysql-1 --force }
             """);

@@ -1,5 +1,6 @@
 package dev.skew.world.check;
 
+import dev.skew.world.kv.MergedValue;
 import dev.skew.world.workload.Invocation;
 import java.util.Comparator;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The acknowledged writes of one key in a {@link WriteLedger}: the lost ones, and the others. */
 final class KeyAccount {
@@ -32,6 +34,7 @@ final class KeyAccount {
 
   private final WriteSequence<Loss> lost = new WriteSequence<>(each -> each.lost.write());
 
+  private @Nullable String latestValue;
   private long acknowledgedCount;
   private long lastLossNanos = -1;
 
@@ -59,16 +62,40 @@ final class KeyAccount {
     return semantics != KeySemantics.MERGED || !writes.isUnchecked();
   }
 
-  void onAcknowledged(AcknowledgedWrite write, boolean isDeletion) {
+  /**
+   * @param value empty for a deletion
+   */
+  void onAcknowledged(AcknowledgedWrite write, Optional<String> value) {
     acknowledgedCount++;
-    if (!isDeletion || semantics == KeySemantics.REGISTER) {
+    if (value.isPresent() || semantics == KeySemantics.REGISTER) {
       kept.append(write);
     }
+    latestValue = value.orElse(null);
+  }
+
+  /**
+   * Whether a copy shows the write that was acknowledged last, and so is as new as every other.
+   * This saves looking up the times of many siblings.
+   */
+  private boolean hasLatestValue(List<String> copy) {
+    for (int i = 0; latestValue != null && i < copy.size(); i++) {
+      if (MergedValue.hasPart(copy.get(i), latestValue)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a copy can have a value whose time is open although no client waits for it. */
+  boolean mayHaveAbandonedValue() {
+    return writes.hasTimedOut || semantics == KeySemantics.REGISTER;
   }
 
   /** Whether a copy has all kept writes, or values that have rightly replaced them. */
   boolean isCoveredBy(List<String> copy) {
-    return kept.size() == 0 || times.isAsNewAs(copy, kept.latestStartNanos());
+    return kept.size() == 0
+        || hasLatestValue(copy)
+        || times.isAsNewAs(copy, kept.latestStartNanos());
   }
 
   /** The kept writes that a value of some time cannot have replaced. */
@@ -145,7 +172,8 @@ final class KeyAccount {
 
   /** Compares the result of a read with the writes that were acknowledged before it began. */
   Optional<StaleRead> judge(Invocation read, List<String> values) {
-    if (times.isAsNewAs(values, Math.max(kept.latestStartNanos(), lost.latestStartNanos()))) {
+    if (hasLatestValue(values)
+        || times.isAsNewAs(values, Math.max(kept.latestStartNanos(), lost.latestStartNanos()))) {
       return Optional.empty();
     }
     long valueNanos = times.of(values);

@@ -179,12 +179,19 @@ public final class WriteLedger {
     if (serving.isEmpty()) {
       return;
     }
-    for (String value : serving.get(0)) {
-      if (account.times.isOpen(value) && serving.stream().allMatch(each -> each.contains(value))) {
-        account.times.onStored(value, write.startNanos - 1);
-      }
+    if (account.mayHaveAbandonedValue()) {
+      noteCommonValues(account, serving, write.startNanos - 1);
     }
     decide(account, serving, write.startNanos, LossCause.ROLLED_BACK);
+  }
+
+  private static void noteCommonValues(
+      KeyAccount account, List<List<String>> copies, long atNanos) {
+    for (String value : copies.get(0)) {
+      if (account.times.isOpen(value) && copies.stream().allMatch(each -> each.contains(value))) {
+        account.times.onStored(value, atNanos);
+      }
+    }
   }
 
   private void onSucceeded(Invocation invocation, Completion completion) {
@@ -219,7 +226,7 @@ public final class WriteLedger {
     if (isFull(before)) {
       account.dropOlderHalf();
     }
-    account.onAcknowledged(write, value.isEmpty());
+    account.onAcknowledged(write, value);
     retainedCount += account.retainedCount() - before;
     for (int i = 0; i < listeners.size(); i++) {
       listeners.get(i).onAcknowledged(write, value);

@@ -40,6 +40,21 @@ public final class MergedValue {
     return parts;
   }
 
+  /** Whether a value is, or was merged from, a value that a client wrote. */
+  public static boolean hasPart(String value, String part) {
+    if (value.length() <= part.length() || part.isEmpty()) {
+      return value.equals(part);
+    }
+    for (int at = value.indexOf(part); at >= 0; at = value.indexOf(part, at + 1)) {
+      int end = at + part.length();
+      if ((at == 0 || value.charAt(at - 1) == SEPARATOR)
+          && (end == value.length() || value.charAt(end) == SEPARATOR)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** The distinct parts of all values, in order; the same list if none is merged. */
   public static List<String> parts(List<String> values) {
     if (!isAnyMerged(values)) {

@@ -193,6 +193,19 @@ class WriteLedgerTest {
   }
 
   @Test
+  void aMergedValueKeepsOnlyItsWholeParts() {
+    store.semantics = KeySemantics.SIBLINGS;
+    write("a-12");
+    write("b");
+    store.serve("a-12|b");
+    assertThat(ledger.lostCount()).isZero();
+
+    script.put("a", KEY, "a-1");
+
+    assertThat(ledger.lostCount()).isOne();
+  }
+
+  @Test
   void aCounterIsNotJudged() {
     store.semantics = KeySemantics.MERGED;
     store.serve("5");
