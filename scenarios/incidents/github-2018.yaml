@@ -132,8 +132,7 @@ timeline:
     expect:
       - measure: acknowledged-writes-lost
         comparator: at-least
-        value: 20
-        comment: those that were not overwritten later
+        value: 500
       - { invariant: acknowledged-writes, verdict: violated }
 
 expect:

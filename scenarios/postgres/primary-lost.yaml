@@ -27,4 +27,4 @@ expect:
   - { event: postgres-rewound, comparator: equal, value: 1 }
   - { measure: replicas-broken, comparator: equal, value: 0 }
   - { measure: promotions, comparator: equal, value: 1 }
-  - { invariant: acknowledged-writes, verdict: open, comment: later writes can hide the lost ones }
+  - { invariant: acknowledged-writes, verdict: violated }

@@ -16,6 +16,7 @@ const LIST: WriteList = {
   virtualSeconds: 9,
   typed: { count: 2, writes: [write("C", "acknowledged"), write("B", "lost")] },
   lost: { count: 30, writes: [write("B", "lost"), write("A", "lost")] },
+  outOfReach: { count: 0, writes: [] },
   stale: { count: 0, writes: [] },
   recent: { count: 0, writes: [] },
 };

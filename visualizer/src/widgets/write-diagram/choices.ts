@@ -7,6 +7,7 @@ export type WriteSummary = Schema<"WriteSummary">;
 const GROUPS = [
   { name: "typed", title: "Typed in the terminal" },
   { name: "lost", title: "Lost" },
+  { name: "outOfReach", title: "Out of reach on stopped nodes" },
   { name: "stale", title: "Missed by a later read" },
   { name: "recent", title: "Recent" },
 ] as const;
@@ -14,7 +15,7 @@ const GROUPS = [
 const FATES: Readonly<Record<WriteSummary["fate"], string>> = {
   acknowledged: "",
   lost: " (lost)",
-  missing: " (missing)",
+  missing: " (out of reach)",
   "stale-read": " (stale read)",
   rejected: " (rejected)",
   unknown: " (outcome unknown)",

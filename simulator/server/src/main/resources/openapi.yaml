@@ -8467,11 +8467,12 @@ components:
         links: { type: array, items: { $ref: "#/components/schemas/FaultyLink" } }
     WriteList:
       type: object
-      required: [virtualSeconds, typed, lost, stale, recent]
+      required: [virtualSeconds, typed, lost, outOfReach, stale, recent]
       properties:
         virtualSeconds: { $ref: "#/components/schemas/Seconds" }
         typed: { $ref: "#/components/schemas/WriteGroup", description: "An operator's writes, latest first." }
-        lost: { $ref: "#/components/schemas/WriteGroup", description: "Lost and missing writes, including those that a later write has replaced since." }
+        lost: { $ref: "#/components/schemas/WriteGroup", description: "The lost writes, including those that a later write has replaced since." }
+        outOfReach: { $ref: "#/components/schemas/WriteGroup", description: The writes that only stopped servers have. }
         stale: { $ref: "#/components/schemas/WriteGroup", description: The other writes that a later read missed. }
         recent: { $ref: "#/components/schemas/WriteGroup", description: "The applications' writes that have a reply, latest first." }
     WriteGroup:
@@ -8492,7 +8493,7 @@ components:
         server: { type: string, description: The server that the client chose first. }
         virtualSeconds: { $ref: "#/components/schemas/Seconds" }
         fate:
-          description: "`missing`: no running replica has the write, but one that is down or behind may."
+          description: "`missing`: the write is out of reach, because only stopped servers have it."
           enum: [acknowledged, lost, missing, stale-read, rejected, unknown]
     WriteDiagram:
       type: object

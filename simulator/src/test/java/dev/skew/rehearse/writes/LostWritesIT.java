@@ -81,10 +81,15 @@ class LostWritesIT {
   @Test
   void writesOnStoppedReplicasAreOutOfReachAndNotLost() throws Exception {
     Report stopped = run(textOf("down-is-not-lost"));
+    WriteList list =
+        WriteRecorder.list(
+            new Simulation(), RunRequest.of(read(textOf("down-is-not-lost")), 1), "");
     Report restarted = run(textOf("down-is-not-lost").replace("at: 20s,", "at: 20s, for: 4s,"));
 
     assertThat(stopped.verdict()).isEqualTo(Report.Verdict.PASSED);
     assertThat(DataLoss.of(stopped).orElseThrow().outOfReach()).isEqualTo(70);
+    assertThat(list.outOfReach().count()).isEqualTo(70);
+    assertThat(list.lost().count()).isZero();
     assertThat(DataLoss.of(restarted).orElseThrow())
         .extracting(DataLoss::lost, DataLoss::outOfReach)
         .containsExactly(0L, 0L);

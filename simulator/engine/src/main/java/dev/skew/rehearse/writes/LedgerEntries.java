@@ -10,7 +10,6 @@ import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,7 +38,8 @@ final class LedgerEntries implements LedgerListener {
   private final WriteLedger ledger;
   private final ObservedSystem system;
   private final Predicate<String> isFollowed;
-  private final Map<AcknowledgedWrite, Entry> byWrite = new IdentityHashMap<>(); // never iterated
+  private final IdentityHashMap<AcknowledgedWrite, Entry> byWrite =
+      new IdentityHashMap<>(); // never iterated
   private final List<Entry> entries = new ArrayList<>();
 
   LedgerEntries(ObservedSystem system, Predicate<String> isFollowed) {

@@ -8,12 +8,13 @@ import java.util.function.Predicate;
 /**
  * The writes of a run that are worth following.
  *
- * @param typed those of operators, latest first
+ * @param typed the writes of operators, latest first
  * @param lost earliest first, but those that a read has missed before the others
- * @param stale those that a read has missed and that are not lost, earliest first
- * @param recent those of applications that have a result, latest first
+ * @param outOfReach the writes that only stopped servers have, earliest first
+ * @param stale the other writes that a read has missed, earliest first
+ * @param recent the writes of applications that have a result, latest first
  */
-public record WriteList(Group typed, Group lost, Group stale, Group recent) {
+public record WriteList(Group typed, Group lost, Group outOfReach, Group stale, Group recent) {
 
   private static final int MAX_LISTED = 20;
   private static final Comparator<Write> BY_START = Comparator.comparingLong(Write::startNanos);
@@ -26,8 +27,9 @@ public record WriteList(Group typed, Group lost, Group stale, Group recent) {
         group(all, each -> each.origin().isTyped(), BY_START.reversed()),
         group(
             all,
-            each -> each.loss().isPresent(),
+            each -> summaryOf(each).fate() == Fate.LOST,
             Comparator.comparing((Write each) -> !each.isMissedByRead()).thenComparing(BY_START)),
+        group(all, each -> summaryOf(each).fate() == Fate.MISSING, BY_START),
         group(all, each -> summaryOf(each).fate() == Fate.STALE_READ, BY_START),
         group(all, each -> !each.origin().isTyped() && hasResult(each), BY_START.reversed()));
   }

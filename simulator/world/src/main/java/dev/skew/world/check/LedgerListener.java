@@ -7,6 +7,8 @@ import java.util.Optional;
 public interface LedgerListener {
 
   /**
+   * A client has been told that its write succeeded.
+   *
    * @param value empty for a deletion
    */
   default void onAcknowledged(AcknowledgedWrite write, Optional<String> value) {}

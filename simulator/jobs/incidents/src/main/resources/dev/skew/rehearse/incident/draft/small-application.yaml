@@ -22,5 +22,5 @@ services:
     - { name: blackbox, probes: [{ url: "https://<service>.example.com/items" }] }
 
 workloads:
-  # With few keys, later writes would hide those that were lost.
+  # Users seldom write the same row.
   - { name: users, target: services, start: 30s, open: { rate: <sample>, sessions: 20 }, keys: { count: 1000000 }, requests: { timeout: <patience> } }
