@@ -3,8 +3,8 @@ teaches: one clock is five minutes ahead; restart NTP and step the clock
 description: >
   One store node writes timestamps in the future. The NTP daemon on one store node stops and its
   clock jumps five minutes ahead. Neither recovers automatically. Profiles use vector clocks, so no
-  writes are lost during the investigation; with last-write-wins, no response would be fast enough
-  for gold.
+  writes are lost during the investigation; with last-write-wins, the store would lose writes until
+  five minutes after the repair.
 start: 2026-11-01T03:00:00Z
 duration: 5m
 

@@ -33,7 +33,7 @@ steps:
   why: >-
     If clients send no timestamps, the process stamps their writes, and never issues a timestamp lower than its last one
     until it restarts. In the lesson clocks, the client stamps them, so it needs no restart. Nor do vector clocks.
-    A restart does not change the timestamps that are already stored.
+    A restart does not change the timestamps that are already stored: they discard newer writes until the real time has passed them.
   run: kubectl delete pod $NODE
   done: { typed: delete pod }
 - do: Return the node to load balancing

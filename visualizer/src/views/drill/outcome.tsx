@@ -16,6 +16,7 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
     timeToResolve,
     harm,
     dataLoss,
+    lostWrites,
     remaining = [],
     usersTold,
     statusUpdates = [],
@@ -43,7 +44,7 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
           <Figure name="Harm done" value={harm ? harmText(harm) : "not scored"} />
         </dl>
       )}
-      {dataLoss && <WriteLink dataLoss={dataLoss} />}
+      {dataLoss && <WriteLink hasLoss={(lostWrites?.total ?? dataLoss.value ?? 0) > 0} />}
       {usersTold !== undefined && <p>{usersTold}</p>}
       {statusUpdates.length > 0 && <StatusUpdates of={statusUpdates} />}
       {stakeholderNotes.length > 0 && <p>{stakeholderNotes.join(" ")}</p>}
@@ -61,10 +62,10 @@ export function Outcome(props: { score: Schema<"Score">; isOver: boolean }) {
   );
 }
 
-/** The mark leaves out the losses that no responder could prevent, so the link is there anyway. */
-function WriteLink(props: { dataLoss: NonNullable<Schema<"Mark">> }) {
+/** An older score leaves out the losses that do not count, so the link is always there. */
+function WriteLink(props: { hasLoss: boolean }) {
   const { id } = useSandbox();
-  const hasLoss = (props.dataLoss.value ?? 0) > 0;
+  const { hasLoss } = props;
   return (
     <p>
       <Link href={`/sandboxes/${id}/${diagramView(hasLoss ? "lost" : undefined)}`}>

@@ -7573,6 +7573,25 @@ components:
             was neither. If this field is present, the other times count from that moment instead of from the fault.
         pagedBy: { type: [string, "null"], description: The alert that paged first; null if none did. }
         remaining: { type: array, items: { type: string }, description: What was still wrong at the end. }
+        lostWrites:
+          description: All acknowledged writes that were lost. The value of `dataLoss` has only those that count. Absent before model 7.
+          type: object
+          required: [total, counted, reasons]
+          properties:
+            total: { type: integer, description: The same number as in the report of the run. }
+            counted: { type: integer, description: The writes that count against the responders. }
+            reasons:
+              type: array
+              items:
+                type: object
+                required: [reason, writes, counts]
+                properties:
+                  reason:
+                    type: string
+                    enum: [action, delay, not-copied, unexplained, fault, failed-server, aftereffect, unrelated]
+                    description: See the manual on drills. Only a store without a ledger has `unexplained` losses.
+                  writes: { type: integer }
+                  counts: { type: boolean }
         harm:
           description: The damage that the responders caused.
           type: object

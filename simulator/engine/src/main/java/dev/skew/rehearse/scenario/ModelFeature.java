@@ -228,7 +228,13 @@ public enum ModelFeature {
   UNIFORM_MEASURES(Model.V7),
 
   /** An expectation of linearizability applies to every store, and is undecided without reads. */
-  LINEARIZABILITY_OF_ANY_STORE(Model.V7);
+  LINEARIZABILITY_OF_ANY_STORE(Model.V7),
+
+  /**
+   * A drill shows all lost writes, and counts those that the responders' actions or delay cost. A
+   * store that still loses writes has not recovered.
+   */
+  LOSS_ATTRIBUTION(Model.V7);
 
   private final Model first;
 

@@ -28,12 +28,18 @@ public interface RecoveryCheck {
     return false;
   }
 
-  /** Committed writes that are gone, including those that later writes hide from the checkers. */
+  /**
+   * Committed writes that are gone, including those that later writes hide from the checkers. It is
+   * read only if the system has no ledger of writes, as in a frozen model.
+   */
   default long lostWrites() {
     return 0;
   }
 
-  /** How many writes may have existed only on failed servers, so that no repair could keep them. */
+  /**
+   * How many writes may have existed only on failed servers, so that no repair could keep them. It
+   * is read only if the system has no ledger of writes.
+   */
   default long unrecoverableWrites() {
     return 0;
   }

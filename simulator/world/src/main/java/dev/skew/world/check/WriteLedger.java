@@ -13,6 +13,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -96,6 +97,18 @@ public final class WriteLedger {
       if (account.isJudged() && !isCoveredByAny(account, serving)) {
         found.addAll(
             account.keptAfter(account.times.ofNewest(concat(serving, copies.pending(key)))));
+      }
+    }
+    return found;
+  }
+
+  /** The kept writes that none of the given copies of their key has. */
+  public List<AcknowledgedWrite> missingFrom(Function<String, List<List<String>>> copiesOfKey) {
+    List<AcknowledgedWrite> found = new ArrayList<>();
+    for (KeyAccount account : accounts) {
+      List<List<String>> given = copiesOfKey.apply(account.writes.key);
+      if (account.isJudged() && !isCoveredByAny(account, given)) {
+        found.addAll(account.keptAfter(account.times.ofNewest(given)));
       }
     }
     return found;

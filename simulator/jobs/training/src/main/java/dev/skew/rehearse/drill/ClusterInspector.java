@@ -26,8 +26,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -72,9 +72,8 @@ final class ClusterInspector {
     return problems;
   }
 
-  /** The sum of a value over all systems. */
-  long sum(ToLongFunction<RecoveryCheck> value) {
-    return checksByRole.values().stream().mapToLong(value).sum();
+  RecoveryCheck checkOf(Deployment system) {
+    return Objects.requireNonNull(checksByRole.get(system.system().name()));
   }
 
   /** Whether the process on a node retains the effects of a wrong clock until it restarts. */

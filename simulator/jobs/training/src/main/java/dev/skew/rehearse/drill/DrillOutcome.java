@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param resolveSeconds the time until no problem remained
  * @param remaining the problems at the end
  * @param paging empty outside a course, and if no fault occurred
+ * @param lostWrites empty before model 7
  */
 public record DrillOutcome(
     Exercise exercise,
@@ -20,7 +21,8 @@ public record DrillOutcome(
     double resolveSeconds,
     List<String> remaining,
     Harm harm,
-    Optional<Paging> paging) {
+    Optional<Paging> paging,
+    Optional<LostWrites> lostWrites) {
 
   /** The kind of drill. */
   public enum Exercise implements Keyword {

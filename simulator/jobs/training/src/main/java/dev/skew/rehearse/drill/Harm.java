@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param mark its value is the number of harmful actions
  * @param failedRequests failures after their actions, in excess of the earlier rate
- * @param lostWrites acknowledged writes that were lost although a surviving server had them
+ * @param lostWrites the acknowledged writes that their actions lost
  * @param restarts the healthy servers that they stopped or restarted, one entry per occurrence
  * @param wrongEscalations the escalations that were rejected
  * @param unneededChanges their changes to components that no fault affected

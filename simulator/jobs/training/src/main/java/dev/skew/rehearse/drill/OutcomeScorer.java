@@ -5,7 +5,6 @@ import dev.skew.rehearse.drill.UnattendedRun.FaultOutcome;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Criterion;
-import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.Report;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +26,7 @@ final class OutcomeScorer {
   private final Optional<String> violation;
   private final List<ResponseClock> clocks;
   private final Optional<DrillOutcome.Paging> paging;
+  private final LostWrites lostWrites;
 
   OutcomeScorer(OutcomeScoring scoring, Report report) {
     this.incidents = scoring.incidents().all();
@@ -40,6 +40,7 @@ final class OutcomeScorer {
             .filter(each -> !each.lastEvents().isEmpty())
             .findFirst()
             .map(each -> "the run stopped at a violation of the invariant " + each.invariant());
+    this.lostWrites = recovery.losses().lostWrites(criterionValue("lost"), this::isPrompt);
   }
 
   ResponseClock clock(int index) {
@@ -49,32 +50,56 @@ final class OutcomeScorer {
   /** The grade for the fault with this index. */
   Grade resolution(int index) {
     DrillIncident incident = incidents.get(index);
-    long resolvedNanos = resolvedNanos(incident);
+    long repairedNanos = repairedNanos(incident);
     ResponseClock clock = clocks.get(index);
-    double seconds = clock.elapsedSeconds(resolvedNanos);
+    double seconds = clock.elapsedSeconds(resolvedNanos(incident));
     boolean isLeftBroken =
-        resolvedNanos == RecoveryTracker.NEVER && exercise() == DrillOutcome.Exercise.DETECTION;
+        repairedNanos == RecoveryTracker.NEVER && exercise() == DrillOutcome.Exercise.DETECTION;
     if (baseline(index).isSelfHealing() && !isLeftBroken) {
       return new Grade(Medal.NONE, seconds, "this fault heals without intervention");
     }
-    if (resolvedNanos == RecoveryTracker.NEVER) {
-      return new Grade(
-          Medal.FAIL,
-          seconds,
-          "unresolved %s: %s"
-              .formatted(clock.describe(report.virtualNanos()), String.join("; ", remaining())));
+    if (resolvedNanos(incident) == RecoveryTracker.NEVER) {
+      return unresolved(clock, repairedNanos);
     }
-    if (baseline(index).resolvedNanos() - MIN_GAIN_NANOS <= resolvedNanos) {
+    if (baseline(index).repairedNanos() - MIN_GAIN_NANOS <= repairedNanos) {
       return new Grade(
           Medal.FAIL,
           seconds,
           "recovered by itself after %s; no action shortened that"
               .formatted(
-                  Scorer.formatSeconds(Scorer.seconds(resolvedNanos - incident.startNanos()))));
+                  Scorer.formatSeconds(
+                      Scorer.seconds(resolvedNanos(incident) - incident.startNanos()))));
     }
-    double scored = clock.scoredSeconds(resolvedNanos);
+    return resolved(clock, repairedNanos, resolvedNanos(incident));
+  }
+
+  /** A prompt repair whose aftereffects outlast the whole drill earns no medal, and costs none. */
+  private Grade unresolved(ResponseClock clock, long repairedNanos) {
+    String evidence =
+        "unresolved %s: %s"
+            .formatted(clock.describe(report.virtualNanos()), String.join("; ", remaining()));
+    boolean isOutOfTime =
+        Medal.forResolution(clock.scoredSeconds(report.virtualNanos())) == Medal.FAIL;
+    if (!isOutOfTime || !clock.isPrompt(repairedNanos)) {
+      return new Grade(Medal.FAIL, Double.POSITIVE_INFINITY, evidence);
+    }
     return new Grade(
-        Medal.forResolution(scored), scored, "resolved " + clock.describe(resolvedNanos));
+        Medal.NONE,
+        Double.POSITIVE_INFINITY,
+        "%s; not scored, because the repair was complete %s, and no action can end its aftereffects"
+            .formatted(evidence, clock.describe(repairedNanos)));
+  }
+
+  /** The wait for the aftereffects of a fault to end does not count. */
+  private static Grade resolved(ResponseClock clock, long repairedNanos, long resolvedNanos) {
+    String evidence = "resolved " + clock.describe(resolvedNanos);
+    if (repairedNanos < resolvedNanos) {
+      evidence +=
+          ", when the last write was lost; the medal is for the repair, "
+              + clock.describe(repairedNanos);
+    }
+    double scored = clock.scoredSeconds(repairedNanos);
+    return new Grade(Medal.forResolution(scored), scored, evidence);
   }
 
   DrillOutcome outcome() {
@@ -84,36 +109,57 @@ final class OutcomeScorer {
         maxSeconds(this::resolvedNanos),
         remaining(),
         harm(),
-        paging);
+        paging,
+        attributesLosses() ? Optional.of(lostWrites) : Optional.empty());
   }
 
-  /** Writes that the responders lost limit their medal for harm to that for data loss. */
+  /** Writes that the responders' actions lost limit their medal for harm, as for data loss. */
   private Harm harm() {
-    Harm harm = recovery.harm().harm(recovery.harm().hasActed() ? avoidableLoss() : 0);
-    return harm.lostWrites() > 0 && ModelFeature.REPAIR_SCORING.isIn(report.model())
-        ? harm.atBest(dataLoss().orElseThrow().medal())
+    Harm harm = recovery.harm().harm(lostWrites.count(LossReason.ACTION));
+    return ModelFeature.REPAIR_SCORING.isIn(report.model())
+        ? harm.atBest(Medal.forDataLoss(fractionOfWrites(harm.lostWrites())))
         : harm;
   }
 
-  /** Writes that only failed or replaced servers had do not count. */
+  /** The evidence has all lost writes, and the value has only those that count. */
   Optional<Grade> dataLoss() {
-    long lost = lostWrites();
-    long acknowledged = criterionValue("acknowledged");
-    if (lost == 0 && criterion().judgement() == Criterion.Judgement.NOT_APPLICABLE) {
+    if (lostWrites.total() == 0 && criterion().judgement() == Criterion.Judgement.NOT_APPLICABLE) {
       return Optional.empty();
     }
-    long avoidable = avoidableLoss();
-    double fraction = (double) avoidable / Math.max(1, acknowledged);
-    String evidence =
-        lost == criterionValue("lost")
-            ? criterion().detail()
-            : "%d of %s lost".formatted(lost, Sentences.count(acknowledged, "acknowledged write"));
-    if (avoidable < lost) {
-      evidence +=
-          "; %d existed only on failed or replaced servers and do not count"
-              .formatted(lost - avoidable);
+    double fraction = fractionOfWrites(lostWrites.counted());
+    return Optional.of(
+        new Grade(Medal.forDataLoss(fraction), fraction, totalLoss() + reasonsForLoss()));
+  }
+
+  private String totalLoss() {
+    String acknowledged = Sentences.count(criterionValue("acknowledged"), "acknowledged write");
+    return lostWrites.total() == criterionValue("lost")
+        ? criterion().detail()
+        : "%d of %s lost".formatted(lostWrites.total(), acknowledged);
+  }
+
+  private String reasonsForLoss() {
+    if (attributesLosses()) {
+      return lostWrites.total() == 0 ? "" : "; " + lostWrites.describe();
     }
-    return Optional.of(new Grade(Medal.forDataLoss(fraction), fraction, evidence));
+    long excused = lostWrites.total() - lostWrites.counted();
+    return excused == 0
+        ? ""
+        : "; %d existed only on failed or replaced servers and do not count".formatted(excused);
+  }
+
+  private boolean attributesLosses() {
+    return ModelFeature.LOSS_ATTRIBUTION.isIn(report.model());
+  }
+
+  /** Whether a repair at this time is prompt for any of the faults that have begun. */
+  private boolean isPrompt(long nanos) {
+    List<ResponseClock> running =
+        IntStream.range(0, incidents.size())
+            .filter(i -> incidents.get(i).startNanos() <= nanos)
+            .mapToObj(clocks::get)
+            .toList();
+    return running.isEmpty() || running.stream().anyMatch(clock -> clock.isPrompt(nanos));
   }
 
   private DrillOutcome.Exercise exercise() {
@@ -155,6 +201,10 @@ final class OutcomeScorer {
     return violation.isPresent() ? RecoveryTracker.NEVER : recovery.resolvedNanos(incident);
   }
 
+  private long repairedNanos(DrillIncident incident) {
+    return violation.isPresent() ? RecoveryTracker.NEVER : recovery.repairedNanos(incident);
+  }
+
   private List<String> remaining() {
     List<String> all = new ArrayList<>(violation.stream().toList());
     all.addAll(recovery.remaining());
@@ -171,12 +221,8 @@ final class OutcomeScorer {
         .orElse(0);
   }
 
-  private long lostWrites() {
-    return Math.max(criterionValue("lost"), recovery.inspector().sum(RecoveryCheck::lostWrites));
-  }
-
-  private long avoidableLoss() {
-    return Math.max(0, lostWrites() - recovery.unrecoverableWrites());
+  private double fractionOfWrites(long writes) {
+    return (double) writes / Math.max(1, criterionValue("acknowledged"));
   }
 
   private long criterionValue(String name) {

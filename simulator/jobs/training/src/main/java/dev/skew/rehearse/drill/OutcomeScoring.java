@@ -215,7 +215,7 @@ class OutcomeScoring implements Scoring {
 
   private boolean outlastsFirstAction(DrillIncident incident) {
     long firstActionNanos = recovery().harm().firstActionNanos();
-    return recovery().resolvedNanos(incident) > Math.max(firstActionNanos, incident.startNanos());
+    return recovery().repairedNanos(incident) > Math.max(firstActionNanos, incident.startNanos());
   }
 
   /**
@@ -225,9 +225,9 @@ class OutcomeScoring implements Scoring {
     long latestNanos = 0;
     for (DrillIncident each : incidents.all()) {
       latestNanos = Math.max(latestNanos, each.lastStartNanos() + UnattendedRun.HEALING_NANOS);
-      long resolvedNanos = recovery().resolvedNanos(each);
-      if (resolvedNanos != RecoveryTracker.NEVER) {
-        latestNanos = Math.max(latestNanos, resolvedNanos);
+      long repairedNanos = recovery().repairedNanos(each);
+      if (repairedNanos != RecoveryTracker.NEVER) {
+        latestNanos = Math.max(latestNanos, repairedNanos);
       }
     }
     return latestNanos + CONFIRMATION_NANOS;

@@ -5,7 +5,6 @@ import dev.skew.rehearse.measure.HealthSampler;
 import dev.skew.rehearse.measure.ResponseLog;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
-import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.IntBinaryOperator;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /** Records each second whether the cluster has problems, and finds when each fault was resolved. */
@@ -28,31 +28,18 @@ final class RecoveryTracker implements Onlooker {
    */
   private static final int WINDOW_SECONDS = second(HiddenFault.STABLE_NANOS);
 
-  private static final int LOSS_GAP_SECONDS = 5;
-
   private final DrillIncidents incidents;
   private final ClusterInspector inspector;
   private final ResponseLog responses;
   private final ActionRelevance relevance;
   private final HarmTracker harm;
+  private final LossTracker losses;
   private final Evidence evidence;
   private final Runnable afterSample;
   private final BitSet impaired = new BitSet(); // by second
   private List<RecoveryProblem> problems = List.of();
   private int nowSecond;
   private boolean isStarted;
-
-  /** The writes that exist only on stopped servers, and how many of them the responders caused. */
-  private long stranded;
-
-  private long strandedByActions;
-
-  /**
-   * Writes that were being lost before the first action, as with two primaries, until that stops.
-   */
-  private long preexistingLoss;
-
-  private int preexistingLossSecond;
 
   RecoveryTracker(
       Cluster cluster,
@@ -72,6 +59,7 @@ final class RecoveryTracker implements Onlooker {
             changeRule.apply(relevance),
             responses,
             evidence::justifiesRollback);
+    this.losses = new LossTracker(cluster, incidents, inspector, harm);
   }
 
   static int second(long nanos) {
@@ -83,6 +71,7 @@ final class RecoveryTracker implements Onlooker {
     if (event instanceof FaultEvent.Injected injected) {
       relevance.onInjected(injected);
       harm.onCommand(incidents.isByResponder(event.entry()));
+      trackLosses(atNanos, injected);
     }
     if (incidents.isByResponder(event.entry()) && !event.command().fault().isTelemetryOnly()) {
       harm.onAction(atNanos, event, problems);
@@ -90,6 +79,17 @@ final class RecoveryTracker implements Onlooker {
       harm.onWithdrawn(atNanos, cleared, problems);
     } else if (event instanceof FaultEvent.Injected && !incidents.isHidden(event.entry())) {
       evidence.onChange(atNanos, event.command().fault());
+    }
+  }
+
+  private void trackLosses(long atNanos, FaultEvent.Injected command) {
+    if (command.command().fault().isTelemetryOnly()) {
+      return;
+    }
+    if (incidents.isByResponder(command.entry())) {
+      losses.onAction(atNanos, command);
+    } else if (incidents.isHidden(command.entry())) {
+      losses.onFault(atNanos, command);
     }
   }
 
@@ -105,8 +105,7 @@ final class RecoveryTracker implements Onlooker {
       problems = inspector.problems(atNanos);
       impaired.set(nowSecond, !problems.isEmpty());
       harm.onSecond(nowSecond, problems);
-      trackStrandedWrites(atNanos);
-      trackPreexistingLoss();
+      losses.onSecond(atNanos, problems);
       afterSample.run();
     }
     evidence.onSecond(atNanos, problems);
@@ -149,34 +148,8 @@ final class RecoveryTracker implements Onlooker {
     return UserImpact.of(responses.counts(from, to), to - from);
   }
 
-  private void trackStrandedWrites(long atNanos) {
-    long before = stranded;
-    stranded = inspector.sum(RecoveryCheck::unrecoverableWrites);
-    if (stranded > before
-        && harm.followsAction(atNanos)
-        && incidents.all().stream()
-            .allMatch(each -> each.lastStartNanos() < harm.lastActionNanos())) {
-      strandedByActions += stranded - before;
-    }
-  }
-
-  private void trackPreexistingLoss() {
-    boolean isContinuing =
-        preexistingLoss > 0 && nowSecond - preexistingLossSecond <= LOSS_GAP_SECONDS;
-    if (isContinuing || !harm.hasActed()) {
-      long lost = inspector.sum(RecoveryCheck::lostWrites);
-      preexistingLossSecond = lost > preexistingLoss ? nowSecond : preexistingLossSecond;
-      preexistingLoss = lost;
-    }
-  }
-
-  /** An upper bound on the writes that the faults made unrecoverable. */
-  long unrecoverableWrites() {
-    return Math.max(preexistingLoss, stranded - strandedByActions);
-  }
-
-  ClusterInspector inspector() {
-    return inspector;
+  LossTracker losses() {
+    return losses;
   }
 
   Evidence evidence() {
@@ -203,13 +176,17 @@ final class RecoveryTracker implements Onlooker {
       }
     }
     problems.stream().map(RecoveryProblem::text).distinct().forEach(all::add);
+    all.addAll(losses.remaining(nowSecond));
     return all;
   }
 
   /** Whether the cluster has been healthy for the given number of seconds. */
   boolean isHealthyFor(int seconds) {
     int from = nowSecond - seconds;
-    return from >= 0 && impaired.nextSetBit(from + 1) < 0 && servedSince(from, nowSecond) == from;
+    return from >= 0
+        && impaired.nextSetBit(from + 1) < 0
+        && losses.lastLosingSecond(nowSecond) <= from
+        && servedSince(from, nowSecond) == from;
   }
 
   /**
@@ -223,10 +200,26 @@ final class RecoveryTracker implements Onlooker {
    * The time from which no problem remained, until the end or the next fault; or {@link #NEVER}.
    */
   long resolvedNanos(DrillIncident incident) {
+    return intactSince(incident, losses::lastLosingSecond);
+  }
+
+  /**
+   * The time from which nothing was left to repair; or {@link #NEVER}. It is before the resolution
+   * if rows that were stamped in the future went on displacing new writes.
+   */
+  long repairedNanos(DrillIncident incident) {
+    return intactSince(incident, losses::lastUnrepairedSecond);
+  }
+
+  /**
+   * @param lastLoss returns the last second up to a given one in which writes were being lost
+   */
+  private long intactSince(DrillIncident incident, IntUnaryOperator lastLoss) {
     return stableSince(
         incident,
         (from, to) -> {
-          int intact = Math.max(from, impaired.previousSetBit(to) + 1);
+          int lastProblem = Math.max(impaired.previousSetBit(to), lastLoss.applyAsInt(to));
+          int intact = Math.max(from, lastProblem + 1);
           return intact + WINDOW_SECONDS > to ? intact : servedSince(intact, to);
         });
   }
@@ -264,6 +257,6 @@ final class RecoveryTracker implements Onlooker {
 
   @Override
   public long estimatedBytes() {
-    return responses.estimatedBytes() + impaired.size() / 4;
+    return responses.estimatedBytes() + impaired.size() / 4 + losses.estimatedBytes();
   }
 }

@@ -43,6 +43,12 @@ record ResponseClock(long startNanos, long relievedNanos, Start start) {
     return elapsedSeconds(nanos) - relievedSeconds(nanos) / 2;
   }
 
+  /** Whether a repair at this time earns gold for resolution. */
+  boolean isPrompt(long nanos) {
+    return nanos != RecoveryTracker.NEVER
+        && Medal.forResolution(scoredSeconds(nanos)) == Medal.GOLD;
+  }
+
   private double relievedSeconds(long nanos) {
     return nanos > relievedNanos ? elapsedSeconds(nanos) - elapsedSeconds(relievedNanos) : 0;
   }

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.text.JsonObject;
+import java.util.List;
 
 /** Writes a score as JSON. Times are in seconds since the start of the run, or null for never. */
 public final class ScoreJson {
@@ -61,6 +62,7 @@ public final class ScoreJson {
             each ->
                 json.putRounded("timeToPage", each.seconds())
                     .put("pagedBy", each.alert().isEmpty() ? null : each.alert()));
+    outcome.lostWrites().ifPresent(each -> writeLostWrites(json.putObject("lostWrites"), each));
     Harm harm = outcome.harm();
     writeGrade(json.putObject("harm"), harm.mark())
         .put("failedRequests", harm.failedRequests())
@@ -69,6 +71,18 @@ public final class ScoreJson {
         .put("wrongEscalations", harm.wrongEscalations())
         .put("unneededChanges", harm.unneededChanges())
         .put("damage", harm.damage());
+  }
+
+  private static void writeLostWrites(JsonObject json, LostWrites lost) {
+    json.put("total", lost.total())
+        .put("counted", lost.counted())
+        .putObjects(
+            "reasons",
+            List.copyOf(lost.byReason().keySet()),
+            (out, reason) ->
+                out.put("reason", reason.label())
+                    .put("writes", lost.count(reason))
+                    .put("counts", reason.counts()));
   }
 
   private static void writeFault(JsonObject json, HiddenFault fault) {

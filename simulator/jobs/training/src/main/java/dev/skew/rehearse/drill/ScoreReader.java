@@ -7,6 +7,7 @@ import dev.skew.world.fault.spi.FaultTypes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -105,7 +106,19 @@ public final class ScoreReader {
                 new DrillOutcome.Paging(
                     score.path("pagedBy").asText(""),
                     score.path("timeToPage").asDouble(Double.POSITIVE_INFINITY)))
+            : Optional.empty(),
+        score.has("lostWrites")
+            ? Optional.of(lostWrites(score.path("lostWrites")))
             : Optional.empty());
+  }
+
+  private static LostWrites lostWrites(JsonNode json) {
+    Map<LossReason, Long> counts = new EnumMap<>(LossReason.class);
+    for (JsonNode each : json.path("reasons")) {
+      String name = each.path("reason").asText().toUpperCase(Locale.ROOT).replace('-', '_');
+      counts.put(LossReason.valueOf(name), each.path("writes").asLong());
+    }
+    return new LostWrites(counts);
   }
 
   private static List<String> strings(JsonNode array) {

@@ -23,12 +23,12 @@ record UnattendedRun(
 
   /**
    * @param line the command of the fault
-   * @param resolvedNanos {@link RecoveryTracker#NEVER} if the cluster did not recover
+   * @param repairedNanos from when nothing was left to repair, or {@link RecoveryTracker#NEVER}
    * @param mitigatedNanos from when users were served without a relapse; 0 if that was not
    *     simulated
    * @param isSelfHealing whether it needs no repair, even if other faults do
    */
-  record FaultOutcome(String line, long resolvedNanos, long mitigatedNanos, boolean isSelfHealing) {
+  record FaultOutcome(String line, long repairedNanos, long mitigatedNanos, boolean isSelfHealing) {
 
     static final FaultOutcome PERSISTENT = new FaultOutcome("", RecoveryTracker.NEVER, 0, false);
   }
@@ -63,13 +63,13 @@ record UnattendedRun(
 
   private static FaultOutcome outcome(
       DrillIncident incident, List<DrillIncident> all, RecoveryTracker recovery) {
-    long resolvedNanos = recovery.resolvedNanos(incident);
-    if (resolvedNanos != RecoveryTracker.NEVER) {
+    long repairedNanos = recovery.repairedNanos(incident);
+    if (repairedNanos != RecoveryTracker.NEVER) {
       return new FaultOutcome(
           incident.line(),
-          resolvedNanos,
+          repairedNanos,
           recovery.mitigatedNanos(incident),
-          resolvedNanos - incident.lastStartNanos() <= HEALING_NANOS);
+          repairedNanos - incident.lastStartNanos() <= HEALING_NANOS);
     }
     List<RecoveryProblem> problems = recovery.problems();
     List<DrillIncident> lasting =

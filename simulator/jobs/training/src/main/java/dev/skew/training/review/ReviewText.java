@@ -6,6 +6,7 @@ import dev.skew.kernel.text.Paint;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.rehearse.drill.DrillOutcome;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
+import dev.skew.rehearse.drill.LossReason;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.drill.Score;
@@ -139,8 +140,7 @@ final class ReviewText {
     }
     long detected =
         score.faults().stream().filter(each -> Double.isFinite(each.detection().value())).count();
-    long healed =
-        score.faults().stream().filter(each -> each.resolution().medal() == Medal.NONE).count();
+    long healed = score.faults().stream().filter(each -> hasHealed(each, score)).count();
     long resolved =
         score.faults().stream()
             .filter(each -> each.fault().isResolved() && each.resolution().medal() != Medal.NONE)
@@ -153,6 +153,15 @@ final class ReviewText {
             detected,
             resolved,
             healed == 0 ? "" : ", " + healed + " healed without intervention");
+  }
+
+  /** A resolution is also left unscored if only the aftereffects of a repaired fault remain. */
+  private static boolean hasHealed(Score.FaultScore fault, Score score) {
+    boolean outlastsRepair =
+        !fault.fault().isResolved()
+            && score.outcome().flatMap(DrillOutcome::lostWrites).stream()
+                .anyMatch(lost -> lost.byReason().containsKey(LossReason.AFTEREFFECT));
+    return fault.resolution().medal() == Medal.NONE && !outlastsRepair;
   }
 
   static List<String> remaining(Score score) {

@@ -4,6 +4,7 @@ import static dev.skew.rehearse.drill.SmallDrill.play;
 import static dev.skew.rehearse.drill.SmallDrill.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.kernel.text.JsonText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,12 +29,34 @@ class DataLossTest {
     Grade loss = drill.score().dataLoss().orElseThrow();
     assertThat(loss.medal()).isEqualTo(Medal.GOLD);
     assertThat(loss.evidence())
-        .matches("(\\d+) of \\d+ acknowledged writes lost.*; \\1 existed only on failed.*");
+        .matches(
+            "(\\d+) of \\d+ acknowledged writes lost.*; none counts against you: \\1 only on failed.*");
     assertThat(drill.outcome().harm().lostWrites()).isZero();
   }
 
+  @Test
+  void aFrozenModelKeepsItsWordsAndHasNoReasons() throws Exception {
+    String timeline = STALE_REPLICA + "; 20s node crash --nodes mysql-0";
+    SmallDrill drill = play(scenario(DATABASE + "model: 6", timeline), PROMOTE, 30);
+
+    assertThat(drill.score().dataLoss().orElseThrow().evidence())
+        .endsWith("existed only on failed or replaced servers and do not count");
+    assertThat(drill.outcome().lostWrites()).isEmpty();
+  }
+
+  @Test
+  void aStoredScoreKeepsItsLostWrites() throws Exception {
+    Score score = play(scenario(DATABASE, STALE_REPLICA), PROMOTE, 30).score();
+
+    Score read = ScoreReader.read(JsonText.object(out -> ScoreJson.write(out, score)));
+
+    assertThat(read.outcome().flatMap(DrillOutcome::lostWrites))
+        .isEqualTo(score.outcome().flatMap(DrillOutcome::lostWrites))
+        .hasValueSatisfying(lost -> assertThat(lost.counted()).isPositive());
+  }
+
   @ParameterizedTest
-  @CsvSource({"5, FAIL", "4, SILVER"})
+  @CsvSource({"7, FAIL", "5, FAIL", "4, SILVER"})
   void replacingAHealthyPrimaryWithAStaleReplicaLosesWrites(int model, Medal harm)
       throws Exception {
     SmallDrill drill =
@@ -45,7 +68,7 @@ class DataLossTest {
     Grade loss = drill.score().dataLoss().orElseThrow();
     assertThat(loss.medal()).isEqualTo(Medal.FAIL);
     assertThat(loss.value()).as("those of 15 in 20 seconds").isBetween(0.5, 0.95);
-    assertThat(loss.evidence()).doesNotContain("do not count");
+    assertThat(loss.evidence()).doesNotContain("do not count", "not counted");
     assertThat(drill.outcome().harm().mark().medal()).isEqualTo(harm);
     assertThat(drill.outcome().harm().mark().evidence()).endsWith("lost writes");
     assertThat(drill.score().earned())

@@ -218,7 +218,7 @@ class ResolutionIT {
     Score inherited = scoreAfter(2, split + "  - { at: 45s, fault: " + promote + " }\n", fence);
     Score caused = scoreAfter(2, split, "45s " + promote + "\n" + fence);
 
-    assertThat(inherited.dataLoss().orElseThrow().evidence()).contains("do not count");
+    assertThat(inherited.dataLoss().orElseThrow().evidence()).contains("none counts against you");
     assertThat(inherited.dataLoss().orElseThrow().medal()).isEqualTo(Medal.GOLD);
     assertThat(caused.dataLoss().orElseThrow().medal()).isEqualTo(Medal.FAIL);
   }
@@ -300,7 +300,7 @@ class ResolutionIT {
             """);
 
     assertThat(score.dataLoss().orElseThrow().medal()).isEqualTo(Medal.FAIL);
-    assertThat(score.dataLoss().orElseThrow().evidence()).doesNotContain("do not count");
+    assertThat(score.dataLoss().orElseThrow().evidence()).doesNotContain("not counted");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.skew.system.etcd;
 
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.DataRecovery;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.system.etcd.server.EtcdServer;
@@ -13,9 +14,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** etcd has recovered when as many voters as at the start follow one leader, without alarms. */
-final class EtcdRecoveryCheck implements RecoveryCheck {
+final class EtcdRecoveryCheck implements RecoveryCheck, DataRecovery {
 
   /** A member must have applied what the leader had committed this long ago. */
   private static final int LAG_SECONDS = 5;
@@ -167,6 +170,30 @@ final class EtcdRecoveryCheck implements RecoveryCheck {
   @Override
   public boolean isInService(NodeId node) {
     return membership.contains(node);
+  }
+
+  @Override
+  public boolean isRunning(NodeId member) {
+    return group.server(member) != null;
+  }
+
+  /**
+   * A forced new cluster drops the entries that the member does not know to be committed. A cluster
+   * that has started empty needs a restore, which drops all that it has accepted since.
+   */
+  @Override
+  public Function<String, List<String>> recoverableFrom(NodeId member) {
+    if (etcd.recovery().awaitsRestore()) {
+      return key -> List.of();
+    }
+    EtcdServer server = server(member);
+    return key -> Stream.ofNullable(server.valueOf(key)).toList();
+  }
+
+  /** The tool is {@code etcdctl make-mirror}. */
+  @Override
+  public boolean canCopyFromSecondLeader() {
+    return true;
   }
 
   @Override

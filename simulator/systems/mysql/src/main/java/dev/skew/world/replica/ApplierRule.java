@@ -3,7 +3,10 @@ package dev.skew.world.replica;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.replica.ReplicaStatus.IoState;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,6 +99,15 @@ final class ApplierRule {
   /** {@code Retrieved_Gtid_Set}. */
   GtidSet relayed() {
     return retrieved.minus(beforeRelay);
+  }
+
+  /** A copy of some rows, with the changes that are not committed yet. */
+  Map<String, String> afterRelayLog(Map<String, String> rows) {
+    Map<String, String> changed = new HashMap<>(rows); // never iterated
+    Stream.concat(Stream.ofNullable(committing), relay.stream().map(RelayEntry::transaction))
+        .map(LoggedTransaction::change)
+        .forEach(change -> changed.compute(change.key(), (key, former) -> change.value()));
+    return changed;
   }
 
   /** The transactions that are executed or in the relay log. */

@@ -430,6 +430,11 @@ public final class MysqlNode {
     return state.table.rows();
   }
 
+  /** Its rows as they would be if it applied all the transactions that it has received. */
+  public Map<String, String> rowsAfterRelayLog() {
+    return applier.afterRelayLog(rows());
+  }
+
   /**
    * {@code SHOW REPLICA STATUS}.
    *

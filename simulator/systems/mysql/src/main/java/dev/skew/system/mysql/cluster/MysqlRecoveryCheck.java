@@ -5,6 +5,7 @@ import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.DataRecovery;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.system.mysql.server.MysqlSoftware;
@@ -22,12 +23,14 @@ import dev.skew.world.replica.SqlError;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** MySQL has recovered when one server takes writes and all others replicate its data. */
-final class MysqlRecoveryCheck implements RecoveryCheck {
+final class MysqlRecoveryCheck implements RecoveryCheck, DataRecovery {
 
   private static final long LAG_SECONDS = 5;
 
@@ -181,6 +184,17 @@ final class MysqlRecoveryCheck implements RecoveryCheck {
   @Override
   public boolean covers(Fault fault) {
     return fault instanceof ReplicationFault;
+  }
+
+  @Override
+  public boolean isRunning(NodeId server) {
+    return servers.node(server) != null;
+  }
+
+  @Override
+  public Function<String, List<String>> recoverableFrom(NodeId server) {
+    Map<String, String> rows = Objects.requireNonNull(servers.node(server)).rowsAfterRelayLog();
+    return key -> Stream.ofNullable(rows.get(key)).toList();
   }
 
   @Override

@@ -66,7 +66,7 @@ record PostgresCopies(Servers servers) implements DataCopies {
   }
 
   /** The row once the host has applied all of its WAL. */
-  private List<String> rowAfterReplay(NodeId host, String key) {
+  List<String> rowAfterReplay(NodeId host, String key) {
     List<String> row = rowOn(host, key);
     for (WalRecord record : servers.data(host).map(DataDirectory::unapplied).orElse(List.of())) {
       if (record.change() instanceof WalRecord.Row change && change.key().equals(key)) {

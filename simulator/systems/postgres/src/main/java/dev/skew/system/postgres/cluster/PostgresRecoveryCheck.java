@@ -1,6 +1,7 @@
 package dev.skew.system.postgres.cluster;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.simulation.DataRecovery;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.system.postgres.engine.Parameter;
@@ -13,9 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** The database has recovered when one primary commits, and all other servers stream from it. */
-final class PostgresRecoveryCheck implements RecoveryCheck {
+final class PostgresRecoveryCheck implements RecoveryCheck, DataRecovery {
 
   /** The unarchived WAL files that count as normal. */
   private static final long MAX_SEGMENTS = 4;
@@ -116,6 +118,17 @@ final class PostgresRecoveryCheck implements RecoveryCheck {
         .map(
             error ->
                 RecoveryProblem.state(name + " refuses writes: " + error.replace("ERROR:  ", "")));
+  }
+
+  @Override
+  public boolean isRunning(NodeId host) {
+    return servers.postgres(host).isPresent();
+  }
+
+  @Override
+  public Function<String, List<String>> recoverableFrom(NodeId host) {
+    PostgresCopies copies = new PostgresCopies(servers);
+    return key -> copies.rowAfterReplay(host, key);
   }
 
   @Override

@@ -1,0 +1,89 @@
+package dev.skew.rehearse.drill;
+
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.RecoveryCheck;
+import dev.skew.rehearse.simulation.RecoveryProblem;
+import dev.skew.world.check.WriteLedger;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+
+/** Follows the lost writes of all systems in a drill. */
+final class LossTracker {
+
+  private final List<StoreLosses> stores = new ArrayList<>();
+  private final EstimatedLosses estimate;
+
+  LossTracker(
+      Cluster cluster, DrillIncidents incidents, ClusterInspector inspector, HarmTracker harm) {
+    boolean readsLedgers = ModelFeature.LOSS_ATTRIBUTION.isIn(cluster.scenario().model());
+    List<RecoveryCheck> withoutLedger = new ArrayList<>();
+    for (Deployment each : cluster.deployments()) {
+      RecoveryCheck check = inspector.checkOf(each);
+      Optional<WriteLedger> ledger = cluster.ledgers().judging(each);
+      if (readsLedgers && ledger.isPresent()) {
+        JudgedStore store =
+            new JudgedStore(each.system().name(), each.members(), ledger.get(), check);
+        StoreLosses losses = new StoreLosses(cluster, incidents, store);
+        store.ledger().listen(losses);
+        stores.add(losses);
+      } else {
+        withoutLedger.add(check);
+      }
+    }
+    this.estimate = new EstimatedLosses(withoutLedger, incidents, harm);
+  }
+
+  void onFault(long atNanos, FaultEvent.Injected fault) {
+    stores.forEach(store -> store.onFault(atNanos, fault));
+  }
+
+  void onAction(long atNanos, FaultEvent.Injected action) {
+    stores.forEach(store -> store.onAction(atNanos, action));
+  }
+
+  void onSecond(long atNanos, List<RecoveryProblem> problems) {
+    stores.forEach(store -> store.onSecond(atNanos, problems));
+    estimate.onSecond(atNanos);
+  }
+
+  /** The last second up to the given one in which a store lost new writes; negative if none did. */
+  int lastLosingSecond(int to) {
+    return stores.stream().mapToInt(store -> store.losing().lastSecond(to)).max().orElse(-1);
+  }
+
+  /** The same without the losses that go on after a complete repair. */
+  int lastUnrepairedSecond(int to) {
+    return stores.stream().mapToInt(store -> store.unrepaired().lastSecond(to)).max().orElse(-1);
+  }
+
+  List<String> remaining(int second) {
+    return stores.stream().flatMap(store -> store.remaining(second).stream()).toList();
+  }
+
+  /**
+   * @param reported the number of lost writes in the run's report
+   * @param isPrompt whether a repair at some time is prompt
+   */
+  LostWrites lostWrites(long reported, LongPredicate isPrompt) {
+    Map<LossReason, Long> counts = new EnumMap<>(LossReason.class);
+    stores.forEach(store -> addTo(counts, store.byReason(isPrompt)));
+    long inLedgers = new LostWrites(counts).total();
+    addTo(counts, estimate.byReason(reported - inLedgers));
+    return new LostWrites(counts);
+  }
+
+  private static void addTo(Map<LossReason, Long> counts, Map<LossReason, Long> more) {
+    more.forEach((reason, count) -> counts.merge(reason, count, Long::sum));
+  }
+
+  long estimatedBytes() {
+    return stores.stream().mapToLong(StoreLosses::estimatedBytes).sum();
+  }
+}

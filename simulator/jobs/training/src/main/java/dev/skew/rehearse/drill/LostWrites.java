@@ -1,0 +1,58 @@
+package dev.skew.rehearse.drill;
+
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * All acknowledged writes that were lost in a drill.
+ *
+ * @param byReason their numbers, for each reason that has any
+ */
+public record LostWrites(Map<LossReason, Long> byReason) {
+
+  public LostWrites {
+    Map<LossReason, Long> ordered = new EnumMap<>(LossReason.class);
+    ordered.putAll(byReason);
+    ordered.values().removeIf(count -> count == 0);
+    byReason = Collections.unmodifiableMap(ordered);
+  }
+
+  public long total() {
+    return sum(reason -> true);
+  }
+
+  /** The number that decides the medal for data loss. */
+  public long counted() {
+    return sum(LossReason::counts);
+  }
+
+  long count(LossReason reason) {
+    return byReason.getOrDefault(reason, 0L);
+  }
+
+  /** How many of the writes count and why, and why the others do not. */
+  String describe() {
+    if (counted() == 0) {
+      return "none counts against you: " + reasons(reason -> true);
+    }
+    String counting = "counted against you: " + reasons(LossReason::counts);
+    return counted() == total()
+        ? counting
+        : counting + "; not counted: " + reasons(reason -> !reason.counts());
+  }
+
+  private String reasons(Predicate<LossReason> filter) {
+    return byReason.keySet().stream()
+        .filter(filter)
+        .map(reason -> String.format(Locale.ROOT, "%,d %s", count(reason), reason.phrase()))
+        .collect(Collectors.joining(", "));
+  }
+
+  private long sum(Predicate<LossReason> filter) {
+    return byReason.keySet().stream().filter(filter).mapToLong(this::count).sum();
+  }
+}
