@@ -353,8 +353,11 @@ final class ExpectationEvaluator {
   /** Measures count the violations of all targets, so an invariant that holds states its scope. */
   private String evidence(Invariant invariant) {
     long checked = verdicts.checked(invariant, target);
-    if (target == null || checked == 0 || verdicts.on(invariant, target) != Verdict.PASSED) {
+    if (checked == 0 || verdicts.on(invariant, target) != Verdict.PASSED) {
       return verdicts.detail(invariant, target);
+    }
+    if (target == null) {
+      return verdicts.detail(invariant, null) + uncheckedStores(invariant);
     }
     String holds = "holds for " + expectation.workload() + " (" + checked + " checked)";
     List<String> elsewhere = new ArrayList<>();
@@ -370,6 +373,22 @@ final class ExpectationEvaluator {
         ? holds
         : "%s; %s %s outside this expectation"
             .formatted(holds, String.join(" and ", elsewhere), total == 1 ? "is" : "are");
+  }
+
+  /** Names the stores that an expectation of linearizability without a workload leaves out. */
+  private String uncheckedStores(Invariant invariant) {
+    if (!linearizesAnyStore || invariant != Invariant.LINEARIZABILITY) {
+      return "";
+    }
+    List<String> stores =
+        WorkloadTarget.all().stream()
+            .filter(each -> verdicts.checked(Invariant.ACKNOWLEDGED_WRITES, each.name()) > 0)
+            .filter(each -> verdicts.checked(invariant, each.name()) == 0)
+            .map(this::describeTarget)
+            .toList();
+    return stores.isEmpty()
+        ? ""
+        : "; to check %s too, expect it with that workload".formatted(String.join(" and ", stores));
   }
 
   /** A target with its workloads, as {@code etcd (workload config)}. */

@@ -7,7 +7,10 @@ import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.world.check.CheckKind;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Decides of which data stores a scenario expects linearizability. */
 final class ExpectedLinearizability {
@@ -20,8 +23,31 @@ final class ExpectedLinearizability {
     return ModelFeature.LINEARIZABILITY_OF_ANY_STORE.isIn(scenario.model())
         && scenario.allExpectations().stream()
             .filter(each -> asksForVerdict(each, cluster))
-            .map(each -> StoreUse.checkedTarget(each.workload(), scenario))
-            .anyMatch(selected -> selected.orElse(target).equals(target));
+            .anyMatch(each -> selects(each, target, cluster));
+  }
+
+  /** Without a workload, it means the stores that promise linearizability, if any has clients. */
+  private static boolean selects(Expectation expectation, String target, Cluster cluster) {
+    Scenario scenario = cluster.scenario();
+    if (expectation.workload() != null) {
+      return StoreUse.checkedTarget(expectation.workload(), scenario).orElse(target).equals(target);
+    }
+    List<String> promised =
+        enforcing(cluster)
+            .filter(store -> hasClients(store, scenario))
+            .map(ExpectedLinearizability::targetOf)
+            .toList();
+    return promised.isEmpty() || promised.contains(target);
+  }
+
+  private static boolean hasClients(Deployment store, Scenario scenario) {
+    return !StoreUse.of(store.system().name(), scenario).isEmpty()
+        || scenario.workloads().stream()
+            .anyMatch(each -> each.targetName().equals(targetOf(store)));
+  }
+
+  private static String targetOf(Deployment store) {
+    return store.system().target().orElseThrow().name();
   }
 
   private static boolean asksForVerdict(Expectation expectation, Cluster cluster) {
@@ -34,14 +60,17 @@ final class ExpectedLinearizability {
     boolean onlyTolerates =
         probe.verdict() == Expectation.Verdict.OPEN
             && expectation.workload() == null
-            && isEnforcedAnywhere(cluster);
+            && enforcing(cluster).findAny().isPresent();
     return !onlyTolerates;
   }
 
-  private static boolean isEnforcedAnywhere(Cluster cluster) {
+  /** The stores that are always checked for linearizability. */
+  private static Stream<Deployment> enforcing(Cluster cluster) {
     return cluster.deployments().stream()
         .filter(each -> !each.members().isEmpty())
-        .flatMap(each -> each.checks().stream())
-        .anyMatch(each -> each.options().includes(CheckKind.LINEARIZABILITY));
+        .filter(
+            each ->
+                each.checks().stream()
+                    .anyMatch(checks -> checks.options().includes(CheckKind.LINEARIZABILITY)));
   }
 }

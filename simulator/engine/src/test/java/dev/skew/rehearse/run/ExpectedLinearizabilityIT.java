@@ -80,7 +80,10 @@ class ExpectedLinearizabilityIT {
           postgres | target: postgres, mix: { one: 1, write: 1 }                | FAILED
           """)
   void theVerdictDependsOnWhereReadsGo(String role, String workload, Verdict verdict) {
-    Report report = simulate(ISOLATED.formatted(role, workload) + EXPECTED);
+    Report report =
+        simulate(
+            ISOLATED.formatted(role, workload)
+                + "expect: [{ invariant: linearizability, workload: w }]");
 
     assertThat(report.verdict()).isEqualTo(verdict);
     assertThat(measured(report, VIOLATIONS) > 0).isEqualTo(verdict == Verdict.FAILED);
@@ -112,6 +115,14 @@ class ExpectedLinearizabilityIT {
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(measured(report, VIOLATIONS)).isZero();
+  }
+
+  @Test
+  void withoutAWorkloadItMeansEtcdAndNamesTheOtherStores() {
+    Report report = simulate(STALE_REPLICA + EXPECTED);
+
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.expectations().get(0).detail()).contains("to check MySQL (workload w) too");
   }
 
   @Test
