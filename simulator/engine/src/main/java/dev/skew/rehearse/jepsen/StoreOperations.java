@@ -142,7 +142,7 @@ final class StoreOperations implements HistoryObserver {
 
   private List<Edn.Field> identityOf(Invocation invocation) {
     List<Edn.Field> fields = new ArrayList<>();
-    fields.add(new Edn.Field("store", Edn.string(store)));
+    fields.add(new Edn.Field("system", Edn.string(store)));
     fields.add(new Edn.Field("id", Edn.number(invocation.id())));
     return fields;
   }

@@ -12,22 +12,15 @@ import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Condition;
 import dev.skew.rehearse.scenario.Expectation.Edge;
 import dev.skew.rehearse.scenario.Expectation.Probe;
-import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.StoreUse;
-import dev.skew.rehearse.scenario.Workload;
-import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
-import dev.skew.world.check.Verdict;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -39,15 +32,13 @@ final class ExpectationEvaluator {
   private final Expectation expectation;
   private final Meter meter;
   private final Verdicts verdicts;
-  private final @Nullable String target;
   private final WorkloadScope clients;
-  private final List<Workload> workloads;
+  private final Scenario scenario;
 
   private final long endOfRunNanos;
   private final boolean hasUndecidedVerdict;
   private final boolean rejectsEmptyMeter;
   private final boolean needsOperations;
-  private final boolean linearizesAnyStore;
   private final Edge edge;
   private Meter baselineMeter = atNanos -> 0;
 
@@ -81,12 +72,10 @@ final class ExpectationEvaluator {
     this.expectation = expectation;
     this.meter = meter;
     this.verdicts = verdicts;
-    this.workloads = scenario.workloads();
-    this.target = StoreUse.checkedTarget(expectation.workload(), scenario).orElse(null);
+    this.scenario = scenario;
     this.clients = WorkloadScope.of(scenario, expectation.workload());
     this.endOfRunNanos = scenario.duration().toNanos();
     this.hasUndecidedVerdict = ModelFeature.UNDECIDED_VERDICT.isIn(scenario.model());
-    this.linearizesAnyStore = ModelFeature.LINEARIZABILITY_OF_ANY_STORE.isIn(scenario.model());
     this.rejectsEmptyMeter = ModelFeature.NO_GAP_WITHOUT_WRITES.isIn(scenario.model());
     this.needsOperations =
         ModelFeature.UNIFORM_MEASURES.isIn(scenario.model())
@@ -259,15 +248,8 @@ final class ExpectationEvaluator {
     Scope scope =
         expectation.seeds() == Expectation.Seeds.EVERY ? Scope.EVERY_SEED : Scope.SOME_SEED;
     if (expectation.probe() instanceof Probe.OfInvariant probe) {
-      boolean isUndecided =
-          isCutShort
-              ? !isSettled(probe)
-              : isIncomplete && verdicts.checked(probe.invariant(), target) == 0;
-      return new ExpectationResult(
-          description,
-          isMet(probe),
-          evidence(probe.invariant()),
-          isUndecided || lacksEvidence(probe) ? Scope.NO_SEED : scope);
+      return new InvariantEvaluator(expectation, probe, verdicts, scenario)
+          .evaluate(isCutShort, isIncomplete, scope);
     }
     if (stopped && isIncomplete) {
       return new ExpectationResult(
@@ -329,78 +311,10 @@ final class ExpectationEvaluator {
     };
   }
 
-  /** Whether the check of linearizability has neither found a violation nor ruled one out. */
-  private boolean lacksEvidence(Probe.OfInvariant probe) {
-    return linearizesAnyStore
-        && probe.invariant() == Invariant.LINEARIZABILITY
-        && !isSettled(probe)
-        && (verdicts.on(probe.invariant(), target) == Verdict.UNDECIDED
-            || verdicts.checked(probe.invariant(), target) == 0);
-  }
-
-  /** An invariant can be violated at any time until the run ends. */
-  private boolean isSettled(Probe.OfInvariant probe) {
-    return probe.verdict() == Expectation.Verdict.OPEN
-        || verdicts.on(probe.invariant(), target) == Verdict.FAILED;
-  }
-
   /** Whether the value counts occurrences, and so never decreases. */
   private boolean isCount() {
     return expectation.probe() instanceof Probe.OfEvent
         || expectation.probe() instanceof Probe.OfAlert;
-  }
-
-  /** Measures count the violations of all targets, so an invariant that holds states its scope. */
-  private String evidence(Invariant invariant) {
-    long checked = verdicts.checked(invariant, target);
-    if (checked == 0 || verdicts.on(invariant, target) != Verdict.PASSED) {
-      return verdicts.detail(invariant, target);
-    }
-    if (target == null) {
-      return verdicts.detail(invariant, null) + uncheckedStores(invariant);
-    }
-    String holds = "holds for " + expectation.workload() + " (" + checked + " checked)";
-    List<String> elsewhere = new ArrayList<>();
-    long total = 0;
-    for (WorkloadTarget other : WorkloadTarget.all()) {
-      long count = verdicts.violations(invariant, other.name());
-      if (count > 0) {
-        elsewhere.add(Sentences.count(count, "violation") + " in " + describeTarget(other));
-        total += count;
-      }
-    }
-    return total == 0
-        ? holds
-        : "%s; %s %s outside this expectation"
-            .formatted(holds, String.join(" and ", elsewhere), total == 1 ? "is" : "are");
-  }
-
-  /** Names the stores that an expectation of linearizability without a workload leaves out. */
-  private String uncheckedStores(Invariant invariant) {
-    if (!linearizesAnyStore || invariant != Invariant.LINEARIZABILITY) {
-      return "";
-    }
-    List<String> stores =
-        WorkloadTarget.all().stream()
-            .filter(each -> verdicts.checked(Invariant.ACKNOWLEDGED_WRITES, each.name()) > 0)
-            .filter(each -> verdicts.checked(invariant, each.name()) == 0)
-            .map(this::describeTarget)
-            .toList();
-    return stores.isEmpty()
-        ? ""
-        : "; to check %s too, expect it with that workload".formatted(String.join(" and ", stores));
-  }
-
-  /** A target with its workloads, as {@code etcd (workload config)}. */
-  private String describeTarget(WorkloadTarget other) {
-    String system = other.title();
-    List<String> names =
-        workloads.stream()
-            .filter(each -> each.targetName().equals(other.name()))
-            .map(Workload::name)
-            .toList();
-    String noun = names.size() == 1 ? "workload" : "workloads";
-    return names.isEmpty() ? system : system + " (" + noun + " " + String.join(", ", names) + ")";
   }
 
   private String undecided() {
@@ -433,16 +347,6 @@ final class ExpectationEvaluator {
       case END -> holds(value);
       case ANY -> everHeld;
       case ALWAYS -> !everFailed;
-    };
-  }
-
-  /** An invariant that was never checked does not count as holding. */
-  private boolean isMet(Probe.OfInvariant probe) {
-    Verdict verdict = verdicts.on(probe.invariant(), target);
-    return switch (probe.verdict()) {
-      case HOLDS -> verdict == Verdict.PASSED && verdicts.checked(probe.invariant(), target) > 0;
-      case VIOLATED -> verdict == Verdict.FAILED;
-      case OPEN -> true;
     };
   }
 

@@ -20,7 +20,7 @@ final class ExpectedLinearizability {
   /** Whether an expectation asks for a verdict on a workload target. */
   static boolean covers(String target, Cluster cluster) {
     Scenario scenario = cluster.scenario();
-    return ModelFeature.LINEARIZABILITY_OF_ANY_STORE.isIn(scenario.model())
+    return ModelFeature.LINEARIZABILITY_ON_REQUEST.isIn(scenario.model())
         && scenario.allExpectations().stream()
             .filter(each -> asksForVerdict(each, cluster))
             .anyMatch(each -> selects(each, target, cluster));

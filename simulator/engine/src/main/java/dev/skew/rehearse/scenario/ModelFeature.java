@@ -228,7 +228,7 @@ public enum ModelFeature {
   UNIFORM_MEASURES(Model.V7),
 
   /** An expectation of linearizability applies to every store, and is undecided without reads. */
-  LINEARIZABILITY_OF_ANY_STORE(Model.V7),
+  LINEARIZABILITY_ON_REQUEST(Model.V7),
 
   /**
    * A drill shows all lost writes, and counts those that the responders' actions or delay cost. A

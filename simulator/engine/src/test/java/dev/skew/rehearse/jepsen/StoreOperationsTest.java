@@ -36,10 +36,10 @@ class StoreOperationsTest {
         .isEqualTo(
             """
             {:index 0, :time 10, :type :invoke, :process 0, :f :read, :value ["db:k" nil], \
-            :store "db", :id 0, :client "client-0", :session 3, :node "db-0", \
+            :system "db", :id 0, :client "client-0", :session 3, :node "db-0", \
             :consistency :linearizable}
             {:index 1, :time 20, :type :ok, :process 0, :f :read, :value ["db:k" "a"], \
-            :store "db", :id 0, :client "client-0", :session 3, :node "db-0", \
+            :system "db", :id 0, :client "client-0", :session 3, :node "db-0", \
             :consistency :linearizable}
             """);
   }
@@ -131,7 +131,7 @@ class StoreOperationsTest {
     assertThat(text.toString().lines().skip(2))
         .containsExactly(
             "{:index 2, :time 40, :type :info, :process :observer, :f :late-ok, :value nil,"
-                + " :store \"db\", :id 0}");
+                + " :system \"db\", :id 0}");
   }
 
   @Test
@@ -170,7 +170,7 @@ class StoreOperationsTest {
     return text.toString()
         .lines()
         .filter(each -> !each.contains(":type :invoke"))
-        .map(each -> each.replaceFirst(".*:type (.*), :store .*", "$1"))
+        .map(each -> each.replaceFirst(".*:type (.*), :system .*", "$1"))
         .toList();
   }
 }

@@ -57,7 +57,7 @@ record PropertyFactory(SearchSpec request, Scenario scenario, ScenarioTemplate t
             .filter(each -> !each.has(WorkloadTarget.Feature.APPLICATION))
             .filter(each -> !scenario.topology().withRole(each.role()).isEmpty())
             .count();
-    if (stores < 2 || !ModelFeature.LINEARIZABILITY_OF_ANY_STORE.isIn(scenario.model())) {
+    if (stores < 2 || !ModelFeature.LINEARIZABILITY_ON_REQUEST.isIn(scenario.model())) {
       return Map.of();
     }
     Probe holds = new Probe.OfInvariant(Invariant.LINEARIZABILITY, Expectation.Verdict.HOLDS);

@@ -146,7 +146,7 @@ public final class Search {
 
   /** An undecided check reports no violation, which would look like a search without findings. */
   private void warnOfUndecided(SearchTrial baseline) {
-    if (ModelFeature.LINEARIZABILITY_OF_ANY_STORE.isIn(scenario.model())) {
+    if (ModelFeature.LINEARIZABILITY_ON_REQUEST.isIn(scenario.model())) {
       baseline.report().expectations().stream()
           .filter(each -> each.undecided() && !each.met())
           .map(

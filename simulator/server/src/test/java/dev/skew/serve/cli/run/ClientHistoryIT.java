@@ -68,7 +68,7 @@ class ClientHistoryIT {
         .containsPattern(":type :info, :process \\d+, .*:error \"run ended\"")
         .containsPattern(":process :nemesis, :f :start, .*partition.*:nodes #\\{\"etcd-0\"}")
         .containsPattern(":process :nemesis, :f :stop, .*pause")
-        .doesNotContain(":store \"services\"");
+        .doesNotContain(":system \"services\"");
     assertWellFormed(Files.readAllLines(history));
   }
 

@@ -111,7 +111,8 @@ class StoreQueriesIT {
 
     assertThat(measured(report, "request-success")).isEqualTo(1);
     assertThat(report.violations())
-        .anyMatch(each -> each.toString().matches("(?s).* to app/\\d+ were lost.*"));
+        .anyMatch(
+            each -> each.toString().matches("(?s).*were lost.* web-\\d wrote app/\\d+ -> lost.*"));
     assertThat(report.expectations().get(0).failsTheRun()).isTrue();
   }
 

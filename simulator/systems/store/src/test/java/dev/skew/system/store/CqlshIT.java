@@ -53,8 +53,8 @@ class CqlshIT {
           .extracting(ViolationReport::detail)
           .filteredOn(detail -> detail.contains("users:alice"))
           .singleElement(STRING)
-          .startsWith("1 acknowledged write to users:alice was lost")
-          .containsPattern("lost: .* wrote users:alice = B");
+          .contains("discarded in favor of an earlier write")
+          .containsOnlyOnce("operator wrote users:alice -> lost");
     }
   }
 

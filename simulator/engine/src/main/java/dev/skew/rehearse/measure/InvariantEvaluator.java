@@ -1,0 +1,135 @@
+package dev.skew.rehearse.measure;
+
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.meter.Verdicts;
+import dev.skew.rehearse.scenario.Expectation;
+import dev.skew.rehearse.scenario.Expectation.Probe;
+import dev.skew.rehearse.scenario.Invariant;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.StoreUse;
+import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.simulation.Report.ExpectationResult;
+import dev.skew.rehearse.simulation.Report.Scope;
+import dev.skew.world.check.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the checkers' verdict on an invariant with an expectation, at the end of a run. */
+final class InvariantEvaluator {
+
+  private final Expectation expectation;
+  private final Invariant invariant;
+  private final Expectation.Verdict expected;
+  private final Verdicts verdicts;
+  private final Scenario scenario;
+
+  /** The workload target that the expectation selects; null for all. */
+  private final @Nullable String target;
+
+  private final boolean linearizesAnyStore;
+
+  InvariantEvaluator(
+      Expectation expectation, Probe.OfInvariant probe, Verdicts verdicts, Scenario scenario) {
+    this.expectation = expectation;
+    this.invariant = probe.invariant();
+    this.expected = probe.verdict();
+    this.verdicts = verdicts;
+    this.scenario = scenario;
+    this.target = StoreUse.checkedTarget(expectation.workload(), scenario).orElse(null);
+    this.linearizesAnyStore = ModelFeature.LINEARIZABILITY_OF_ANY_STORE.isIn(scenario.model());
+  }
+
+  /**
+   * @param isCutShort whether the run ended early without a violation
+   * @param isIncomplete whether it ended before the expectation's window did
+   */
+  ExpectationResult evaluate(boolean isCutShort, boolean isIncomplete, Scope scope) {
+    boolean isUndecided =
+        isCutShort ? !isSettled() : isIncomplete && verdicts.checked(invariant, target) == 0;
+    return new ExpectationResult(
+        Sentences.of(expectation),
+        isMet(),
+        evidence(),
+        isUndecided || lacksEvidence() ? Scope.NO_SEED : scope);
+  }
+
+  /** An invariant that was never checked does not count as holding. */
+  private boolean isMet() {
+    Verdict verdict = verdicts.on(invariant, target);
+    return switch (expected) {
+      case HOLDS -> verdict == Verdict.PASSED && verdicts.checked(invariant, target) > 0;
+      case VIOLATED -> verdict == Verdict.FAILED;
+      case OPEN -> true;
+    };
+  }
+
+  /** Whether the check of linearizability has neither found a violation nor ruled one out. */
+  private boolean lacksEvidence() {
+    return linearizesAnyStore
+        && invariant == Invariant.LINEARIZABILITY
+        && !isSettled()
+        && (verdicts.on(invariant, target) == Verdict.UNDECIDED
+            || verdicts.checked(invariant, target) == 0);
+  }
+
+  /** An invariant can be violated at any time until the run ends. */
+  private boolean isSettled() {
+    return expected == Expectation.Verdict.OPEN || verdicts.on(invariant, target) == Verdict.FAILED;
+  }
+
+  /** Measures count the violations of all targets, so an invariant that holds states its scope. */
+  private String evidence() {
+    long checked = verdicts.checked(invariant, target);
+    if (checked == 0 || verdicts.on(invariant, target) != Verdict.PASSED) {
+      return verdicts.detail(invariant, target);
+    }
+    if (target == null) {
+      return verdicts.detail(invariant, null) + uncheckedStores();
+    }
+    String holds = "holds for " + expectation.workload() + " (" + checked + " checked)";
+    List<String> elsewhere = new ArrayList<>();
+    long total = 0;
+    for (WorkloadTarget other : WorkloadTarget.all()) {
+      long count = verdicts.violations(invariant, other.name());
+      if (count > 0) {
+        elsewhere.add(Sentences.count(count, "violation") + " in " + describeTarget(other));
+        total += count;
+      }
+    }
+    return total == 0
+        ? holds
+        : "%s; %s %s outside this expectation"
+            .formatted(holds, String.join(" and ", elsewhere), total == 1 ? "is" : "are");
+  }
+
+  /** Names the stores that an expectation of linearizability without a workload leaves out. */
+  private String uncheckedStores() {
+    if (!linearizesAnyStore || invariant != Invariant.LINEARIZABILITY) {
+      return "";
+    }
+    List<String> stores =
+        WorkloadTarget.all().stream()
+            .filter(each -> verdicts.checked(Invariant.ACKNOWLEDGED_WRITES, each.name()) > 0)
+            .filter(each -> verdicts.checked(invariant, each.name()) == 0)
+            .map(this::describeTarget)
+            .toList();
+    return stores.isEmpty()
+        ? ""
+        : "; to check %s too, expect it with that workload".formatted(String.join(" and ", stores));
+  }
+
+  /** A target with its workloads, as {@code etcd (workload config)}. */
+  private String describeTarget(WorkloadTarget other) {
+    String system = other.title();
+    List<String> names =
+        scenario.workloads().stream()
+            .filter(each -> each.targetName().equals(other.name()))
+            .map(Workload::name)
+            .toList();
+    String noun = names.size() == 1 ? "workload" : "workloads";
+    return names.isEmpty() ? system : system + " (" + noun + " " + String.join(", ", names) + ")";
+  }
+}
