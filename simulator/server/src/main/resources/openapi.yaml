@@ -7588,7 +7588,7 @@ components:
                 properties:
                   reason:
                     type: string
-                    enum: [action, delay, not-copied, unexplained, fault, failed-server, aftereffect, unrelated]
+                    enum: [needless-rollback, second-leader, wrong-clock, erased-before-copy, delay, not-copied, unexplained, fault, failed-server, aftereffect, unrelated]
                     description: See the manual on drills. Only a store without a ledger has `unexplained` losses.
                   writes: { type: integer }
                   counts: { type: boolean }

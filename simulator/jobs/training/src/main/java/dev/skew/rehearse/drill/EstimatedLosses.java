@@ -70,7 +70,7 @@ final class EstimatedLosses {
     long excused = Math.min(lost, Math.max(preexistingLoss, stranded - strandedByActions));
     Map<LossReason, Long> counts = new EnumMap<>(LossReason.class);
     counts.put(LossReason.FAILED_SERVER, excused);
-    counts.put(harm.hasActed() ? LossReason.ACTION : LossReason.UNEXPLAINED, lost - excused);
+    counts.put(LossReason.UNEXPLAINED, lost - excused);
     return counts;
   }
 

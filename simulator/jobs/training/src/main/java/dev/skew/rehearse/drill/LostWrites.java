@@ -30,6 +30,10 @@ public record LostWrites(Map<LossReason, Long> byReason) {
     return sum(LossReason::counts);
   }
 
+  long byActions() {
+    return sum(LossReason::isHarm);
+  }
+
   long count(LossReason reason) {
     return byReason.getOrDefault(reason, 0L);
   }

@@ -115,7 +115,8 @@ final class OutcomeScorer {
 
   /** Writes that the responders' actions lost limit their medal for harm, as for data loss. */
   private Harm harm() {
-    Harm harm = recovery.harm().harm(lostWrites.count(LossReason.ACTION));
+    long unexplained = recovery.harm().hasActed() ? lostWrites.count(LossReason.UNEXPLAINED) : 0;
+    Harm harm = recovery.harm().harm(lostWrites.byActions() + unexplained);
     return ModelFeature.REPAIR_SCORING.isIn(report.model())
         ? harm.atBest(Medal.forDataLoss(fractionOfWrites(harm.lostWrites())))
         : harm;

@@ -70,7 +70,7 @@ final class StoreLosses implements LedgerListener {
     stranded.update();
     actions.onAction(atNanos, action);
     stamps.onAction(atNanos, action);
-    settleUncopied(action, LossReason.ACTION);
+    settleUncopied(action, LossReason.ERASED_BEFORE_COPY);
   }
 
   /** Whoever erases data before it is copied has lost it, unless it is copied from elsewhere. */
@@ -123,7 +123,7 @@ final class StoreLosses implements LedgerListener {
       rivalWrites.compute(loss.write().key(), (key, count) -> count == null ? 0 : count - 1);
     }
     return isSecondLeaderByResponders
-        ? Blame.of(LossReason.ACTION)
+        ? Blame.of(LossReason.SECOND_LEADER)
         : Blame.ifPrompt(LossReason.FAULT, loss.atNanos());
   }
 
@@ -132,7 +132,7 @@ final class StoreLosses implements LedgerListener {
       return LossReason.FAILED_SERVER;
     }
     return actions.explainChange(loss.atNanos()) || stranded.hasServerFailedByResponders()
-        ? LossReason.ACTION
+        ? LossReason.NEEDLESS_ROLLBACK
         : LossReason.FAULT;
   }
 
@@ -169,8 +169,9 @@ final class StoreLosses implements LedgerListener {
               awaitsCopy(loss, blame) ? LossReason.NOT_COPIED : blame.decide(isPrompt);
           counts.merge(reason, 1L, Long::sum);
         });
-    long exchanged = Math.min(regainedByChoice, counts.getOrDefault(LossReason.ACTION, 0L));
-    counts.merge(LossReason.ACTION, -exchanged, Long::sum);
+    long exchanged =
+        Math.min(regainedByChoice, counts.getOrDefault(LossReason.NEEDLESS_ROLLBACK, 0L));
+    counts.merge(LossReason.NEEDLESS_ROLLBACK, -exchanged, Long::sum);
     counts.merge(LossReason.FAULT, exchanged, Long::sum);
     return counts;
   }

@@ -80,7 +80,7 @@ final class WrongStamps {
       beforeFaults.onLost(loss);
     }
     if (isSetByResponders) {
-      return Blame.of(LossReason.ACTION);
+      return Blame.of(LossReason.WRONG_CLOCK);
     }
     if (isChronic || incidents.all().stream().noneMatch(WrongStamps::isSuspect)) {
       return Blame.of(LossReason.UNRELATED);

@@ -1,9 +1,10 @@
 package dev.skew.rehearse.drill;
 
 import static dev.skew.rehearse.drill.LossAssertions.reasons;
-import static dev.skew.rehearse.drill.LossReason.ACTION;
 import static dev.skew.rehearse.drill.LossReason.FAILED_SERVER;
 import static dev.skew.rehearse.drill.LossReason.FAULT;
+import static dev.skew.rehearse.drill.LossReason.NEEDLESS_ROLLBACK;
+import static dev.skew.rehearse.drill.LossReason.SECOND_LEADER;
 import static dev.skew.rehearse.drill.SmallDrill.play;
 import static dev.skew.rehearse.drill.SmallDrill.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -73,7 +74,7 @@ class FailoverLossTest {
     SmallDrill better = play(scenario(MYSQL, timeline), PROMOTE.replace("-1", "-2"), 30);
 
     assertThat(reasons(better)).containsExactly(FAILED_SERVER);
-    assertThat(reasons(worse)).containsExactly(ACTION, FAILED_SERVER);
+    assertThat(reasons(worse)).containsExactly(NEEDLESS_ROLLBACK, FAILED_SERVER);
     assertThat(worse.outcome().harm().lostWrites()).isEqualTo(totalLoss(worse) - totalLoss(better));
   }
 
@@ -83,7 +84,8 @@ class FailoverLossTest {
         "5s replication stop --thread io --nodes mysql-1;"
             + " 5s replication stop --thread sql --nodes mysql-2; 20s node crash --nodes mysql-0";
 
-    assertThat(reasons(play(scenario(MYSQL, timeline), PROMOTE, 30))).containsExactly(ACTION);
+    assertThat(reasons(play(scenario(MYSQL, timeline), PROMOTE, 30)))
+        .containsExactly(NEEDLESS_ROLLBACK);
   }
 
   @Test
@@ -93,7 +95,7 @@ class FailoverLossTest {
 
     assertThat(reasons(play(scenario(MYSQL, promoted), fence, 40))).containsExactly(FAULT);
     assertThat(reasons(play(scenario(MYSQL, LAGGING_REPLICAS), PROMOTE + ";" + fence, 40)))
-        .containsExactly(ACTION);
+        .containsExactly(NEEDLESS_ROLLBACK, SECOND_LEADER);
   }
 
   @Test
@@ -110,7 +112,7 @@ class FailoverLossTest {
     SmallDrill late = play(scenario(MYSQL, timeline), failback.formatted("70s"), 72);
 
     assertThat(reasons(early)).containsExactly(FAULT);
-    assertThat(reasons(late)).containsExactly(ACTION, FAULT);
+    assertThat(reasons(late)).containsExactly(NEEDLESS_ROLLBACK, FAULT);
   }
 
   @Test
@@ -121,7 +123,7 @@ class FailoverLossTest {
     SmallDrill stopped = play(scenario(POSTGRES, LAGGING_STANDBY), "15s chaos " + crash, 60);
 
     assertThat(reasons(failed)).containsExactly(FAILED_SERVER);
-    assertThat(reasons(stopped)).containsExactly(ACTION);
+    assertThat(reasons(stopped)).containsExactly(NEEDLESS_ROLLBACK);
   }
 
   @Test
@@ -144,7 +146,7 @@ class FailoverLossTest {
         play(scenario(ETCD, backup + "node crash --kind kill" + members), restore, 40);
     SmallDrill erased = play(scenario(ETCD, backup + "etcd lose-data" + members), restore, 40);
 
-    assertThat(reasons(killed)).containsExactly(ACTION);
+    assertThat(reasons(killed)).containsExactly(NEEDLESS_ROLLBACK);
     assertThat(reasons(erased)).isNotEmpty().noneMatch(LossReason::counts);
   }
 
@@ -158,7 +160,7 @@ class FailoverLossTest {
     SmallDrill drill =
         play(scenario(STORE, "15s node pause --nodes store-0 --duration 1s"), script, 60);
 
-    assertThat(reasons(drill)).containsExactly(ACTION);
+    assertThat(reasons(drill)).containsExactly(NEEDLESS_ROLLBACK);
   }
 
   private static long totalLoss(SmallDrill drill) {

@@ -6,12 +6,13 @@ import static dev.skew.rehearse.drill.DrillOutcomeIT.resolution;
 import static dev.skew.rehearse.drill.DrillOutcomeIT.scoreAfter;
 import static dev.skew.rehearse.drill.LossAssertions.lostWrites;
 import static dev.skew.rehearse.drill.LossAssertions.reasons;
-import static dev.skew.rehearse.drill.LossReason.ACTION;
 import static dev.skew.rehearse.drill.LossReason.AFTEREFFECT;
 import static dev.skew.rehearse.drill.LossReason.DELAY;
+import static dev.skew.rehearse.drill.LossReason.ERASED_BEFORE_COPY;
 import static dev.skew.rehearse.drill.LossReason.FAULT;
 import static dev.skew.rehearse.drill.LossReason.NOT_COPIED;
 import static dev.skew.rehearse.drill.LossReason.UNRELATED;
+import static dev.skew.rehearse.drill.LossReason.WRONG_CLOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -143,7 +144,7 @@ class OngoingLossIT {
             REPAIR
                 + "ssh store-1 sudo date -s '+30 seconds'\nssh store-1 sudo systemctl restart ntp");
 
-    assertThat(reasons(drill)).containsExactly(ACTION, FAULT);
+    assertThat(reasons(drill)).containsExactly(WRONG_CLOCK, FAULT);
     assertThat(outcome(drill.score()).harm().mark().medal()).isEqualTo(Medal.FAIL);
   }
 
@@ -169,7 +170,7 @@ class OngoingLossIT {
     Score idle = scoreAfter(2, scenario, "");
 
     assertThat(reasons(play(scenario, runbook))).isEmpty();
-    assertThat(reasons(careless)).containsExactly(ACTION);
+    assertThat(reasons(careless)).containsExactly(ERASED_BEFORE_COPY);
     assertThat(outcome(idle).lostWrites().orElseThrow().byReason()).containsOnlyKeys(NOT_COPIED);
   }
 
