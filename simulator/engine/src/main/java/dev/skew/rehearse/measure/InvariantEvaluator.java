@@ -39,7 +39,7 @@ final class InvariantEvaluator {
     this.verdicts = verdicts;
     this.scenario = scenario;
     this.target = StoreUse.checkedTarget(expectation.workload(), scenario).orElse(null);
-    this.linearizesAnyStore = ModelFeature.LINEARIZABILITY_OF_ANY_STORE.isIn(scenario.model());
+    this.linearizesAnyStore = ModelFeature.LINEARIZABILITY_ON_REQUEST.isIn(scenario.model());
   }
 
   /**
