@@ -45,8 +45,8 @@ class LostWritesIT {
 
     Report report = run(request);
 
-    assertThat(measure(report, "acknowledged-writes-lost")).isEqualTo(lost);
-    assertThat(measure(report, "acknowledged-writes-violations")).isEqualTo(lost);
+    assertThat(measure(report, "acknowledged-writes-lost")).isEqualTo((double) lost);
+    assertThat(measure(report, "acknowledged-writes-violations")).isEqualTo((double) lost);
     assertThat(judgement(report, DataLoss.CRITERION)).isEqualTo(Judgement.NOT_MET);
     DataLoss loss = DataLoss.of(report).orElseThrow();
     assertThat(loss.lost()).isEqualTo(lost);
