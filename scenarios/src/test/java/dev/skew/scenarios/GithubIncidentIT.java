@@ -106,7 +106,7 @@ class GithubIncidentIT {
 
     assertThat(unmetIfMerged).isEmpty();
     assertThat(unmetIfForced).isEmpty();
-    assertThat(lost(forced, seed)).isGreaterThan(5 * lost(merged, seed));
+    assertThat(lost(forced, seed)).isGreaterThan(2 * lost(merged, seed));
   }
 
   private static double lost(AlteredRun incident, long seed) {

@@ -148,7 +148,7 @@ class RolesIT {
 
   /** These routes reveal the faults once the drill has ended. */
   private static boolean isDebriefRoute(String path) {
-    return path.matches(".*/drill/(score|report|reference|postmortem)");
+    return path.matches(".*/(drill/(score|report|reference|postmortem)|client-history)");
   }
 
   private static String comparable(String body) {

@@ -77,8 +77,7 @@ class RunSummaryIT {
             "Who was paged\n",
             "MemberWithoutLeader",
             "What users lost\n",
-            "Lost writes: 0 of the",
-            "unless overwritten.",
+            "Lost writes: 0 of the 124 that were acknowledged.\n",
             "Verdict: passed\n  No expectation was checked")
         .containsPattern("writes  0:00 {4}█{7}.?▁{24}")
         .doesNotContain("reads", "chaos");
