@@ -95,6 +95,30 @@ class LostWritesIT {
         .containsExactly(0L, 0L);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "invariant: acknowledged-writes                                    | UNDECIDED",
+        "measure: acknowledged-writes-lost, comparator: equal, value: 0    | UNDECIDED",
+        "measure: acknowledged-writes-lost, comparator: at-most, value: 70 | PASSED",
+        "measure: writes-out-of-reach, comparator: equal, value: 0         | FAILED",
+        "measure: stale-reads, comparator: equal, value: 0                 | UNDECIDED"
+      })
+  void aRunThatEndsWithWritesOutOfReachAndHasNoReadsProvesLittle(
+      String expectation, Report.Verdict verdict) throws Exception {
+    Report report = run(textOf("down-is-not-lost") + "expect: [{ " + expectation + " }]\n");
+
+    assertThat(report.verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void aReportHasNoCountOfViolationsForACheckThatDidNotRun() throws Exception {
+    assertThat(run(textOf("commits-lost-mysql")).measures())
+        .containsKey("phantom-writes-violations")
+        .doesNotContainKey("linearizability-violations");
+  }
+
   @Test
   void aClusterThatStillLosesWritesHasNotRecovered() throws Exception {
     Report losing = run(textOf("recovered-while-losing"));

@@ -2,6 +2,7 @@ package dev.skew.rehearse.measure;
 
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.meter.Verdicts;
+import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
 import dev.skew.rehearse.simulation.DataLoss;
@@ -50,7 +51,7 @@ final class Criteria {
     return new DataLoss(
         count.applyAsLong("acknowledged"),
         count.applyAsLong("lost"),
-        (long) verdicts.unjudgedWrites(),
+        (long) verdicts.unjudgedWrites(WorkloadScope.ALL),
         count.applyAsLong(CheckSuite.OUT_OF_REACH),
         LossCause.counted(count),
         verdicts.mayMissLosses());
@@ -66,10 +67,13 @@ final class Criteria {
     if (!isFinal && loss.lost() == 0) {
       judgement = Judgement.NOT_APPLICABLE;
       detail = "the run was stopped early; data loss is checked only at the end";
+    } else if (!isFinal) {
+      detail += ", by the time the run was stopped";
     } else if (loss.acknowledged() == 0) {
       judgement = Judgement.NOT_APPLICABLE;
       detail = "no acknowledged writes";
-    } else if (loss.lost() == 0 && (isBeyondRetention || isTooMuchUnjudged(loss))) {
+    } else if (loss.lost() == 0
+        && (isBeyondRetention || loss.outOfReach() > 0 || isTooMuchUnjudged(loss))) {
       judgement = Judgement.NOT_APPLICABLE;
     }
     return new Criterion(

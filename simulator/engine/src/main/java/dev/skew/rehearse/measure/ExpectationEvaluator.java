@@ -2,8 +2,10 @@ package dev.skew.rehearse.measure;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.telemetry.FloatText;
+import dev.skew.rehearse.meter.LostWriteMeter;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.meter.StaleReadMeter;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.monitor.Caveat;
@@ -38,6 +40,7 @@ final class ExpectationEvaluator {
   private final long endOfRunNanos;
   private final boolean hasUndecidedVerdict;
   private final boolean rejectsEmptyMeter;
+  private final boolean isUniform;
   private final boolean needsOperations;
   private final Edge edge;
   private Meter baselineMeter = atNanos -> 0;
@@ -77,8 +80,9 @@ final class ExpectationEvaluator {
     this.endOfRunNanos = scenario.duration().toNanos();
     this.hasUndecidedVerdict = ModelFeature.UNDECIDED_VERDICT.isIn(scenario.model());
     this.rejectsEmptyMeter = ModelFeature.NO_GAP_WITHOUT_WRITES.isIn(scenario.model());
+    this.isUniform = ModelFeature.UNIFORM_MEASURES.isIn(scenario.model());
     this.needsOperations =
-        ModelFeature.UNIFORM_MEASURES.isIn(scenario.model())
+        isUniform
             && meter.followsCompletions()
             && measure() instanceof Measure measure
             && measure != Measure.OPERATIONS
@@ -266,7 +270,13 @@ final class ExpectationEvaluator {
     }
     if (!undecided().isEmpty()) {
       return new ExpectationResult(
-          description, false, undecided(), isIncomplete ? Scope.NO_SEED : scope);
+          description,
+          false,
+          undecided(),
+          isIncomplete || (isUniform && scope == Scope.EVERY_SEED) ? Scope.NO_SEED : scope);
+    }
+    if (isUniform && meter.isEmpty() && readsLedger()) {
+      return ExpectationResult.inapplicable(description, meter.excuse());
     }
     ExpectationResult measured = compared(description, isIncomplete, scope);
     ExpectationResult result =
@@ -365,6 +375,12 @@ final class ExpectationEvaluator {
       return earlier == 0 ? (now == 0 ? 1 : Double.POSITIVE_INFINITY) : now / earlier;
     }
     return now;
+  }
+
+  private boolean readsLedger() {
+    return meter instanceof LostWriteMeter
+        || meter instanceof StaleReadMeter
+        || meter instanceof LedgerLevelMeter;
   }
 
   private boolean isKnownAtEndOnly() {

@@ -53,7 +53,7 @@ final class InvariantEvaluator {
         Sentences.of(expectation),
         isMet(),
         evidence(),
-        isUndecided || lacksEvidence() ? Scope.NO_SEED : scope);
+        isUndecided || (scope == Scope.EVERY_SEED && lacksEvidence()) ? Scope.NO_SEED : scope);
   }
 
   /** An invariant that was never checked does not count as holding. */
@@ -66,10 +66,9 @@ final class InvariantEvaluator {
     };
   }
 
-  /** Whether the check of linearizability has neither found a violation nor ruled one out. */
+  /** Whether the checkers have neither found a violation nor ruled one out. */
   private boolean lacksEvidence() {
-    return linearizesAnyStore
-        && invariant == Invariant.LINEARIZABILITY
+    return ModelFeature.UNIFORM_MEASURES.isIn(scenario.model())
         && !isSettled()
         && (verdicts.on(invariant, target) == Verdict.UNDECIDED
             || verdicts.checked(invariant, target) == 0);

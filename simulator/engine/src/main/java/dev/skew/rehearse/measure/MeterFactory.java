@@ -18,6 +18,7 @@ import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Alarm;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.LedgerSource;
 import dev.skew.rehearse.simulation.Ledgers;
 import dev.skew.world.check.WriteLedger;
 import dev.skew.world.kv.Outcome;
@@ -127,7 +128,8 @@ record MeterFactory(
   /** Frozen models keep their own meaning of the measures that they had. */
   private @Nullable Meter fromLedgers(Measure measure, WorkloadScope scope) {
     if (!ModelFeature.WRITE_LEDGER.isIn(cluster.scenario().model())
-        && measure != Measure.STALE_READ_AGE) {
+        && measure != Measure.STALE_READ_AGE
+        && measure != Measure.WRITES_OUT_OF_REACH) {
       return null;
     }
     Ledgers ledgers = cluster.ledgers();
@@ -137,6 +139,7 @@ record MeterFactory(
       case DATA_LOSS ->
           new LostWriteMeter(ledgers.judging(), verdicts, scope, LostWriteMeter.Form.SHARE);
       case TRANSACTIONS_LOST, COMMITS_LOST -> lostByPrimaries(scope);
+      case WRITES_OUT_OF_REACH -> outOfReach(scope);
       case STALE_READS -> StaleReadMeter.of(ledgers.all(), scope, StaleReadMeter.Form.COUNT);
       case STALE_READ_SHARE -> StaleReadMeter.of(ledgers.all(), scope, StaleReadMeter.Form.SHARE);
       case STALE_READ_AGE ->
@@ -152,9 +155,18 @@ record MeterFactory(
             .filter(StoreMeasures::hasPrimary)
             .flatMap(store -> cluster.ledgers().judging(store).stream())
             .toList();
+    return ledgers.isEmpty() ? null : new LedgerLevelMeter(ledgers, WriteLedger::lostCount);
+  }
+
+  private @Nullable Meter outOfReach(WorkloadScope scope) {
+    List<WriteLedger> ledgers =
+        systemsIn(scope, cluster).stream()
+            .filter(LedgerSource.class::isInstance)
+            .map(cluster.ledgers()::of)
+            .toList();
     return ledgers.isEmpty()
         ? null
-        : atNanos -> ledgers.stream().mapToLong(WriteLedger::lostCount).sum();
+        : new LedgerLevelMeter(ledgers, ledger -> ledger.outOfReach().size());
   }
 
   private @Nullable Meter shared(Measure measure, WorkloadScope scope) {

@@ -134,7 +134,11 @@ public final class Observers implements StepObserver, HistoryObserver {
     List<MeasureType> measures = new ArrayList<>(REPORTED);
     if (ModelFeature.WRITE_LEDGER.isIn(cluster.scenario().model())) {
       measures.addAll(
-          List.of(Measure.STALE_READS, Measure.STALE_READ_SHARE, Measure.STALE_READ_AGE));
+          List.of(
+              Measure.STALE_READS,
+              Measure.STALE_READ_SHARE,
+              Measure.STALE_READ_AGE,
+              Measure.WRITES_OUT_OF_REACH));
     }
     cluster.deployments().forEach(system -> measures.addAll(system.reportedMeasures()));
     if (isUniform) {

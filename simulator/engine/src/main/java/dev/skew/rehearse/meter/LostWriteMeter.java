@@ -64,12 +64,15 @@ public final class LostWriteMeter implements Meter {
 
   @Override
   public double uncertainty() {
-    return scaled(verdicts.unjudgedWrites() + (coversRun() ? 0 : verdicts.lostFromFinalValues()));
+    double outOfReach = untilNanos == Long.MAX_VALUE ? verdicts.outOfReach(scope) : 0;
+    double withoutTimes = coversRun() ? 0 : verdicts.lostFromFinalValues();
+    return scaled(verdicts.unjudgedWrites(scope) + outOfReach + withoutTimes);
   }
 
   @Override
   public String uncertaintyReason() {
-    return verdicts.whyWritesAreUnjudged();
+    String reason = verdicts.whyWritesAreOpen(scope);
+    return reason.isEmpty() ? "an extension's losses have no times; remove start and end" : reason;
   }
 
   @Override

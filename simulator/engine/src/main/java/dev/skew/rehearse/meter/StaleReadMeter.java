@@ -78,6 +78,11 @@ public final class StaleReadMeter implements Meter, LedgerListener {
   }
 
   @Override
+  public boolean isEmpty() {
+    return reads == 0;
+  }
+
+  @Override
   public String excuse() {
     return "no successful reads of a data store";
   }

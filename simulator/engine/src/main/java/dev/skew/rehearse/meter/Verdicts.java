@@ -2,6 +2,7 @@ package dev.skew.rehearse.meter;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.Invariant;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.world.check.CheckReport;
 import dev.skew.world.check.CheckSuite;
 import dev.skew.world.check.Verdict;
@@ -57,7 +58,7 @@ public final class Verdicts {
   public double measure(String checker, String name) {
     double sum = 0;
     for (CheckReport report : reports(checker, null)) {
-      sum += report.measures().getOrDefault(name, 0.0);
+      sum += measure(report, name);
     }
     return sum;
   }
@@ -100,17 +101,33 @@ public final class Verdicts {
         .flatMap(entry -> reports(ACKNOWLEDGED_WRITES, entry.getKey()).stream());
   }
 
-  /** The acknowledged writes of which it is not known whether they were lost. */
-  public double unjudgedWrites() {
-    return measure(ACKNOWLEDGED_WRITES, "unresolved");
+  /** The acknowledged writes that only stopped servers have at the end, in some stores. */
+  public double outOfReach(WorkloadScope scope) {
+    return lossReports(scope).mapToDouble(each -> measure(each, CheckSuite.OUT_OF_REACH)).sum();
   }
 
-  public String whyWritesAreUnjudged() {
-    return reports(ACKNOWLEDGED_WRITES, null).stream()
+  /** The writes to some stores of which it is not known whether they were lost. */
+  public double unjudgedWrites(WorkloadScope scope) {
+    return lossReports(scope).mapToDouble(each -> measure(each, "unresolved")).sum();
+  }
+
+  /** Why those stores have writes without a final verdict; empty if they have none. */
+  public String whyWritesAreOpen(WorkloadScope scope) {
+    return lossReports(scope)
         .map(CheckReport::note)
         .filter(note -> !note.isEmpty())
         .findFirst()
         .orElse("");
+  }
+
+  private Stream<CheckReport> lossReports(WorkloadScope scope) {
+    return suites.keySet().stream()
+        .filter(target -> scope.reaches(WorkloadTarget.named(target).role()))
+        .flatMap(target -> reports(ACKNOWLEDGED_WRITES, target).stream());
+  }
+
+  private static double measure(CheckReport report, String name) {
+    return report.measures().getOrDefault(name, 0.0);
   }
 
   /** When the last write that is known to be lost started; negative if there is none. */

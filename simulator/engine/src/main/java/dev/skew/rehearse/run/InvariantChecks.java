@@ -4,6 +4,7 @@ import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Invariant;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.RetentionSettings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoreUse;
@@ -15,6 +16,7 @@ import dev.skew.rehearse.timeline.LastEvents;
 import dev.skew.rehearse.timeline.TimelineWriter;
 import dev.skew.world.check.CheckKind;
 import dev.skew.world.check.CheckOptions;
+import dev.skew.world.check.CheckReport;
 import dev.skew.world.check.CheckSuite;
 import dev.skew.world.check.StoreView;
 import dev.skew.world.check.Violation;
@@ -79,7 +81,7 @@ final class InvariantChecks {
    * @param view the stored data, for final and convergence checks
    */
   private record CheckedTarget(
-      String target, CheckOptions options, CheckSuite checks, StoreView view) {}
+      String target, CheckOptions options, CheckSuite checks, StoreView view, boolean hasServers) {}
 
   private CheckSuite addChecks(Deployment system, Deployment.Checks spec) {
     String target = system.system().target().orElseThrow().name();
@@ -95,7 +97,9 @@ final class InvariantChecks {
     }
     verdicts.add(target, checks);
     cluster.ledgers().add(system, checks);
-    checkedTargets.add(new CheckedTarget(target, spec.options(), checks, spec.data()));
+    checkedTargets.add(
+        new CheckedTarget(
+            target, spec.options(), checks, spec.data(), !system.members().isEmpty()));
     return checks;
   }
 
@@ -127,6 +131,15 @@ final class InvariantChecks {
 
   long violationCount() {
     return violationCount;
+  }
+
+  /** The reports of the checkers. Only a frozen model has those of a store without servers. */
+  List<CheckReport> reports() {
+    boolean hasAll = !ModelFeature.UNIFORM_MEASURES.isIn(scenario.model());
+    return checkedTargets.stream()
+        .filter(each -> hasAll || each.hasServers())
+        .flatMap(each -> each.checks().reports().stream())
+        .toList();
   }
 
   /** The first violations, in order. */

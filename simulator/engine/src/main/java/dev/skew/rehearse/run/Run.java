@@ -335,7 +335,7 @@ public final class Run implements AutoCloseable {
     results.addAll(AutoRemediator.unknownAlerts(scenario));
     boolean met = results.stream().noneMatch(Report.ExpectationResult::failsTheRun);
     Map<String, Number> measures = observers.measures(atNanos);
-    for (CheckReport report : verdicts.all()) {
+    for (CheckReport report : invariants.reports()) {
       measures.merge(
           report.checker() + "-violations",
           report.violationCount(),

@@ -161,6 +161,9 @@ public enum Measure implements MeasureType, Labelled.ByName {
   STALE_READ_AGE(
       Unit.DURATION,
       "longest time for which the result of a stale read had been out of date (data)"),
+  WRITES_OUT_OF_REACH(
+      Unit.COUNT,
+      "acknowledged writes that only stopped nodes have at the end of the window (data stores)"),
   COMMITS_LOST(Unit.COUNT, "same value as transactions-lost (replicas)");
 
   private final Unit unit;

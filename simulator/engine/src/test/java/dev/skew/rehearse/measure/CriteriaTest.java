@@ -50,11 +50,11 @@ class CriteriaTest {
   }
 
   @Test
-  void writesOnStoppedNodesAreNamedAndNotLost() {
+  void writesOnStoppedNodesLeaveDataLossOpen() {
     Criterion criterion =
         Criteria.dataLoss(new DataLoss(100, 0, 0, 7, Map.of(), false), true, false);
 
-    assertThat(criterion.judgement()).isEqualTo(Judgement.MET);
+    assertThat(criterion.judgement()).isEqualTo(Judgement.NOT_APPLICABLE);
     assertThat(criterion.detail()).endsWith("7 out of reach on stopped nodes");
   }
 
@@ -104,7 +104,7 @@ class CriteriaTest {
       textBlock =
           """
           true  | 2000 | 1 | 0 | true  | NOT_MET        | 1 of 2,000 acknowledged writes lost (0.05 %)
-          false | 10   | 1 | 2 | false | NOT_MET        | 1 of 10 acknowledged writes lost (10 %), 2 could not be checked
+          false | 10   | 1 | 2 | false | NOT_MET        | 1 of 10 acknowledged writes lost (10 %), 2 could not be checked, by the time the run was stopped
           true  | 10   | 0 | 0 | true  | NOT_APPLICABLE | 0 of 10 acknowledged writes lost (0 %)
           """)
   void incompleteEvidenceCanProveALossButNotItsAbsence(

@@ -131,7 +131,7 @@ class ExpectedLinearizabilityIT {
 
     Report report = new Simulation().run(drill, RunListener.NONE);
 
-    assertThat(measured(report, VIOLATIONS)).isZero();
+    assertThat(report.measures()).doesNotContainKey(VIOLATIONS);
   }
 
   @Test
@@ -142,7 +142,7 @@ class ExpectedLinearizabilityIT {
         simulate(WRONG_CLOCK + losses.formatted(", { invariant: linearizability, verdict: open }"));
 
     Map<String, Number> others = new HashMap<>(checked.measures());
-    others.put(VIOLATIONS, 0L);
+    others.remove(VIOLATIONS);
 
     assertThat(measured(checked, VIOLATIONS)).isPositive();
     assertThat(others).isEqualTo(plain.measures());

@@ -1,5 +1,7 @@
 package dev.skew.world.check;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,12 +36,36 @@ final class LedgerCheck implements Checker {
 
   private void conclude(long atNanos) {
     ledger.review(atNanos, LossCause.ROLLED_BACK);
-    findings.measure(CheckSuite.OUT_OF_REACH, ledger.outOfReach().size());
+    reportOutOfReach(ledger.outOfReach().size());
     reportUnjudged(ledger.unjudged());
-    if (ledger.lostCount() > 0) {
-      List<LostWrite> losses = ledger.losses();
-      long firstNanos = losses.isEmpty() ? atNanos : losses.get(0).atNanos();
-      findings.violations(ledger.lostCount(), firstNanos, detail(), evidence(losses));
+    reportLosses(atNanos);
+  }
+
+  /** Each cause is one violation, at the time of its first loss. */
+  private void reportLosses(long atNanos) {
+    Map<LossCause, List<LostWrite>> byCause = new LinkedHashMap<>();
+    ledger
+        .losses()
+        .forEach(loss -> byCause.computeIfAbsent(loss.cause(), any -> new ArrayList<>()).add(loss));
+    ledger.lossesByCause().keySet().forEach(cause -> byCause.putIfAbsent(cause, List.of()));
+    byCause.forEach(
+        (cause, losses) -> {
+          long count = ledger.lossesByCause().getOrDefault(cause, 0L);
+          long firstNanos = losses.isEmpty() ? atNanos : losses.get(0).atNanos();
+          findings.violations(count, firstNanos, detail(cause, count), evidence(losses));
+        });
+  }
+
+  /** Such a write survives if its server starts again, and is lost if another one takes over. */
+  private void reportOutOfReach(int count) {
+    findings.measure(CheckSuite.OUT_OF_REACH, count);
+    if (count > 0) {
+      findings.undecided(
+          String.format(
+              Locale.ROOT,
+              "%,d %s out of reach on stopped nodes; let the run go on until those have started or been replaced",
+              count,
+              count == 1 ? "write is" : "writes are"));
     }
   }
 
@@ -72,15 +98,13 @@ final class LedgerCheck implements Checker {
     }
   }
 
-  private String detail() {
-    long lost = ledger.lostCount();
-    Map<LossCause, Long> causes = ledger.lossesByCause();
+  private static String detail(LossCause cause, long count) {
     return String.format(
         Locale.ROOT,
         "%,d acknowledged %s lost: %s",
-        lost,
-        lost == 1 ? "write was" : "writes were",
-        LossCause.describe(causes));
+        count,
+        count == 1 ? "write was" : "writes were",
+        LossCause.describe(Map.of(cause, count)));
   }
 
   private static String evidence(List<LostWrite> losses) {

@@ -130,13 +130,13 @@ record UserLosses(Report report, RunOverview overview) {
       case NOT_MET -> Paragraph.of(Tone.BAD, count(loss));
       case NOT_APPLICABLE ->
           Paragraph.of(
-              loss.isLowerBound() || loss.unjudged() == 0
+              loss.isLowerBound() || loss.unjudged() + loss.outOfReach() == 0
                   ? "Whether writes were lost is not known."
                   : count(loss));
     };
   }
 
-  private static String count(DataLoss loss) {
+  private String count(DataLoss loss) {
     String count =
         format(
             "Lost writes: %s%,d of the %,d that were acknowledged",
@@ -144,11 +144,16 @@ record UserLosses(Report report, RunOverview overview) {
             loss.lost(),
             loss.acknowledged());
     return count
+        + (isStopped() ? " before the run was stopped" : "")
         + (loss.isLowerBound() && loss.lost() == 0 ? ", unless overwritten" : "")
         + (loss.causes().isEmpty() ? "" : " (" + LossCause.describe(loss.causes()) + ")")
         + remark(loss.outOfReach(), "out of reach on stopped nodes")
         + remark(loss.unjudged(), "could not be checked")
         + ".";
+  }
+
+  private boolean isStopped() {
+    return report.violations().stream().anyMatch(each -> !each.lastEvents().isEmpty());
   }
 
   private static String remark(long writes, String text) {
