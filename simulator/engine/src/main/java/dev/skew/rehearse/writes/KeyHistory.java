@@ -60,13 +60,14 @@ final class KeyHistory {
 
   /**
    * The write behind an entry of the ledger. Several can have its value, as deletions do, so the
-   * time of the acknowledgment decides.
+   * time of the acknowledgment decides, and then the time of the start.
    */
   Write writeOf(AcknowledgedWrite entry, Optional<String> value) {
     return byValue.getOrDefault(value, List.of()).stream()
         .min(
             Comparator.comparingLong(
-                each -> Math.abs(each.acknowledgedNanos() - entry.acknowledgedNanos())))
+                    (Write each) -> Math.abs(each.acknowledgedNanos() - entry.acknowledgedNanos()))
+                .thenComparingLong(each -> Math.abs(each.startNanos() - entry.startNanos())))
         .orElseThrow();
   }
 

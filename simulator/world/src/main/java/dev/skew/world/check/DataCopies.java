@@ -1,6 +1,7 @@
 package dev.skew.world.check;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The copies of each key in a data store, as a {@link WriteLedger} reads them. A copy is the list
@@ -8,7 +9,24 @@ import java.util.List;
  */
 public interface DataCopies {
 
+  /**
+   * A copy that does not count.
+   *
+   * @param history of its server; empty if only the values could show that it has come back
+   */
+  record Disregarded(List<String> values, Optional<HistoryMark> history) {}
+
   KeySemantics semantics(String key);
+
+  /** Whether the store is between two leaders, so that any of the serving copies may be dropped. */
+  default boolean awaitsLeader() {
+    return false;
+  }
+
+  /** The history of the leader; empty without one. */
+  default Optional<HistoryMark> leaderHistory() {
+    return Optional.empty();
+  }
 
   /** The copies that decide what clients get: the leader's, or those of the running replicas. */
   List<List<String>> serving(String key);
@@ -24,7 +42,12 @@ public interface DataCopies {
   }
 
   /** The copies that do not count while another server leads, such as a former primary's. */
-  default List<List<String>> disregarded(String key) {
+  default List<Disregarded> disregarded(String key) {
+    return List.of();
+  }
+
+  /** The copies in backups, with which an operator can bring a lost write back. */
+  default List<Disregarded> backups(String key) {
     return List.of();
   }
 

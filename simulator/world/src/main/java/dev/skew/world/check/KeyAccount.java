@@ -5,25 +5,12 @@ import dev.skew.world.workload.Invocation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The acknowledged writes of one key in a {@link WriteLedger}: the lost ones, and the others. */
 final class KeyAccount {
-
-  /**
-   * @param branchNanos the time from which the losses of the key are on the same abandoned branch
-   *     of history as this one
-   */
-  private record Loss(LostWrite lost, long branchNanos) {
-
-    /** Whether a value of this time is the lost write, or followed it on that branch. */
-    boolean isUndoneBy(long valueNanos) {
-      return lost.write().startNanos() <= valueNanos && valueNanos <= lost.atNanos();
-    }
-  }
 
   final WriteLog.KeyWrites writes;
   final ValueTimes times;
@@ -32,20 +19,11 @@ final class KeyAccount {
   /** The writes that are present or were rightly replaced. A failover can still lose them. */
   private final WriteSequence<AcknowledgedWrite> kept = new WriteSequence<>(Function.identity());
 
-  private final WriteSequence<Loss> lost = new WriteSequence<>(each -> each.lost.write());
+  private final KeyLosses losses = new KeyLosses();
+  private final WriteSequence<?> lost = losses.sequence();
 
   private @Nullable String latestValue;
   private long acknowledgedCount;
-  private long lastLossNanos = -1;
-
-  /**
-   * The longest time from an acknowledgment to a loss, which bounds the search for restored writes.
-   */
-  private long longestDelayNanos;
-
-  /** The time of a value that is known to undo no loss, so that it is not compared again. */
-  private long comparedNanos = -1;
-
   private long droppedCount;
   private long droppedStartNanos = -1;
   private long droppedLossStartNanos = -1;
@@ -67,14 +45,19 @@ final class KeyAccount {
    */
   void onAcknowledged(AcknowledgedWrite write, Optional<String> value) {
     acknowledgedCount++;
+    if (write.startNanos() == write.acknowledgedNanos()) {
+      times.onWritten(value, write.startNanos()); // or it would be older than itself
+    }
     if (value.isPresent() || semantics == KeySemantics.REGISTER) {
       kept.append(write);
     }
-    latestValue = value.orElse(null);
+    // A value that was read before its acknowledgment can be older than other writes.
+    long latestStartNanos = Math.max(kept.latestStartNanos(), lost.latestStartNanos());
+    latestValue = value.filter(each -> times.ofValue(each) >= latestStartNanos).orElse(null);
   }
 
   /**
-   * Whether a copy shows the write that was acknowledged last, and so is as new as every other.
+   * Whether a copy shows the write that was acknowledged last, if that is as new as every other.
    * This saves looking up the times of many siblings.
    */
   private boolean hasLatestValue(List<String> copy) {
@@ -103,71 +86,67 @@ final class KeyAccount {
     return kept.startedAfter(valueNanos);
   }
 
-  /** Marks as lost the writes that the newest value of the key cannot have replaced. */
-  List<LostWrite> loseAfter(long valueNanos, long atNanos, LossCause cause, long branchNanos) {
+  /** Removes the kept writes that the newest value of the key cannot have replaced. */
+  List<AcknowledgedWrite> removeAfter(long valueNanos) {
     if (valueNanos < droppedStartNanos) {
       beyondRetention = Math.max(beyondRetention, droppedCount);
     }
-    List<LostWrite> losses =
-        kept.removeStartedAfter(valueNanos).stream()
-            .map(write -> new LostWrite(write, atNanos, cause))
-            .toList();
-    if (!losses.isEmpty()) {
-      lost.merge(losses.stream().map(each -> new Loss(each, branchNanos)).toList());
-      lastLossNanos = atNanos;
-      longestDelayNanos =
-          Math.max(longestDelayNanos, atNanos - losses.get(0).write().acknowledgedNanos());
-      comparedNanos = comparedNanos <= valueNanos ? comparedNanos : -1;
-    }
-    return losses;
+    return kept.removeStartedAfter(valueNanos);
+  }
+
+  /** Removes the kept writes that had returned with a former leader, and that a new one lacks. */
+  List<AcknowledgedWrite> removeGoneAgain(List<String> copy, HistoryMark leader) {
+    losses.confirmReturns(times.of(copy), leader);
+    return kept.remove(write -> losses.isGoneAgain(write, leader));
+  }
+
+  /**
+   * Records the loss of writes that were removed.
+   *
+   * @param disregarded the copies with which they may come back
+   */
+  void onLost(List<LostWrite> removed, List<DataCopies.Disregarded> disregarded) {
+    losses.add(
+        removed,
+        write ->
+            disregarded.stream()
+                .filter(copy -> times.isAsNewAs(copy.values(), write.startNanos()))
+                .flatMap(copy -> copy.history().stream())
+                .toList());
   }
 
   boolean hasLosses() {
     return lost.size() > 0;
   }
 
-  /**
-   * Takes back the losses that some copies undo. A value that took effect before a write was lost
-   * has come back with that write. A value that took effect later is new, and undoes nothing.
-   */
-  List<LostWrite> restoreBy(List<List<String>> copies) {
-    long newestNanos = -1;
-    for (int i = 0; i < copies.size(); i++) {
-      long valueNanos = times.of(copies.get(i));
-      newestNanos = valueNanos > lastLossNanos ? newestNanos : Math.max(newestNanos, valueNanos);
-    }
-    if (newestNanos < 0 || newestNanos == comparedNanos) {
-      return List.of();
-    }
-    comparedNanos = newestNanos;
-    return restoreBy(newestNanos);
+  boolean hasReturnedWrites() {
+    return losses.hasReturnedWrites();
   }
 
-  private List<LostWrite> restoreBy(long valueNanos) {
-    OptionalLong branchNanos =
-        lost.acknowledgedAfter(valueNanos - longestDelayNanos - 1).stream()
-            .filter(each -> each.isUndoneBy(valueNanos))
-            .mapToLong(Loss::branchNanos)
-            .min();
-    if (branchNanos.isEmpty()) {
-      return List.of();
+  /** Takes back the losses that the values of the serving copies undo. */
+  List<LostWrite> restoreByValues(List<List<String>> copies, Optional<HistoryMark> leader) {
+    return keep(losses.restoreByValues(times.upTo(losses.lastLossNanos(), copies), leader));
+  }
+
+  /** Takes back the losses of the writes that a new leader has in its history. */
+  List<LostWrite> restoreByLeader(List<String> copy, HistoryMark leader) {
+    return keep(losses.restoreByLeader(times.of(copy), leader));
+  }
+
+  private List<LostWrite> keep(List<LostWrite> restored) {
+    if (!restored.isEmpty()) {
+      kept.merge(
+          restored.stream()
+              .map(LostWrite::write)
+              .sorted(Comparator.comparingLong(AcknowledgedWrite::acknowledgedNanos))
+              .toList());
     }
-    List<LostWrite> restored =
-        lost
-            .remove(
-                each ->
-                    each.lost.write().startNanos() <= valueNanos
-                        && each.lost.atNanos() >= branchNanos.getAsLong())
-            .stream()
-            .map(Loss::lost)
-            .toList();
-    kept.merge(restored.stream().map(LostWrite::write).toList());
     return restored;
   }
 
   /** The lost writes that are still retained. */
   List<LostWrite> losses() {
-    return lost.acknowledgedAfter(-1).stream().map(Loss::lost).toList();
+    return losses.list();
   }
 
   /** Compares the result of a read with the writes that were acknowledged before it began. */
@@ -211,6 +190,7 @@ final class KeyAccount {
     int before = kept.size();
     droppedStartNanos = Math.max(droppedStartNanos, kept.dropOlderHalf());
     droppedCount += before - kept.size();
+    losses.forgetStartedBy(droppedStartNanos);
     droppedLossStartNanos = Math.max(droppedLossStartNanos, lost.dropOlderHalf());
   }
 

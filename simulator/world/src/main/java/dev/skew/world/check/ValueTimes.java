@@ -1,9 +1,11 @@
 package dev.skew.world.check;
 
 import dev.skew.world.kv.MergedValue;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +34,7 @@ final class ValueTimes {
   /** The times that the history does not give, oldest first; null while there is none. */
   private @Nullable Map<String, Note> noted;
 
-  private long deletedByOperatorNanos = -1;
+  private long deletedNanos = -1;
 
   ValueTimes(WriteLog log, WriteLog.KeyWrites writes, KeySemantics semantics) {
     this.log = log;
@@ -58,6 +60,26 @@ final class ValueTimes {
     return newest;
   }
 
+  /** The distinct times of the values in some copies, as far as they are not after a limit. */
+  List<Long> upTo(long limitNanos, List<List<String>> copies) {
+    List<Long> found = new ArrayList<>();
+    for (List<String> copy : copies) {
+      if (copy.isEmpty()) {
+        addUpTo(limitNanos, ofAbsence(), found);
+      }
+      for (String value : MergedValue.parts(copy)) {
+        addUpTo(limitNanos, ofValue(value), found);
+      }
+    }
+    return found;
+  }
+
+  private static void addUpTo(long limitNanos, long nanos, List<Long> found) {
+    if (nanos >= 0 && nanos <= limitNanos && !found.contains(nanos)) {
+      found.add(nanos);
+    }
+  }
+
   /** Whether a copy can come from a write that had not taken effect before a time. */
   boolean isAsNewAs(List<String> copy, long nanos) {
     for (int i = copy.size() - 1; i >= 0; i--) {
@@ -69,10 +91,10 @@ final class ValueTimes {
   }
 
   private long ofAbsence() {
-    return Math.max(writes.absenceSettledNanos(), deletedByOperatorNanos);
+    return Math.max(justBefore(writes.absenceSettledNanos()), deletedNanos);
   }
 
-  private long ofValue(String value) {
+  long ofValue(String value) {
     long known = knownTimeOf(value);
     if (known != WriteLog.UNKNOWN_VALUE) {
       return known;
@@ -83,7 +105,14 @@ final class ValueTimes {
 
   private long knownTimeOf(String value) {
     Note note = noted == null ? null : noted.get(value);
-    return note == null ? log.settledNanos(writes, value) : note.atNanos;
+    return note == null ? justBefore(log.settledNanos(writes, value)) : note.atNanos;
+  }
+
+  /**
+   * A value precedes the response that shows it, and so a write that begins at the same instant.
+   */
+  private static long justBefore(long responseNanos) {
+    return responseNanos > 0 && responseNanos != OPEN ? responseNanos - 1 : responseNanos;
   }
 
   private boolean isExplained(String value) {
@@ -139,12 +168,14 @@ final class ValueTimes {
     }
   }
 
-  void onWrittenByOperator(String value, long atNanos) {
-    note(value, new Note(atNanos, true));
-  }
-
-  void onDeletedByOperator(long atNanos) {
-    deletedByOperatorNanos = atNanos;
+  /**
+   * Sets the time of a write for which the history gives none, or too early a one.
+   *
+   * @param value empty for a deletion
+   */
+  void onWritten(Optional<String> value, long atNanos) {
+    value.ifPresentOrElse(
+        each -> note(each, new Note(atNanos, true)), () -> deletedNanos = atNanos);
   }
 
   private void note(String value, Note note) {

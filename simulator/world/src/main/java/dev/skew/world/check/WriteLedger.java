@@ -22,22 +22,22 @@ import java.util.stream.Stream;
  * <p>A value is <i>older</i> than a write if it had taken effect before that write began ({@link
  * ValueTimes}). A write is kept, or rightly replaced, as long as some copy that counts is not older
  * than it. It is lost at the moment when all of them are, and stays lost whatever clients write
- * afterward. Only the return of the lost data undoes a loss. A write that only stopped servers have
- * at the end is out of reach.
+ * afterward. Only the return of the lost data undoes a loss ({@link KeyLosses}). A write that only
+ * stopped servers have at the end is out of reach.
  *
  * <p>For example, a primary acknowledges x=2 after x=1, and fails over to a replica that has x=1.
  * The ledger compares the two at the promotion, so a later x=3 does not hide the loss.
  *
  * <p>The copies of a key are read when a write of it begins and when it is acknowledged. The store
- * reports each other moment at which they can become older: see {@link #review} and {@link
- * #onCopyChanged}.
+ * reports each other moment at which they can become older: see {@link #onNewLeader}, {@link
+ * #review} and {@link #onCopyChanged}.
  */
 public final class WriteLedger {
 
   /** A key with fewer writes keeps them all, whatever the limit. */
   private static final int MIN_PER_KEY = 64;
 
-  private static final int KEY_BYTES = 350;
+  private static final int KEY_BYTES = 500;
   private static final int WRITE_BYTES = 48;
 
   private final WriteLog log;
@@ -48,7 +48,6 @@ public final class WriteLedger {
   private final Map<LossCause, Long> lossesByCause = new EnumMap<>(LossCause.class);
   private long acknowledgedCount;
   private long retainedCount;
-  private long lastFailoverNanos;
 
   /**
    * @param limit the number of writes above which the oldest are forgotten
@@ -114,32 +113,45 @@ public final class WriteLedger {
     return found;
   }
 
-  /**
-   * The store has a new leader, or has lost or replaced the data of a server. Call it before the
-   * store applies another write.
-   */
+  /** A server has stopped or started, or its data has been erased or replaced. */
   public void review(long atNanos, LossCause cause) {
-    lastFailoverNanos = cause == LossCause.FAILOVER ? atNanos : lastFailoverNanos;
     for (KeyAccount account : accounts) {
-      if (account.acknowledgedCount() == 0 && !account.writes.hasTimedOut) {
-        continue;
+      if (account.acknowledgedCount() > 0) {
+        decide(account, copies.serving(account.writes.key), atNanos, cause);
       }
-      if (account.writes.hasTimedOut) {
-        for (List<String> copy : copies.disregarded(account.writes.key)) {
-          copy.forEach(value -> account.times.onStored(value, atNanos));
-        }
-      }
-      decide(account, copies.serving(account.writes.key), atNanos, cause);
     }
   }
 
+  /** A server has begun to lead. Call it before the store applies another write. */
+  public void onNewLeader(long atNanos, LossCause cause) {
+    HistoryMark leader = copies.leaderHistory().orElseThrow();
+    for (KeyAccount account : accounts) {
+      if (account.writes.hasTimedOut) {
+        for (DataCopies.Disregarded copy : copies.disregarded(account.writes.key)) {
+          copy.values().forEach(value -> account.times.onStored(value, atNanos));
+        }
+      }
+      if (account.hasLosses() || account.hasReturnedWrites()) {
+        List<String> copy = leadersFinalCopy(account.writes.key);
+        lose(account, account.removeGoneAgain(copy, leader), atNanos, cause);
+        account.restoreByValues(List.of(copy), Optional.of(leader)).forEach(this::onRestored);
+        account.restoreByLeader(copy, leader).forEach(this::onRestored);
+      }
+    }
+    review(atNanos, cause);
+  }
+
   /**
-   * A server of a store without a leader has replaced or dropped a copy.
+   * A server whose copies count has replaced or dropped one.
    *
    * @param remaining what that server now serves for the key, if it serves the key at all
    */
   public void onCopyChanged(long atNanos, String key, Optional<List<String>> remaining) {
-    KeyAccount account = accountOf(log.of(key));
+    WriteLog.KeyWrites writes = log.find(key);
+    if (writes == null) {
+      return; // no client of the history has used the key
+    }
+    KeyAccount account = accountOf(writes);
     if (account.hasLosses() || remaining.isEmpty() || !account.isCoveredBy(remaining.get())) {
       decide(account, copies.serving(key), atNanos, LossCause.DISCARDED);
     }
@@ -152,10 +164,7 @@ public final class WriteLedger {
    */
   public void onOperatorWrite(AcknowledgedWrite write, Optional<String> value) {
     KeyAccount account = accountOf(log.of(write.key()));
-    long atNanos = write.acknowledgedNanos();
-    value.ifPresentOrElse(
-        each -> account.times.onWrittenByOperator(each, atNanos),
-        () -> account.times.onDeletedByOperator(atNanos));
+    account.times.onWritten(value, write.acknowledgedNanos());
     acknowledge(account, write, value);
   }
 
@@ -261,8 +270,8 @@ public final class WriteLedger {
     if (!account.isJudged()) {
       return;
     }
-    if (account.hasLosses()) {
-      account.restoreBy(serving).forEach(this::onRestored);
+    if (account.hasLosses() && !copies.awaitsLeader()) {
+      account.restoreByValues(serving, copies.leaderHistory()).forEach(this::onRestored);
     }
     if (isCoveredByAny(account, serving)) {
       noticeForgottenValues(account, serving);
@@ -273,11 +282,21 @@ public final class WriteLedger {
     if (all.isEmpty() || isCoveredByAny(account, all)) {
       return;
     }
-    long branchNanos = cause == LossCause.WRONG_LEADER ? lastFailoverNanos : atNanos;
-    account
-        .loseAfter(account.times.ofNewest(all), atNanos, cause, branchNanos)
-        .forEach(this::onLost);
+    lose(account, account.removeAfter(account.times.ofNewest(all)), atNanos, cause);
     all.forEach(copy -> copy.forEach(account.times::retain));
+  }
+
+  private List<String> leadersFinalCopy(String key) {
+    List<List<String>> pending = copies.pending(key);
+    return (pending.isEmpty() ? copies.serving(key) : pending).get(0);
+  }
+
+  private void lose(
+      KeyAccount account, List<AcknowledgedWrite> writes, long atNanos, LossCause cause) {
+    List<LostWrite> losses =
+        writes.stream().map(write -> new LostWrite(write, atNanos, cause)).toList();
+    account.onLost(losses, diverged(account.writes.key));
+    losses.forEach(this::onLost);
   }
 
   /** A value that has left the history is of unknown age, and may be older than any write. */
@@ -303,6 +322,16 @@ public final class WriteLedger {
       }
     }
     return false;
+  }
+
+  /**
+   * The copies with a history that the leader lacks. A server that only lags brings nothing back.
+   */
+  private List<DataCopies.Disregarded> diverged(String key) {
+    Optional<HistoryMark> leader = copies.leaderHistory();
+    return Stream.concat(copies.disregarded(key).stream(), copies.backups(key).stream())
+        .filter(copy -> leader.isEmpty() || copy.history().filter(leader.get()::includes).isEmpty())
+        .toList();
   }
 
   private void onLost(LostWrite loss) {

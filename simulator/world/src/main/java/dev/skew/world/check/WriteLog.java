@@ -143,6 +143,11 @@ final class WriteLog implements HistoryObserver {
     return latest;
   }
 
+  /** The writes of a key, unless it has never been used. */
+  @Nullable KeyWrites find(String key) {
+    return keys.get(key);
+  }
+
   void onAmbiguousValue(String key) {
     of(key).uncheckedKind = "keys with ambiguous values";
   }

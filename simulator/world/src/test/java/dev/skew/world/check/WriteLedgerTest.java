@@ -129,17 +129,76 @@ class WriteLedgerTest {
     store.cause = LossCause.WRONG_LEADER;
     write("1");
     write("old-1");
+    store.former = new DataCopies.Disregarded(List.of("old-1"), Optional.of(new Branch("old")));
     failOverTo("1");
+    store.former = new DataCopies.Disregarded(List.of("old-2"), Optional.of(new Branch("old")));
     script.put("a", KEY, "old-2");
     write("new");
     long newNanos = script.nowNanos();
     assertThat(ledger.lostCount()).isEqualTo(2);
 
+    store.branch = new Branch("old");
     failOverTo("old-2");
 
     assertThat(ledger.losses())
         .extracting(each -> each.write().acknowledgedNanos())
         .containsExactly(newNanos);
+  }
+
+  @Test
+  void aFormerLeaderBringsNothingBackUntilItLeadsAgain() {
+    write("1");
+    write("2");
+    failOverTo("1");
+
+    store.awaitsLeader = true;
+    store.serve("2");
+    ledger.review(script.nowNanos(), LossCause.ROLLED_BACK);
+
+    assertThat(ledger.lostCount()).isOne();
+  }
+
+  @Test
+  void aWriteThatHasReturnedIsLostAgainWithALeaderThatNeverHadIt() {
+    write("1");
+    write("2");
+    failOverTo("1");
+    write("3");
+    store.branch = new Branch("old");
+    failOverTo("2");
+
+    store.branch = new Branch("main");
+    failOverTo("3");
+
+    assertThat(ledger.losses()).hasSize(1);
+    assertThat(ledger.losses().get(0).atNanos()).isEqualTo(script.nowNanos());
+  }
+
+  @Test
+  void aServerThatOnlyLagsBringsNothingBack() {
+    write("1");
+    store.serve();
+    script.delete("a", KEY);
+    store.former = new DataCopies.Disregarded(List.of(), Optional.of(store.branch));
+    failOverTo("1");
+    write("2");
+
+    failOverTo("2");
+
+    assertThat(ledger.lostCount()).isOne();
+  }
+
+  @Test
+  void aValueThatWasReadBeforeItsAcknowledgmentIsOlderThanLaterWrites() {
+    Invocation slow = script.beginPut("b", KEY, "1");
+    store.serve("1");
+    script.end(script.beginGet("a", KEY), Outcome.OK, "1");
+    write("2");
+    script.end(slow, Outcome.OK);
+
+    failOverTo("1");
+
+    assertThat(ledger.lostCount()).isOne();
   }
 
   @Test
@@ -290,11 +349,19 @@ class WriteLedgerTest {
 
   private void failOverTo(String... values) {
     store.serve(values);
-    ledger.review(script.sleep(HistoryScript.STEP_NANOS).nowNanos(), LossCause.FAILOVER);
+    ledger.onNewLeader(script.sleep(HistoryScript.STEP_NANOS).nowNanos(), LossCause.FAILOVER);
   }
 
   private CheckReport finish() {
     return script.finish(new FakeStore()).report(CheckKind.LOST_WRITES);
+  }
+
+  private record Branch(String name) implements HistoryMark {
+
+    @Override
+    public boolean includes(HistoryMark other) {
+      return equals(other);
+    }
   }
 
   /** A store with one key, whose copies the test sets. */
@@ -303,6 +370,9 @@ class WriteLedgerTest {
     KeySemantics semantics = KeySemantics.REGISTER;
     LossCause cause = LossCause.DISCARDED;
     List<List<String>> stopped = List.of();
+    Branch branch = new Branch("main");
+    Disregarded former = new Disregarded(List.of(), Optional.empty());
+    boolean awaitsLeader;
     private List<String> served = List.of();
 
     void serve(String... values) {
@@ -322,6 +392,21 @@ class WriteLedgerTest {
     @Override
     public List<List<String>> stopped(String key) {
       return stopped;
+    }
+
+    @Override
+    public List<Disregarded> disregarded(String key) {
+      return List.of(former);
+    }
+
+    @Override
+    public boolean awaitsLeader() {
+      return awaitsLeader;
+    }
+
+    @Override
+    public Optional<HistoryMark> leaderHistory() {
+      return awaitsLeader ? Optional.empty() : Optional.of(branch);
     }
 
     @Override

@@ -20,6 +20,8 @@ final class DataDirectories {
 
   private final Cluster cluster;
   private final Map<NodeId, DataOwner> owners = new TreeMap<>();
+  private final Ancestry ancestry = new Ancestry();
+  private Runnable observer = () -> {};
   private int lastClusterId;
 
   DataDirectories(Cluster cluster) {
@@ -33,6 +35,16 @@ final class DataDirectories {
   /** Whether an operator has created a cluster other than the first. */
   boolean mayHaveSeveralClusters() {
     return lastClusterId > 0;
+  }
+
+  Ancestry ancestry() {
+    return ancestry;
+  }
+
+  /** Records that a new cluster continues the log of a member. */
+  void onForked(NodeId source, RaftWal.Backup data) {
+    ancestry.onCreated(
+        data.identity(), ancestry.positionOf(software(source).identity(), data.lastIndex()));
   }
 
   EtcdSoftware software(NodeId node) {
@@ -51,6 +63,18 @@ final class DataDirectories {
   void write(NodeId node, RaftWal.Backup backup) {
     software(node).restore(node, backup);
     setOwner(node, DataOwner.ETCD);
+    observer.run();
+  }
+
+  /** Deletes the data of a stopped member. */
+  void erase(NodeId node) {
+    software(node).erase();
+    observer.run();
+  }
+
+  /** Sets an observer that is called after a member's data has been replaced or deleted. */
+  void observe(Runnable added) {
+    observer = added;
   }
 
   void stop(List<NodeId> nodes) {

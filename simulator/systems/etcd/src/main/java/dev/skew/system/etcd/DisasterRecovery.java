@@ -13,6 +13,7 @@ import dev.skew.system.etcd.server.EtcdSoftware;
 import dev.skew.system.etcd.server.Identity;
 import dev.skew.system.etcd.server.KeyValue;
 import dev.skew.system.etcd.server.RaftWal;
+import dev.skew.world.check.HistoryMark;
 import dev.skew.world.check.StoreView;
 import dev.skew.world.fault.spi.ActiveFault.Answer;
 import dev.skew.world.node.NodeActor;
@@ -50,6 +51,7 @@ final class DisasterRecovery {
   private final ConsensusGroup group;
   private final DataDirectories directories;
   private final Map<String, EtcdImage> snapshots = new TreeMap<>();
+
   private final Map<NodeId, List<NodeId>> preparedPeers = new TreeMap<>();
   private final Map<String, SnapshotFile> files = new TreeMap<>();
   private final Set<Integer> emptyLineages = new TreeSet<>();
@@ -86,7 +88,7 @@ final class DisasterRecovery {
     directories.whileStopped(
         nodes,
         () -> {
-          nodes.forEach(node -> directories.software(node).erase());
+          nodes.forEach(directories::erase);
           running.forEach(node -> cluster.tell(node, new NodeActor.Start()));
         });
   }
@@ -104,7 +106,10 @@ final class DisasterRecovery {
   }
 
   void save(NodeId node, EtcdAction.SaveSnapshot command, Answer answer) {
-    EtcdImage image = Objects.requireNonNull(group.server(node)).image();
+    EtcdServer server = Objects.requireNonNull(group.server(node));
+    EtcdImage image = server.image();
+    HistoryMark position =
+        directories.ancestry().positionOf(server.identity(), server.appliedIndex());
     cluster
         .console()
         .ask(
@@ -115,6 +120,7 @@ final class DisasterRecovery {
             (done, text) -> {
               if (done) {
                 snapshots.put(command.file(), image);
+                directories.ancestry().onSaved(command.file(), new Ancestry.Saved(image, position));
                 long wallNanos = cluster.clocks().wallTime().nanosAt(cluster.queue().nowNanos());
                 files.put(command.file(), SnapshotFile.of(image, wallNanos));
               }
@@ -158,7 +164,13 @@ final class DisasterRecovery {
 
   /** Makes a stopped member the only voter from its next start. */
   void forceOffline(NodeId node) {
-    prepare(node, Bootstrap.forced(node, directories.software(node), ++lastLineage));
+    prepare(node, forcedData(node));
+  }
+
+  private RaftWal.Backup forcedData(NodeId node) {
+    RaftWal.Backup data = Bootstrap.forced(node, directories.software(node), ++lastLineage);
+    directories.onForked(node, data);
+    return data;
   }
 
   /** Allocates a lineage for members that start a cluster without data. */
@@ -217,6 +229,7 @@ final class DisasterRecovery {
             || current.data().identity().lineage() > group.lineage())) {
       Identity identity = new Identity(directories.newClusterId(), ++lastLineage, 0);
       RaftWal.Backup data = Bootstrap.restored(saved, members, command.bumpRevision(), identity);
+      directories.ancestry().onRestored(command.file(), identity);
       current = new Restore(command, saved, members, data, new TreeSet<>(members));
     }
     current.remaining().removeAll(nodes);
@@ -244,7 +257,7 @@ final class DisasterRecovery {
       answer.onAnswer(false, EtcdReason.NO_DATA.with(node));
       return;
     }
-    RaftWal.Backup data = Bootstrap.forced(node, software, ++lastLineage);
+    RaftWal.Backup data = forcedData(node);
     long discarded = software.wal().backup().lastIndex() - data.lastIndex();
     restore = null;
     adopt(data);

@@ -4,11 +4,13 @@ import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.EtcdSoftware;
 import dev.skew.system.etcd.server.RaftWal;
 import dev.skew.world.check.DataCopies;
+import dev.skew.world.check.HistoryMark;
 import dev.skew.world.check.KeySemantics;
 import dev.skew.world.check.LossCause;
 import dev.skew.world.raft.Configuration;
 import dev.skew.world.raft.Entry;
 import dev.skew.world.raft.RaftState;
+import dev.skew.world.raft.Snapshot;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,26 +44,46 @@ final class EtcdCopies implements DataCopies {
   }
 
   /** The leader whose data counts, if there is one. */
-  private Optional<NodeId> authority() {
-    return group.leaderAmong(inMainCluster()).filter(leader -> !isOutdated(leader));
+  Optional<NodeId> authority() {
+    OptionalInt main = mainCluster();
+    return main.isEmpty()
+        ? Optional.empty()
+        : group
+            .leaderAmong(member -> clusterOf(member) == main.getAsInt())
+            .filter(leader -> !isOutdated(leader));
   }
 
   private boolean isOutdated(NodeId leader) {
     long term = group.term(leader);
     for (EtcdSoftware member : installations) {
-      if (member.wal().lastTerm() > term && member.identity().cluster() == clusterOf(leader)) {
+      if (member.wal().lastTerm() > term
+          && member.identity().cluster() == clusterOf(leader)
+          && member.identity().lineage() == group.lineage()) {
         return true;
       }
     }
     return false;
   }
 
-  private Predicate<NodeId> inMainCluster() {
+  /** The ID of the cluster that counts; empty if several exist and none has a quorum. */
+  private OptionalInt mainCluster() {
     if (!directories.mayHaveSeveralClusters()) {
-      return member -> true;
+      return OptionalInt.of(installations.get(0).identity().cluster());
     }
-    OptionalInt oldest = running().filter(this::mayHaveQuorum).mapToInt(this::clusterOf).min();
-    return member -> oldest.isEmpty() || clusterOf(member) == oldest.getAsInt();
+    int[] clusters = ofCurrentLineage().mapToInt(this::clusterOf).distinct().toArray();
+    return clusters.length == 1
+        ? OptionalInt.of(clusters[0])
+        : running().filter(this::mayHaveQuorum).mapToInt(this::clusterOf).min();
+  }
+
+  private Predicate<NodeId> inMainCluster() {
+    OptionalInt main = mainCluster();
+    return member -> main.isEmpty() || clusterOf(member) == main.getAsInt();
+  }
+
+  private Stream<NodeId> ofCurrentLineage() {
+    return group.members().stream()
+        .filter(member -> directories.software(member).identity().lineage() == group.lineage());
   }
 
   private boolean mayHaveQuorum(NodeId member) {
@@ -96,7 +118,7 @@ final class EtcdCopies implements DataCopies {
     return authority()
         .map(Stream::of)
         .orElseGet(() -> running().filter(inMainCluster()))
-        .flatMap(member -> unappliedOn(member, key).stream())
+        .map(member -> afterLogOn(member, key))
         .toList();
   }
 
@@ -105,17 +127,55 @@ final class EtcdCopies implements DataCopies {
     if (authority().isPresent()) {
       return List.of();
     }
-    return group.members().stream()
+    return ofCurrentLineage()
         .filter(member -> group.server(member) == null)
         .filter(inMainCluster())
-        .filter(member -> directories.software(member).identity().lineage() == group.lineage())
-        .map(member -> savedOn(member).copyOf(key))
+        .map(member -> afterLogOn(member, key))
         .toList();
   }
 
   @Override
-  public List<List<String>> disregarded(String key) {
-    return running().map(member -> appliedOn(member, key)).toList();
+  public List<Disregarded> disregarded(String key) {
+    Optional<NodeId> leader = authority();
+    List<NodeId> candidates = ofCurrentLineage().filter(inMainCluster()).toList();
+    List<Disregarded> copies = new ArrayList<>();
+    for (NodeId member : group.members()) {
+      if (!candidates.contains(member)) {
+        copies.add(new Disregarded(afterLogOn(member, key), beyond(candidates, historyOf(member))));
+        copies.add(committedOn(member, key, candidates));
+      } else if (leader.isPresent() && !member.equals(leader.get())) {
+        // The leader overwrites the entries of a follower, whose index therefore proves nothing.
+        copies.add(new Disregarded(afterLogOn(member, key), Optional.empty()));
+      }
+    }
+    return copies;
+  }
+
+  @Override
+  public List<Disregarded> backups(String key) {
+    List<NodeId> candidates = ofCurrentLineage().filter(inMainCluster()).toList();
+    return directories.ancestry().snapshots().stream()
+        .map(
+            each ->
+                new Disregarded(
+                    SavedKeys.copyIn(each.image(), key), beyond(candidates, each.position())))
+        .toList();
+  }
+
+  /** A history, unless a member of the current cluster has all of it. */
+  private Optional<HistoryMark> beyond(List<NodeId> candidates, HistoryMark history) {
+    return Optional.of(history)
+        .filter(own -> candidates.stream().noneMatch(each -> historyOf(each).includes(own)));
+  }
+
+  @Override
+  public boolean awaitsLeader() {
+    return authority().isEmpty();
+  }
+
+  @Override
+  public Optional<HistoryMark> leaderHistory() {
+    return authority().map(this::historyOf);
   }
 
   @Override
@@ -133,23 +193,48 @@ final class EtcdCopies implements DataCopies {
     return value == null ? List.of() : List.of(value);
   }
 
-  /** A leader's own proposals are new writes until it has committed them, and preserve nothing. */
-  private List<List<String>> unappliedOn(NodeId member, String key) {
-    EtcdServer server = Objects.requireNonNull(group.server(member));
-    RaftState state = server.state();
-    List<List<String>> copies = new ArrayList<>();
-    long first = Math.max(server.appliedIndex() + 1, state.log().firstIndex());
-    if (server.appliedIndex() < state.log().snapshot().index()) {
-      copies.add(SavedKeys.copyIn(state.log().snapshot(), key));
+  /**
+   * The value once a member has applied its log. A leader's own proposals are new writes until it
+   * has committed them, and preserve nothing.
+   */
+  private List<String> afterLogOn(NodeId member, String key) {
+    EtcdServer server = group.server(member);
+    if (server == null) {
+      return savedOn(member).copyOf(key);
     }
+    RaftState state = server.state();
+    Snapshot snapshot = state.log().snapshot();
+    List<String> copy =
+        server.appliedIndex() < snapshot.index()
+            ? SavedKeys.copyIn(snapshot, key)
+            : appliedOn(member, key);
+    long first = Math.max(server.appliedIndex(), snapshot.index()) + 1;
     for (long index = first; index <= state.lastIndex(); index++) {
       Entry entry = state.log().entryAt(index);
       if (state.isLeader() && entry.term() == state.term() && index > state.commit()) {
         break;
       }
-      SavedKeys.copyIn(entry, key).ifPresent(copies::add);
+      copy = SavedKeys.copyAfter(entry, key, copy);
     }
-    return copies;
+    return copy;
+  }
+
+  /** A cluster that is forced from a member keeps only the committed entries. */
+  private Disregarded committedOn(NodeId member, String key, List<NodeId> candidates) {
+    EtcdServer server = group.server(member);
+    long index = server == null ? savedOn(member).commit() : server.appliedIndex();
+    return new Disregarded(
+        server == null ? savedOn(member).committedCopyOf(key) : appliedOn(member, key),
+        beyond(candidates, positionOf(member, index)));
+  }
+
+  private HistoryMark historyOf(NodeId member) {
+    boolean isStopped = group.server(member) == null;
+    return positionOf(member, isStopped ? savedOn(member).lastIndex() : group.lastIndex(member));
+  }
+
+  private HistoryMark positionOf(NodeId member, long index) {
+    return directories.ancestry().positionOf(directories.software(member).identity(), index);
   }
 
   private SavedKeys savedOn(NodeId member) {

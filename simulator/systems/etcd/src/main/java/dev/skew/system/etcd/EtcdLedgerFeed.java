@@ -1,27 +1,39 @@
 package dev.skew.system.etcd;
 
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.etcd.server.EtcdEntries;
 import dev.skew.system.etcd.server.EtcdLogged;
+import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.world.check.LossCause;
 import dev.skew.world.check.WriteLedger;
+import dev.skew.world.kv.Operation;
 import dev.skew.world.node.MachineChanged;
+import dev.skew.world.raft.RaftLog;
 import dev.skew.world.raft.RaftNotice;
-import dev.skew.world.raft.Role;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Tells a ledger when the leader of etcd may have changed. */
+/** Tells a ledger of new leaders, of the writes that they apply, and of lost or replaced data. */
 final class EtcdLedgerFeed {
 
   private final ConsensusGroup group;
   private final DataDirectories directories;
+  private final EtcdCopies copies;
   private final Cluster cluster;
   private final WriteLedger ledger;
-  private boolean hasNewLeader;
+  private @Nullable NodeId leader;
+  private boolean hasRoleChanged;
+  private long appliedIndex;
   private int lineage;
 
   private EtcdLedgerFeed(
       ConsensusGroup group, DataDirectories directories, Cluster cluster, WriteLedger ledger) {
     this.group = group;
     this.directories = directories;
+    this.copies = new EtcdCopies(group, directories);
     this.cluster = cluster;
     this.ledger = ledger;
   }
@@ -30,29 +42,67 @@ final class EtcdLedgerFeed {
       ConsensusGroup group, DataDirectories directories, Cluster cluster, WriteLedger ledger) {
     EtcdLedgerFeed feed = new EtcdLedgerFeed(group, directories, cluster, ledger);
     cluster.trace().on(EtcdLogged.class, (atNanos, logged) -> feed.onNotice(logged.notice()));
-    cluster.trace().on(MachineChanged.class, feed::onMachineChanged);
-    cluster.observe(group.members(), member -> feed.afterStep());
+    cluster.trace().on(MachineChanged.class, (atNanos, changed) -> feed.onChanged(changed.node()));
+    directories.observe(feed::onDataChanged);
+    cluster.observe(group.members(), feed::afterStep);
   }
 
   /** The member is in the middle of a step, so its data is read afterward. */
   private void onNotice(RaftNotice notice) {
-    hasNewLeader |= notice instanceof RaftNotice.RoleChanged changed && changed.to() == Role.LEADER;
+    hasRoleChanged |= notice instanceof RaftNotice.RoleChanged;
   }
 
-  /** If one of two clusters stops, the other's leader counts without an election. */
-  private void onMachineChanged(long atNanos, MachineChanged changed) {
-    if (group.members().contains(changed.node()) && directories.mayHaveSeveralClusters()) {
-      ledger.review(atNanos, LossCause.FAILOVER);
+  private void onChanged(NodeId machine) {
+    if (group.members().contains(machine)) {
+      onDataChanged();
     }
   }
 
-  private void afterStep() {
-    if (hasNewLeader) {
-      hasNewLeader = false;
+  /** A follower's data counts only while there is no leader. */
+  private void onDataChanged() {
+    followLeader();
+    if (leader == null) {
+      ledger.review(cluster.queue().nowNanos(), LossCause.ROLLED_BACK);
+    }
+  }
+
+  /** A change of members can move the quorum from one of two clusters to the other. */
+  private void afterStep(NodeId member) {
+    if (hasRoleChanged || leader == null || directories.mayHaveSeveralClusters()) {
+      hasRoleChanged = false;
+      followLeader();
+    }
+    if (member.equals(leader)) {
+      reportAppliedWrites(Objects.requireNonNull(group.server(member)));
+    }
+  }
+
+  private void followLeader() {
+    NodeId former = leader;
+    leader = copies.authority().orElse(null);
+    if (leader != null && !leader.equals(former)) {
       boolean isRestored = group.lineage() != lineage;
       lineage = group.lineage();
-      ledger.review(
+      appliedIndex = Objects.requireNonNull(group.server(leader)).appliedIndex();
+      ledger.onNewLeader(
           cluster.queue().nowNanos(), isRestored ? LossCause.ROLLED_BACK : LossCause.FAILOVER);
+    }
+  }
+
+  /** A late retry can undo a newer write, and a replay of a WAL can bring a lost one back. */
+  private void reportAppliedWrites(EtcdServer server) {
+    RaftLog log = server.state().log();
+    long first = Math.max(appliedIndex + 1, log.firstIndex());
+    appliedIndex = server.appliedIndex();
+    for (long index = first; index <= appliedIndex; index++) {
+      Operation operation = EtcdEntries.operationOf(log.entryAt(index).payload());
+      if (operation != null && operation.isWrite()) {
+        for (String key : operation.keys()) {
+          String value = server.valueOf(key);
+          List<String> copy = value == null ? List.of() : List.of(value);
+          ledger.onCopyChanged(cluster.queue().nowNanos(), key, Optional.of(copy));
+        }
+      }
     }
   }
 }

@@ -147,6 +147,7 @@ final class PartitionRepair {
     RaftWal.Backup found = wal(source).backup();
     RaftWal.Backup fresh =
         found.ofNewCluster(directories.newClusterId(), Configuration.ofVoters(nodes));
+    directories.onForked(source, fresh);
     directories.startWith(fresh, nodes);
     long discarded = found.lastIndex() - fresh.lastIndex();
     answer.onAnswer(

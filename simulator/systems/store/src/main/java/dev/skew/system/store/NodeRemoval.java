@@ -47,6 +47,7 @@ final class NodeRemoval {
     StoreDeployment store = active.get(StoreDeployment.class);
     NodeId node = active.nodes().get(0);
     store.plan().ring().remove(node);
+    store.onReplicaGone();
     StoreOrder copy =
         store.isLikeCassandra() ? new StoreOrder.Rebuild() : new StoreOrder.Repair("", false);
     store.members().stream()

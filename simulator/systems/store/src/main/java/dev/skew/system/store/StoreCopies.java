@@ -41,24 +41,28 @@ record StoreCopies(
 
   @Override
   public List<List<String>> pending(String key) {
-    return afterMerge(key, store.liveNodes().flatMap(node -> node.data().hint(key).stream()));
+    return afterMerge(
+        key,
+        store.members().stream()
+            .filter(member -> !plan.ring().isRemoved(member))
+            .flatMap(member -> Stream.ofNullable(store.node(member)))
+            .flatMap(node -> node.data().hint(key).stream())
+            .map(Optional::of));
   }
 
   /** A quarantined replica is out of reach too. */
   @Override
   public List<List<String>> stopped(String key) {
     List<NodeId> serving = store.owners(key);
-    Stream<Row> rows =
+    Stream<Optional<Row>> rows =
         plan.owners(key).stream()
             .filter(owner -> !serving.contains(owner))
-            .flatMap(owner -> rowOn(owner, key).stream());
+            .map(owner -> rowOn(owner, key));
     Stream<Row> hints =
         store.members().stream()
             .filter(member -> store.node(member) == null && !plan.ring().isRemoved(member))
             .flatMap(member -> installations.apply(member).savedHint(key).stream());
-    List<List<String>> copies = afterMerge(key, Stream.concat(rows, hints));
-    boolean isAbsentEverywhere = copies.isEmpty() && serving.isEmpty();
-    return isAbsentEverywhere ? List.of(List.of()) : copies;
+    return afterMerge(key, Stream.concat(rows, hints.map(Optional::of)));
   }
 
   @Override
@@ -66,10 +70,12 @@ record StoreCopies(
     return LossCause.DISCARDED;
   }
 
-  private List<List<String>> afterMerge(String key, Stream<Row> rows) {
+  private List<List<String>> afterMerge(String key, Stream<Optional<Row>> rows) {
     Optional<Row> served =
         store.owners(key).stream().flatMap(owner -> rowOn(owner, key).stream()).reduce(Row::merge);
-    return rows.map(row -> served.map(row::merge).orElse(row).values()).toList();
+    return rows.map(
+            row -> valuesOf(Stream.concat(row.stream(), served.stream()).reduce(Row::merge)))
+        .toList();
   }
 
   private Optional<Row> rowOn(NodeId replica, String key) {

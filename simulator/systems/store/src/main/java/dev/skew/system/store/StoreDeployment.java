@@ -64,6 +64,7 @@ final class StoreDeployment extends Deployment implements DeployTargets, WriteSo
   private final Rollouts rollouts;
   private final TerminalClient terminal;
   private double timeoutFactor = 1;
+  private Runnable replicaObserver = () -> {};
   private final Map<NodeId, Long> throughputs = new HashMap<>(); // never iterated
   private final Map<NodeId, Long> clientTimestamps = new HashMap<>(); // never iterated
   private final List<Version> versions = new ArrayList<>();
@@ -402,6 +403,16 @@ final class StoreDeployment extends Deployment implements DeployTargets, WriteSo
   void wipe(NodeId node) {
     store.expectClosedPorts();
     software(node).wipe();
+    onReplicaGone();
+  }
+
+  /** A node's data has been erased, or the node has left the ring. */
+  void onReplicaGone() {
+    replicaObserver.run();
+  }
+
+  void observeGoneReplicas(Runnable observer) {
+    replicaObserver = observer;
   }
 
   StoreSoftware software(NodeId node) {

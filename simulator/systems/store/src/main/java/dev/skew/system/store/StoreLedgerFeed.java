@@ -9,12 +9,14 @@ import dev.skew.world.quorum.KeyedRow;
 import dev.skew.world.quorum.RowObserver;
 import java.util.Optional;
 
-/** Tells a ledger when a node stops, starts, or replaces or drops a copy. */
+/** Tells a ledger when a node stops, starts, is wiped or removed, or replaces or drops a copy. */
 record StoreLedgerFeed(EventQueue queue, WriteLedger ledger) implements RowObserver {
 
   static void start(StoreDeployment store, Cluster cluster, WriteLedger ledger) {
     StoreLedgerFeed feed = new StoreLedgerFeed(cluster.queue(), ledger);
     store.members().forEach(member -> store.software(member).observeData(feed));
+    store.observeGoneReplicas(
+        () -> ledger.review(cluster.queue().nowNanos(), LossCause.ROLLED_BACK));
     cluster
         .trace()
         .on(

@@ -2,11 +2,14 @@ package dev.skew.system.mysql.cluster;
 
 import dev.skew.system.mysql.server.ReplicationObservation;
 import dev.skew.world.check.DataCopies;
+import dev.skew.world.check.HistoryMark;
 import dev.skew.world.check.KeySemantics;
 import dev.skew.world.check.LossCause;
+import dev.skew.world.replica.GtidSet;
 import dev.skew.world.replica.MysqlNode;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -17,14 +20,54 @@ import java.util.function.Function;
 record MysqlCopies(ReplicationObservation servers, Function<NodeId, MysqlNode> states)
     implements DataCopies {
 
+  /**
+   * The transactions of a server.
+   *
+   * @param strangers the servers on other branches; their transactions can overwrite these
+   */
+  private record Executed(NodeId server, GtidSet transactions, List<NodeId> strangers)
+      implements HistoryMark {
+
+    @Override
+    public boolean includes(HistoryMark other) {
+      Executed earlier = (Executed) other;
+      return transactions.containsAll(earlier.transactions)
+          && earlier.strangers.stream()
+              .allMatch(each -> each.equals(server) || lastOf(each) == earlier.lastOf(each));
+    }
+
+    private long lastOf(NodeId origin) {
+      return transactions.lastOf(origin.name());
+    }
+  }
+
+  /** The server that was promoted last, unless it has been made a replica of another primary. */
+  NodeId primary() {
+    Optional<NodeId> source = states.apply(servers.primary()).source();
+    return source.isPresent() && states.apply(source.get()).source().isEmpty()
+        ? source.get()
+        : servers.primary();
+  }
+
   @Override
   public KeySemantics semantics(String key) {
     return KeySemantics.REGISTER;
   }
 
   @Override
+  public boolean awaitsLeader() {
+    return servers.node(primary()) == null;
+  }
+
+  @Override
+  public Optional<HistoryMark> leaderHistory() {
+    return Optional.ofNullable(servers.node(primary()))
+        .map(primary -> new Executed(primary.self(), primary.synced(), List.of()));
+  }
+
+  @Override
   public List<List<String>> serving(String key) {
-    MysqlNode primary = servers.node(servers.primary());
+    MysqlNode primary = servers.node(primary());
     return primary == null
         ? servers.liveNodes().map(node -> rowOn(node, key)).toList()
         : List.of(rowOn(primary, key));
@@ -32,17 +75,36 @@ record MysqlCopies(ReplicationObservation servers, Function<NodeId, MysqlNode> s
 
   @Override
   public List<List<String>> stopped(String key) {
-    return servers.node(servers.primary()) == null
-        ? List.of(rowOn(states.apply(servers.primary()), key))
-        : List.of();
+    return servers.members().stream()
+        .filter(member -> servers.node(member) == null && awaitsLeader())
+        .map(member -> rowOn(states.apply(member), key))
+        .toList();
   }
 
   @Override
-  public List<List<String>> disregarded(String key) {
-    return servers.members().stream()
-        .filter(member -> !member.equals(servers.primary()))
-        .map(member -> rowOn(states.apply(member), key))
-        .toList();
+  public List<Disregarded> disregarded(String key) {
+    MysqlNode primary = servers.node(primary());
+    return primary == null
+        ? List.of()
+        : servers.members().stream()
+            .filter(member -> !member.equals(primary.self()))
+            .map(states)
+            .map(node -> new Disregarded(rowOn(node, key), historyBeside(primary, node)))
+            .toList();
+  }
+
+  private Optional<HistoryMark> historyBeside(MysqlNode primary, MysqlNode node) {
+    if (isBehind(node, primary)) {
+      return Optional.empty();
+    }
+    NodeId writer =
+        node.source().filter(id -> isBehind(node, states.apply(id))).orElse(node.self());
+    List<NodeId> strangers = servers.members().stream().filter(id -> !id.equals(writer)).toList();
+    return Optional.of(new Executed(node.self(), node.executed(), strangers));
+  }
+
+  private static boolean isBehind(MysqlNode node, MysqlNode other) {
+    return other.synced().containsAll(node.executed());
   }
 
   @Override

@@ -184,12 +184,16 @@ public final class MysqlDeployment extends Deployment implements WriteSource {
 
   @Override
   public DataCopies copies() {
+    return mysqlCopies();
+  }
+
+  private MysqlCopies mysqlCopies() {
     return new MysqlCopies(servers, member -> software(member).node());
   }
 
   @Override
   public void feed(WriteLedger ledger) {
-    MysqlLedgerFeed.start(servers, cluster, ledger);
+    MysqlLedgerFeed.start(mysqlCopies(), cluster, ledger);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.skew.system.mysql.cluster;
 
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.system.mysql.server.ReplicationObservation;
 import dev.skew.world.check.AcknowledgedWrite;
 import dev.skew.world.check.LossCause;
 import dev.skew.world.check.WriteLedger;
@@ -10,42 +9,54 @@ import dev.skew.world.replica.AdminStatement;
 import dev.skew.world.replica.ReplicaEvent;
 import dev.skew.world.replica.StatementResult;
 import dev.skew.world.topology.NodeId;
+import java.util.Optional;
 
-/** Tells a ledger of failovers, and of the rows that administrators write. */
+/**
+ * Tells a ledger of failovers, of the primary's commits, and of the rows that administrators write.
+ */
 final class MysqlLedgerFeed implements AdminWrites.Listener {
 
-  private final ReplicationObservation servers;
+  private final MysqlCopies copies;
   private final Cluster cluster;
   private final WriteLedger ledger;
   private NodeId primary;
+  private boolean wasRunning;
 
-  private MysqlLedgerFeed(ReplicationObservation servers, Cluster cluster, WriteLedger ledger) {
-    this.servers = servers;
+  private MysqlLedgerFeed(MysqlCopies copies, Cluster cluster, WriteLedger ledger) {
+    this.copies = copies;
     this.cluster = cluster;
     this.ledger = ledger;
-    this.primary = servers.primary();
+    this.primary = copies.servers().primary();
   }
 
-  static void start(ReplicationObservation servers, Cluster cluster, WriteLedger ledger) {
-    MysqlLedgerFeed feed = new MysqlLedgerFeed(servers, cluster, ledger);
+  static void start(MysqlCopies copies, Cluster cluster, WriteLedger ledger) {
+    MysqlLedgerFeed feed = new MysqlLedgerFeed(copies, cluster, ledger);
     cluster.trace().on(ReplicaEvent.class, feed::onEvent);
     cluster.trace().on(MachineChanged.class, feed::onMachineChanged);
-    AdminWrites.follow(servers, cluster, feed);
+    AdminWrites.follow(copies.servers(), cluster, feed);
   }
 
   private void onEvent(long atNanos, ReplicaEvent event) {
-    if (!servers.primary().equals(primary)) {
-      primary = servers.primary();
-      ledger.review(atNanos, LossCause.FAILOVER);
-    } else if (event instanceof ReplicaEvent.Rebuilt rebuilt && rebuilt.node().equals(primary)) {
+    followPrimary(atNanos);
+    if (event instanceof ReplicaEvent.Rebuilt rebuilt && rebuilt.node().equals(primary)) {
       ledger.review(atNanos, LossCause.ROLLED_BACK);
+    } else if (event instanceof ReplicaEvent.Committed commit && commit.node().equals(primary)) {
+      ledger.onCopyChanged(atNanos, commit.key(), Optional.empty());
     }
   }
 
-  private void onMachineChanged(long atNanos, MachineChanged changed) {
-    if (changed.node().equals(primary)) {
-      ledger.review(atNanos, LossCause.ROLLED_BACK);
+  private void followPrimary(long atNanos) {
+    boolean isFailover = !copies.primary().equals(primary);
+    boolean isRunning = !copies.awaitsLeader();
+    primary = copies.primary();
+    if (isRunning && (isFailover || !wasRunning)) {
+      ledger.onNewLeader(atNanos, isFailover ? LossCause.FAILOVER : LossCause.ROLLED_BACK);
     }
+    wasRunning = isRunning;
+  }
+
+  private void onMachineChanged(long atNanos, MachineChanged changed) {
+    followPrimary(atNanos);
   }
 
   @Override

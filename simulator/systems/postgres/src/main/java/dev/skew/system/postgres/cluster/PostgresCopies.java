@@ -1,8 +1,10 @@
 package dev.skew.system.postgres.cluster;
 
 import dev.skew.system.postgres.engine.DataDirectory;
+import dev.skew.system.postgres.engine.Timeline;
 import dev.skew.system.postgres.engine.WalRecord;
 import dev.skew.world.check.DataCopies;
+import dev.skew.world.check.HistoryMark;
 import dev.skew.world.check.KeySemantics;
 import dev.skew.world.check.LossCause;
 import dev.skew.world.topology.NodeId;
@@ -16,6 +18,26 @@ import java.util.stream.Stream;
  */
 record PostgresCopies(Servers servers) implements DataCopies {
 
+  /** The end of the WAL that a server has flushed. */
+  private record Position(Timeline timeline, long lsn) implements HistoryMark {
+
+    @Override
+    public boolean includes(HistoryMark other) {
+      Position earlier = (Position) other;
+      return earlier.lsn <= lsn && timeline.contains(earlier.timeline, earlier.lsn);
+    }
+  }
+
+  @Override
+  public boolean awaitsLeader() {
+    return servers.authority().isEmpty();
+  }
+
+  @Override
+  public Optional<HistoryMark> leaderHistory() {
+    return servers.authority().flatMap(this::historyOf);
+  }
+
   @Override
   public KeySemantics semantics(String key) {
     return KeySemantics.REGISTER;
@@ -23,36 +45,44 @@ record PostgresCopies(Servers servers) implements DataCopies {
 
   @Override
   public List<List<String>> serving(String key) {
-    return servers.isNewestPrimary()
-        ? List.of(rowOn(servers.newest(), key))
+    Optional<NodeId> primary = servers.authority();
+    return primary.isPresent()
+        ? List.of(rowOn(primary.get(), key))
         : hosts(/* isRunning= */ true).map(host -> rowOn(host, key)).toList();
   }
 
   @Override
   public List<List<String>> pending(String key) {
-    return servers.isNewestPrimary()
-        ? List.of()
-        : hosts(/* isRunning= */ true).map(host -> rowAfterReplay(host, key)).toList();
+    return awaitsLeader()
+        ? hosts(/* isRunning= */ true).map(host -> rowAfterReplay(host, key)).toList()
+        : List.of();
   }
 
   @Override
   public List<List<String>> stopped(String key) {
-    return servers.isNewestPrimary()
-        ? List.of()
-        : hosts(/* isRunning= */ false).map(host -> rowAfterReplay(host, key)).toList();
+    return awaitsLeader()
+        ? hosts(/* isRunning= */ false).map(host -> rowAfterReplay(host, key)).toList()
+        : List.of();
   }
 
   @Override
-  public List<List<String>> disregarded(String key) {
+  public List<Disregarded> disregarded(String key) {
+    Optional<NodeId> primary = servers.authority();
     return servers.members().stream()
-        .filter(host -> !host.equals(servers.newest()))
-        .map(host -> rowOn(host, key))
+        .filter(host -> primary.isPresent() && !host.equals(primary.get()))
+        .map(host -> new Disregarded(rowAfterReplay(host, key), historyOf(host)))
         .toList();
   }
 
   @Override
   public LossCause causeOfFalseAcknowledgment() {
     return LossCause.WRONG_LEADER;
+  }
+
+  private Optional<HistoryMark> historyOf(NodeId host) {
+    return servers
+        .data(host)
+        .map(data -> new Position(data.wal().timeline(), data.wal().flushLsn()));
   }
 
   private Stream<NodeId> hosts(boolean isRunning) {

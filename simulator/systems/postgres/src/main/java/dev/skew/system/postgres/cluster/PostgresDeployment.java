@@ -210,7 +210,7 @@ public final class PostgresDeployment extends Deployment implements WriteSource 
 
   @Override
   public void feed(WriteLedger ledger) {
-    cluster.observe(members(), new PostgresLedgerFeed(servers, cluster, ledger));
+    PostgresLedgerFeed.start(this, cluster, ledger);
   }
 
   @Override

@@ -3,34 +3,49 @@ package dev.skew.system.postgres.cluster;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.check.LossCause;
 import dev.skew.world.check.WriteLedger;
-import dev.skew.world.node.StepObserver;
+import dev.skew.world.node.MachineChanged;
 import dev.skew.world.topology.NodeId;
+import java.util.Optional;
 
-/** Tells a ledger when another server becomes the primary, or the same one starts again. */
-final class PostgresLedgerFeed implements StepObserver {
+/** Tells a ledger when a server begins to run as the primary, and when data is replaced. */
+final class PostgresLedgerFeed {
 
   private final Servers servers;
   private final Cluster cluster;
   private final WriteLedger ledger;
-  private NodeId newest;
-  private boolean wasPrimary;
+  private NodeId primary;
+  private boolean wasRunning;
 
-  PostgresLedgerFeed(Servers servers, Cluster cluster, WriteLedger ledger) {
+  private PostgresLedgerFeed(Servers servers, Cluster cluster, WriteLedger ledger) {
     this.servers = servers;
     this.cluster = cluster;
     this.ledger = ledger;
-    this.newest = servers.newest();
+    this.primary = servers.newest();
   }
 
-  @Override
-  public void onStepped(NodeId host) {
-    boolean isPrimary = servers.isNewestPrimary();
-    boolean isFailover = !servers.newest().equals(newest);
-    if (isPrimary && (isFailover || !wasPrimary)) {
-      newest = servers.newest();
-      ledger.review(
-          cluster.queue().nowNanos(), isFailover ? LossCause.FAILOVER : LossCause.ROLLED_BACK);
+  static void start(PostgresDeployment postgres, Cluster cluster, WriteLedger ledger) {
+    PostgresLedgerFeed feed = new PostgresLedgerFeed(postgres.servers(), cluster, ledger);
+    cluster.observe(postgres.members(), host -> feed.followPrimary());
+    cluster.trace().on(MachineChanged.class, (atNanos, changed) -> feed.followPrimary());
+    for (NodeId member : postgres.members()) {
+      postgres.software(member).installation().observeReplacements(feed::onDataReplaced);
     }
-    wasPrimary = isPrimary;
+  }
+
+  private void followPrimary() {
+    Optional<NodeId> running = servers.authority();
+    if (running.isPresent() && !(wasRunning && running.get().equals(primary))) {
+      LossCause cause = running.get().equals(primary) ? LossCause.ROLLED_BACK : LossCause.FAILOVER;
+      primary = running.get();
+      ledger.onNewLeader(cluster.queue().nowNanos(), cause);
+    }
+    wasRunning = running.isPresent();
+  }
+
+  /** A standby's data counts only while there is no primary. */
+  private void onDataReplaced() {
+    if (!wasRunning) {
+      ledger.review(cluster.queue().nowNanos(), LossCause.ROLLED_BACK);
+    }
   }
 }

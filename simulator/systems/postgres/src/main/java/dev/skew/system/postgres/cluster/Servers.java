@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The database hosts of a run as a checker sees them: which is the primary, and what was lost. */
 public final class Servers implements StoreView, HealthCheck {
@@ -41,6 +42,12 @@ public final class Servers implements StoreView, HealthCheck {
 
   private final long[] lastAcknowledged;
   private final BitSet primaries = new BitSet();
+
+  private NodeId promoted;
+
+  /** A former primary that has committed while the one promoted last was not a primary. */
+  private @Nullable NodeId standIn;
+
   private NodeId newest;
   private final Leadership leadership;
 
@@ -48,6 +55,7 @@ public final class Servers implements StoreView, HealthCheck {
     this.cluster = cluster;
     this.members = members;
     this.newest = members.get(0);
+    this.promoted = newest;
     this.leadership = new Leadership(Leadership.Kind.PRIMARY, cluster.queue(), cluster.trace());
     this.lastAcknowledged = new long[cluster.members().size()];
     cluster.observe(members, this::update);
@@ -58,6 +66,8 @@ public final class Servers implements StoreView, HealthCheck {
   private void onEvent(PostgresEvent event) {
     if (event.type() == PostgresEvent.Kind.PROMOTED) {
       newest = event.node();
+      promoted = newest;
+      standIn = null;
       leadership.reportTakeover();
     }
   }
@@ -73,11 +83,16 @@ public final class Servers implements StoreView, HealthCheck {
     boolean isPrimary = server != null && !server.isInRecovery();
     primaries.set(node.index(), isPrimary);
     leadership.report(node, isPrimary);
+    standIn = primaries.get(promoted.index()) ? null : standIn;
     if (isPrimary && primaries.cardinality() == 1) {
       newest = node;
     }
     if (server != null && server.commits().acknowledged() != lastAcknowledged[node.index()]) {
       lastAcknowledged[node.index()] = server.commits().acknowledged();
+      standIn =
+          isPrimary && server.commits().acknowledged() > 0 && authority().isEmpty()
+              ? node
+              : standIn;
       acknowledged.merge(
           server.data().wal().timeline(), server.commits().acknowledged(), Math::max);
     }
@@ -122,6 +137,15 @@ public final class Servers implements StoreView, HealthCheck {
   /** That server, if it runs as a primary. */
   public Optional<NodeId> primary() {
     return isNewestPrimary() ? Optional.of(newest) : primaries().stream().findFirst();
+  }
+
+  /**
+   * The running primary whose data decides which writes are lost: the one promoted last. While that
+   * is down, a former primary takes its place by committing, and not by merely running.
+   */
+  Optional<NodeId> authority() {
+    NodeId candidate = standIn == null ? promoted : standIn;
+    return primaries.get(candidate.index()) ? Optional.of(candidate) : Optional.empty();
   }
 
   Leadership leadership() {

@@ -21,6 +21,7 @@ public final class Installation implements WalDisk.Image<Long> {
   private final RandomSource random;
   private final List<Job> jobs = new ArrayList<>();
   private @Nullable DataDirectory data;
+  private Runnable onReplaced = () -> {};
   private int lastPid;
 
   /**
@@ -59,6 +60,12 @@ public final class Installation implements WalDisk.Image<Long> {
   void replace(@Nullable DataDirectory files) {
     volume.disk().release(volume.disk().usedBytes());
     data = files;
+    onReplaced.run();
+  }
+
+  /** Sets an observer that is called after the data directory has been erased or replaced. */
+  public void observeReplacements(Runnable observer) {
+    onReplaced = observer;
   }
 
   public Volume volume() {

@@ -1,0 +1,164 @@
+package dev.skew.world.check;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The lost writes of one key, and the evidence by which their return is recognized. A write has
+ * returned with a value that took effect between its start and its loss, or with the history of a
+ * server that still had it. Any other value is a later write, and undoes nothing.
+ */
+final class KeyLosses {
+
+  /**
+   * @param firstNanos when the write was lost for the first time
+   * @param marks the histories that are known to have the write
+   */
+  private record Loss(LostWrite lost, long firstNanos, List<HistoryMark> marks) {
+
+    AcknowledgedWrite write() {
+      return lost.write();
+    }
+
+    boolean isUndoneBy(long valueNanos) {
+      return write().startNanos() <= valueNanos && valueNanos <= firstNanos;
+    }
+
+    boolean isIn(HistoryMark history) {
+      return marks.stream().anyMatch(history::includes);
+    }
+
+    /** Whether a history has the write, and ends in a value that is not older. */
+    boolean isKeptBy(HistoryMark history, long valueNanos) {
+      return write().startNanos() <= valueNanos && isIn(history);
+    }
+
+    Loss alsoIn(HistoryMark history) {
+      return new Loss(lost, firstNanos, Stream.concat(marks.stream(), Stream.of(history)).toList());
+    }
+  }
+
+  private final WriteSequence<Loss> lost = new WriteSequence<>(Loss::write);
+
+  /** The writes that are back on the leader. The next leader can lack them again. */
+  private final IdentityHashMap<AcknowledgedWrite, Loss> returned = new IdentityHashMap<>(0);
+
+  /** The times of values that are known to undo no loss, so that they are not compared again. */
+  private List<Long> comparedNanos = List.of();
+
+  private long lastLossNanos = -1;
+
+  /** The longest time from an acknowledgment to a loss, which bounds the search for writes. */
+  private long longestDelayNanos;
+
+  /** A value that took effect after this time undoes no loss. */
+  long lastLossNanos() {
+    return lastLossNanos;
+  }
+
+  /** The writes that are lost now. */
+  WriteSequence<?> sequence() {
+    return lost;
+  }
+
+  List<LostWrite> list() {
+    return lost.acknowledgedAfter(-1).stream().map(Loss::lost).toList();
+  }
+
+  /**
+   * @param losses in the order of their acknowledgment
+   * @param holders gives the histories that have a write, although they do not count
+   */
+  void add(List<LostWrite> losses, Function<AcknowledgedWrite, List<HistoryMark>> holders) {
+    List<Loss> added = new ArrayList<>();
+    for (LostWrite loss : losses) {
+
+      Loss earlier = returned.remove(loss.write());
+      added.add(
+          earlier == null
+              ? new Loss(loss, loss.atNanos(), holders.apply(loss.write()))
+              : new Loss(loss, earlier.firstNanos, earlier.marks));
+      lastLossNanos = loss.atNanos();
+      longestDelayNanos =
+          Math.max(longestDelayNanos, loss.atNanos() - loss.write().acknowledgedNanos());
+      if (comparedNanos.stream().anyMatch(nanos -> nanos >= loss.write().startNanos())) {
+        comparedNanos = List.of();
+      }
+    }
+    lost.merge(added);
+  }
+
+  /**
+   * Takes back the losses that some serving values undo.
+   *
+   * @param valueNanos the times at which these values took effect
+   * @param leader the history of the server that has them; empty in a store without a leader
+   */
+  List<LostWrite> restoreByValues(List<Long> valueNanos, Optional<HistoryMark> leader) {
+    List<LostWrite> restored = new ArrayList<>();
+    for (long nanos : valueNanos) {
+      if (!comparedNanos.contains(nanos)) {
+        restored.addAll(restoreByValue(nanos, leader));
+      }
+    }
+    comparedNanos = valueNanos;
+    return restored;
+  }
+
+  /** The value of a lost write also brings back the writes that it had replaced. */
+  private List<LostWrite> restoreByValue(long valueNanos, Optional<HistoryMark> leader) {
+    List<Loss> undone =
+        lost.acknowledgedAfter(valueNanos - longestDelayNanos - 1).stream()
+            .filter(each -> each.isUndoneBy(valueNanos))
+            .toList();
+    if (undone.isEmpty()) {
+      return List.of();
+    }
+    List<HistoryMark> origins =
+        undone.stream().flatMap(each -> each.marks.stream()).distinct().toList();
+    return restore(
+        each ->
+            each.isUndoneBy(valueNanos)
+                || origins.stream().anyMatch(origin -> each.isKeptBy(origin, valueNanos)),
+        leader);
+  }
+
+  /** Takes back the losses of the writes that a new leader has in its history. */
+  List<LostWrite> restoreByLeader(long valueNanos, HistoryMark leader) {
+    return restore(each -> each.isKeptBy(leader, valueNanos), Optional.of(leader));
+  }
+
+  private List<LostWrite> restore(Predicate<Loss> isBack, Optional<HistoryMark> leader) {
+    List<Loss> restored = lost.remove(isBack);
+    leader.ifPresent(
+        history -> restored.forEach(each -> returned.put(each.write(), each.alsoIn(history))));
+    return restored.stream().map(Loss::lost).toList();
+  }
+
+  boolean hasReturnedWrites() {
+    return !returned.isEmpty();
+  }
+
+  /** Whether a write had returned with one leader, and a new leader has never had it. */
+  boolean isGoneAgain(AcknowledgedWrite write, HistoryMark leader) {
+    Loss loss = returned.get(write);
+    return loss != null && !loss.isIn(leader);
+  }
+
+  /** Notes the returned writes that only the value of a new leader shows, before it is replaced. */
+  void confirmReturns(long valueNanos, HistoryMark leader) {
+    returned.replaceAll(
+        (write, loss) ->
+            loss.isUndoneBy(valueNanos) && !loss.isIn(leader) ? loss.alsoIn(leader) : loss);
+  }
+
+  /** Forgets the returned writes that the ledger no longer retains. */
+  void forgetStartedBy(long nanos) {
+    returned.keySet().removeIf(write -> write.startNanos() <= nanos);
+  }
+}
