@@ -1,0 +1,141 @@
+package dev.skew.rehearse.ledger;
+
+import static dev.skew.rehearse.simulation.TestScenarios.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Runs in which a loss, or its end, is easy to miss. */
+class LedgerCasesIT {
+
+  private static final String BUSY_KEYS =
+      "open: { rate: 10/s, sessions: 10 }, keys: { count: 3 }, mix: { write: 1 }";
+
+  @Test
+  void aRestartOfMysqlsNewPrimaryUndoesNoLoss() {
+    String failover =
+        entry(5, "chaos network partition --nodes mysql-0")
+            + entry(8, "chaos node crash --nodes mysql-0 --duration 4s")
+            + entry(9, "chaos replication promote --force --node mysql-1");
+    String restart = entry(20, "chaos node crash --nodes mysql-1 --duration 100ms");
+
+    assertThat(run(Store.MYSQL, BUSY_KEYS, failover + restart).lost())
+        .containsAll(run(Store.MYSQL, BUSY_KEYS + ", stop: 19s", failover).lost())
+        .isNotEmpty();
+  }
+
+  @Test
+  void aMysqlPrimaryThatFollowsTheFormerOneHasFailedBack() {
+    String timeline =
+        entry(5, "chaos replication promote --force --node mysql-1")
+            + entry(6, "chaos replication follow --force --nodes mysql-1 --source mysql-0")
+            + entry(10, "chaos network partition --nodes mysql-1 --clients");
+
+    assertThat(run(Store.MYSQL, BUSY_KEYS + ", start: 8s", timeline).lost()).isEmpty();
+  }
+
+  @Test
+  void postgresCountsThePrimaryPromotedLastAgainAfterItsRestart() {
+    String timeline =
+        entry(5, "chaos postgres promote --nodes postgres-1")
+            + entry(20, "chaos node crash --nodes postgres-1 --duration 100ms");
+
+    assertThat(run(Store.POSTGRES, BUSY_KEYS, timeline).lost()).isNotEmpty();
+  }
+
+  @Test
+  void aFrozenFormerPrimaryDoesNotTakeOverWhenItsSuccessorStops() {
+    String timeline =
+        entry(5, "chaos node pause --nodes postgres-0")
+            + entry(6, "chaos postgres promote --nodes postgres-1")
+            + entry(25, "chaos node crash --nodes postgres-1");
+
+    InspectedRun.Findings found = run(Store.POSTGRES, BUSY_KEYS, timeline);
+
+    assertThat(found.lost()).isEmpty();
+    assertThat(found.outOfReach()).isNotEmpty();
+  }
+
+  @Test
+  void aBackupOfARestoredClusterHasTheWritesThatCameBack() {
+    String timeline =
+        entry(5, "chaos etcd snapshot-save")
+            + entry(6, "chaos etcd lose-data --nodes all")
+            + entry(8, "chaos etcd snapshot-restore --nodes all")
+            + entry(20, "chaos etcd snapshot-save")
+            + entry(21, "chaos etcd snapshot-restore --nodes all");
+
+    assertThat(run(Store.ETCD, BUSY_KEYS, timeline).lost()).hasSizeBetween(1, 30);
+  }
+
+  @Test
+  void aDeletionDoesNotHideAnEarlierWipeOfStoppedReplicas() {
+    String workload = "open: { rate: 2/s }, keys: { count: 20 }, mix: { write: 3, delete: 1 }";
+    String timeline =
+        entry(15, "chaos node crash --nodes all") + entry(16, "chaos store wipe --nodes all");
+
+    assertThat(run(Store.HLC, workload, timeline).lost()).isNotEmpty();
+  }
+
+  @Test
+  void aWriteFollowsTheAcknowledgmentOfTheSameInstant() {
+    String workload = "closed: { sessions: 1, think: 0s }, keys: { count: 1 }, mix: { write: 1 }";
+    String timeline =
+        entry(5, "chaos network partition --nodes mysql-0 --peers mysql-1,mysql-2")
+            + entry(6, "chaos node crash --nodes mysql-0")
+            + entry(7, "chaos replication promote --force --node mysql-1");
+
+    assertThat(run(Store.MYSQL, workload, timeline).lost()).isNotEmpty();
+  }
+
+  @Test
+  void theListTellsDeletionsApartThatAreAcknowledgedTogether() {
+    String workload =
+        "open: { rate: 20/s, sessions: 30 }, keys: { count: 1 }, mix: { write: 1, delete: 9 },"
+            + " requests: { timeout: 2s }, stop: 15s";
+    String timeline =
+        entry(2, "chaos network loss --probability 30% --nodes mysql-0")
+            + entry(20, "chaos node crash --nodes all --role mysql");
+
+    InspectedRun run = inspect(Store.MYSQL, workload, timeline);
+
+    assertThat(run.naive().outOfReach()).hasSizeGreaterThan(20);
+    assertThat(Contradictions.of(Store.MYSQL, run)).isEmpty();
+  }
+
+  private static InspectedRun.Findings run(Store store, String workload, String timeline) {
+    return inspect(store, workload, timeline).ledger();
+  }
+
+  /** Runs a scenario, on which the ledger and the naive checker must agree. */
+  private static InspectedRun inspect(Store store, String workload, String timeline) {
+    String scenario =
+        """
+        name: case
+        duration: 30s
+        topology: { nodes: [{ role: %s, count: 3 }, { role: client }] }
+        links: { default: { latency: 40ms } }
+        %s
+        workloads: [{ name: users, target: %s, %s }]
+        timeline:
+        %s
+        %s
+        """
+            .formatted(
+                store.role,
+                switch (store) {
+                  case POSTGRES -> "postgres: { patroni: { enabled: false } }";
+                  case HLC -> "store: { keyspaces: [{ name: data, versioning: hlc }] }";
+                  default -> "";
+                },
+                store.target,
+                workload,
+                timeline,
+                RandomScenario.expectations());
+
+    InspectedRun run = InspectedRun.of(store, scenario);
+
+    assertThat(run.ledger()).isEqualTo(run.naive());
+    return run;
+  }
+}
