@@ -6,7 +6,7 @@ import java.util.List;
  * A violation of a property.
  *
  * @param description a short description
- * @param expectations those with which a scenario fails at this violation
+ * @param expectations the expectations that make a scenario fail at this violation
  */
 public record PropertyViolation(String description, List<String> expectations) {
 

@@ -73,7 +73,7 @@ final class StoreLosses implements LedgerListener {
     settleUncopied(action, LossReason.ERASED_BEFORE_COPY);
   }
 
-  /** Whoever erases data before it is copied has lost it, unless it is copied from elsewhere. */
+  /** A command that erases uncopied data has lost it, unless it is copied from elsewhere. */
   private void settleUncopied(FaultEvent.Injected command, LossReason reason) {
     if (command.command().fault().erasesData() && !actions.targetsOf(command).isEmpty()) {
       blames.replaceAll((loss, blame) -> awaitsCopy(loss, blame) ? Blame.of(reason) : blame);
