@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -61,12 +62,15 @@ final class KeyHistory {
   /**
    * The write behind an entry of the ledger. Several can have its value, as deletions do, so the
    * time of the acknowledgment decides, and then the time of the start.
+   *
+   * @param taken the writes behind other entries
    */
-  Write writeOf(AcknowledgedWrite entry, Optional<String> value) {
+  Write writeOf(AcknowledgedWrite entry, Optional<String> value, Set<Write> taken) {
     return byValue.getOrDefault(value, List.of()).stream()
         .min(
-            Comparator.comparingLong(
-                    (Write each) -> Math.abs(each.acknowledgedNanos() - entry.acknowledgedNanos()))
+            Comparator.<Write, Boolean>comparing(taken::contains)
+                .thenComparingLong(
+                    each -> Math.abs(each.acknowledgedNanos() - entry.acknowledgedNanos()))
                 .thenComparingLong(each -> Math.abs(each.startNanos() - entry.startNanos())))
         .orElseThrow();
   }

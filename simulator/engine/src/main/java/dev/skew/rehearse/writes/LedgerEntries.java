@@ -8,9 +8,11 @@ import dev.skew.world.check.StaleRead;
 import dev.skew.world.check.WriteLedger;
 import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -85,9 +87,11 @@ final class LedgerEntries implements LedgerListener {
     for (AcknowledgedWrite write : ledger.outOfReach()) {
       entryOf(write).ifPresent(each -> each.loss = lossOf(each, nowNanos, false));
     }
+    Set<Write> taken = new HashSet<>(); // never iterated
     for (Entry entry : entries) {
       if (entry.loss.isPresent() || entry.isMissedByRead) {
-        Write write = histories.apply(entry.write.key()).writeOf(entry.write, entry.value);
+        Write write = histories.apply(entry.write.key()).writeOf(entry.write, entry.value, taken);
+        taken.add(write);
         entry.loss.ifPresent(write::setLoss);
         if (entry.isMissedByRead) {
           write.onMissedByRead();
