@@ -2,6 +2,7 @@ package dev.skew.system.etcd;
 
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.EtcdSoftware;
+import dev.skew.system.etcd.server.Identity;
 import dev.skew.system.etcd.server.RaftWal;
 import dev.skew.world.check.DataCopies;
 import dev.skew.world.check.HistoryMark;
@@ -67,13 +68,28 @@ final class EtcdCopies implements DataCopies {
 
   /** The ID of the cluster that counts; empty if several exist and none has a quorum. */
   private OptionalInt mainCluster() {
-    if (!directories.mayHaveSeveralClusters()) {
-      return OptionalInt.of(installations.get(0).identity().cluster());
+    OptionalInt only = OptionalInt.empty();
+    for (EtcdSoftware member : installations) {
+      Identity identity = member.identity();
+      if (identity.lineage() == group.lineage()) {
+        if (only.isPresent() && only.getAsInt() != identity.cluster()) {
+          return oldestWithQuorum();
+        }
+        only = only.isPresent() ? only : OptionalInt.of(identity.cluster());
+      }
     }
-    int[] clusters = ofCurrentLineage().mapToInt(this::clusterOf).distinct().toArray();
-    return clusters.length == 1
-        ? OptionalInt.of(clusters[0])
-        : running().filter(this::mayHaveQuorum).mapToInt(this::clusterOf).min();
+    return only;
+  }
+
+  /** Called several times for each write, so it avoids streams. */
+  private OptionalInt oldestWithQuorum() {
+    int oldest = Integer.MAX_VALUE;
+    for (NodeId member : group.members()) {
+      if (isRunning(member) && clusterOf(member) < oldest && mayHaveQuorum(member)) {
+        oldest = clusterOf(member);
+      }
+    }
+    return oldest == Integer.MAX_VALUE ? OptionalInt.empty() : OptionalInt.of(oldest);
   }
 
   private Predicate<NodeId> inMainCluster() {
@@ -88,11 +104,10 @@ final class EtcdCopies implements DataCopies {
 
   private boolean mayHaveQuorum(NodeId member) {
     Configuration configuration = group.state(member).configuration();
-    long voters =
-        running()
-            .filter(peer -> configuration.voters().contains(peer))
-            .filter(peer -> clusterOf(peer) == clusterOf(member))
-            .count();
+    int voters = 0;
+    for (NodeId peer : configuration.voters()) {
+      voters += isRunning(peer) && clusterOf(peer) == clusterOf(member) ? 1 : 0;
+    }
     return voters >= configuration.quorum();
   }
 
@@ -184,8 +199,11 @@ final class EtcdCopies implements DataCopies {
   }
 
   private Stream<NodeId> running() {
-    return group.members().stream()
-        .filter(member -> group.server(member) != null && group.isCurrent(member));
+    return group.members().stream().filter(this::isRunning);
+  }
+
+  private boolean isRunning(NodeId member) {
+    return group.server(member) != null && group.isCurrent(member);
   }
 
   private List<String> appliedOn(NodeId member, String key) {

@@ -8,10 +8,13 @@ import dev.skew.world.check.LossCause;
 import dev.skew.world.check.WriteLedger;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.node.MachineChanged;
+import dev.skew.world.raft.Configuration;
 import dev.skew.world.raft.RaftLog;
 import dev.skew.world.raft.RaftNotice;
 import dev.skew.world.topology.NodeId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,7 @@ final class EtcdLedgerFeed {
   private final EtcdCopies copies;
   private final Cluster cluster;
   private final WriteLedger ledger;
+  private final Map<NodeId, Configuration> configurations = new HashMap<>(); // never iterated
   private @Nullable NodeId leader;
   private boolean hasRoleChanged;
   private long appliedIndex;
@@ -66,15 +70,24 @@ final class EtcdLedgerFeed {
     }
   }
 
-  /** A change of members can move the quorum from one of two clusters to the other. */
   private void afterStep(NodeId member) {
-    if (hasRoleChanged || leader == null || directories.mayHaveSeveralClusters()) {
+    if (hasRoleChanged || leader == null || hasOtherMembers(member)) {
       hasRoleChanged = false;
       followLeader();
     }
     if (member.equals(leader)) {
       reportAppliedWrites(Objects.requireNonNull(group.server(member)));
     }
+  }
+
+  /** A change of members can move the quorum from one of two clusters to the other. */
+  private boolean hasOtherMembers(NodeId member) {
+    EtcdServer server = directories.mayHaveSeveralClusters() ? group.server(member) : null;
+    if (server == null) {
+      return false;
+    }
+    Configuration current = server.state().configuration();
+    return !current.equals(configurations.put(member, current));
   }
 
   private void followLeader() {

@@ -140,6 +140,7 @@ final class OperatorFaults {
         endCorruption(active, node);
       }
     }
+    active.get(StoreDeployment.class).onReplicaGone();
   }
 
   /** Byzantine responses model corrupt data, which the new volume does not have. */

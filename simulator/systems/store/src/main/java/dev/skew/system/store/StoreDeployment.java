@@ -403,10 +403,9 @@ final class StoreDeployment extends Deployment implements DeployTargets, WriteSo
   void wipe(NodeId node) {
     store.expectClosedPorts();
     software(node).wipe();
-    onReplicaGone();
   }
 
-  /** A node's data has been erased, or the node has left the ring. */
+  /** A command has erased the data of nodes, or a node has left the ring. */
   void onReplicaGone() {
     replicaObserver.run();
   }

@@ -43,7 +43,9 @@ record MysqlCopies(ReplicationObservation servers, Function<NodeId, MysqlNode> s
 
   /** The server that was promoted last, unless it has been made a replica of another primary. */
   NodeId primary() {
-    Optional<NodeId> source = states.apply(servers.primary()).source();
+    MysqlNode running = servers.node(servers.primary()); // quicker to find than the state on disk
+    Optional<NodeId> source =
+        (running == null ? states.apply(servers.primary()) : running).source();
     return source.isPresent() && states.apply(source.get()).source().isEmpty()
         ? source.get()
         : servers.primary();
@@ -112,7 +114,7 @@ record MysqlCopies(ReplicationObservation servers, Function<NodeId, MysqlNode> s
     return LossCause.WRONG_LEADER;
   }
 
-  private static List<String> rowOn(MysqlNode node, String key) {
+  static List<String> rowOn(MysqlNode node, String key) {
     String value = node.rows().get(key);
     return value == null ? List.of() : List.of(value);
   }

@@ -6,6 +6,7 @@ import dev.skew.world.check.LossCause;
 import dev.skew.world.check.WriteLedger;
 import dev.skew.world.node.MachineChanged;
 import dev.skew.world.replica.AdminStatement;
+import dev.skew.world.replica.MysqlNode;
 import dev.skew.world.replica.ReplicaEvent;
 import dev.skew.world.replica.StatementResult;
 import dev.skew.world.topology.NodeId;
@@ -37,11 +38,22 @@ final class MysqlLedgerFeed implements AdminWrites.Listener {
   }
 
   private void onEvent(long atNanos, ReplicaEvent event) {
+    if (event instanceof ReplicaEvent.Committed commit) {
+      onCommitted(atNanos, commit);
+      return;
+    }
     followPrimary(atNanos);
     if (event instanceof ReplicaEvent.Rebuilt rebuilt && rebuilt.node().equals(primary)) {
       ledger.review(atNanos, LossCause.ROLLED_BACK);
-    } else if (event instanceof ReplicaEvent.Committed commit && commit.node().equals(primary)) {
-      ledger.onCopyChanged(atNanos, commit.key(), Optional.empty());
+    }
+  }
+
+  /** A late retry can undo a newer write. */
+  private void onCommitted(long atNanos, ReplicaEvent.Committed commit) {
+    MysqlNode server = commit.node().equals(primary) ? copies.servers().node(primary) : null;
+    if (server != null) {
+      ledger.onCopyChanged(
+          atNanos, commit.key(), Optional.of(MysqlCopies.rowOn(server, commit.key())));
     }
   }
 
