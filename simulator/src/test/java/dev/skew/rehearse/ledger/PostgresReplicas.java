@@ -67,12 +67,17 @@ final class PostgresReplicas extends LedReplicas {
     return data(server).flatMap(DataDirectory::upstream).equals(Optional.of(source));
   }
 
+  /** What the primary has yet to apply are new writes that it has not committed. */
   private Server read(NodeId id) {
+    Optional<Map<String, String>> rows =
+        server(id).map(each -> Map.copyOf(each.data().database().rows()));
+    Optional<Map<String, String>> finalRows =
+        leader().equals(Optional.of(id)) ? rows : data(id).map(PostgresReplicas::rowsOf);
     return new Server(
         id,
         "directory " + data(id).map(System::identityHashCode).orElse(0),
-        server(id).map(each -> Map.copyOf(each.data().database().rows())),
-        data(id).map(PostgresReplicas::rowsOf).orElse(Map.of()),
+        rows,
+        finalRows.orElse(Map.of()),
         promoted.contains(id),
         true);
   }

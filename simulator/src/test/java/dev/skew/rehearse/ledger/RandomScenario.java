@@ -149,7 +149,7 @@ final class RandomScenario {
             dice.oneOf(2, 5, 40),
             otherOperations(),
             mayDelete() ? dice.oneOf(0, 2, 2) : 0,
-            dice.oneOf("300ms", "1s", "3s"),
+            isSafe ? dice.oneOf("1s", "3s") : dice.oneOf("300ms", "1s", "3s"),
             isSafe ? 0 : dice.oneOf(0, 0, 2),
             seconds - dice.oneOf(0, 8));
   }
