@@ -2,6 +2,7 @@ package dev.skew.world.check;
 
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The copies of each key in a data store, as a {@link WriteLedger} reads them. A copy is the list
@@ -15,6 +16,11 @@ public interface DataCopies {
    * @param history of its server; empty if only the values could show that it has come back
    */
   record Disregarded(List<String> values, Optional<HistoryMark> history) {}
+
+  /** The copy of a key that has one value, or is absent. */
+  static List<String> copyOf(@Nullable String value) {
+    return value == null ? List.of() : List.of(value);
+  }
 
   KeySemantics semantics(String key);
 

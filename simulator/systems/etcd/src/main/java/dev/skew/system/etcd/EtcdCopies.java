@@ -207,8 +207,7 @@ final class EtcdCopies implements DataCopies {
   }
 
   private List<String> appliedOn(NodeId member, String key) {
-    String value = Objects.requireNonNull(group.server(member)).valueOf(key);
-    return value == null ? List.of() : List.of(value);
+    return DataCopies.copyOf(Objects.requireNonNull(group.server(member)).valueOf(key));
   }
 
   /**

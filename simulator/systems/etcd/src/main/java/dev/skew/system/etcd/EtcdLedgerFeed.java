@@ -4,6 +4,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.etcd.server.EtcdEntries;
 import dev.skew.system.etcd.server.EtcdLogged;
 import dev.skew.system.etcd.server.EtcdServer;
+import dev.skew.world.check.DataCopies;
 import dev.skew.world.check.LossCause;
 import dev.skew.world.check.WriteLedger;
 import dev.skew.world.kv.Operation;
@@ -99,6 +100,8 @@ final class EtcdLedgerFeed {
       appliedIndex = Objects.requireNonNull(group.server(leader)).appliedIndex();
       ledger.onNewLeader(
           cluster.queue().nowNanos(), isRestored ? LossCause.ROLLED_BACK : LossCause.FAILOVER);
+    } else if (leader == null && former != null) {
+      ledger.review(cluster.queue().nowNanos(), LossCause.ROLLED_BACK);
     }
   }
 
@@ -111,8 +114,7 @@ final class EtcdLedgerFeed {
       Operation operation = EtcdEntries.operationOf(log.entryAt(index).payload());
       if (operation != null && operation.isWrite()) {
         for (String key : operation.keys()) {
-          String value = server.valueOf(key);
-          List<String> copy = value == null ? List.of() : List.of(value);
+          List<String> copy = DataCopies.copyOf(server.valueOf(key));
           ledger.onCopyChanged(cluster.queue().nowNanos(), key, Optional.of(copy));
         }
       }

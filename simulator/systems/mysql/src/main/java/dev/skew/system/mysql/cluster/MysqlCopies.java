@@ -31,9 +31,14 @@ record MysqlCopies(ReplicationObservation servers, Function<NodeId, MysqlNode> s
     @Override
     public boolean includes(HistoryMark other) {
       Executed earlier = (Executed) other;
-      return transactions.containsAll(earlier.transactions)
+      return descendsFrom(earlier)
           && earlier.strangers.stream()
               .allMatch(each -> each.equals(server) || lastOf(each) == earlier.lastOf(each));
+    }
+
+    @Override
+    public boolean descendsFrom(HistoryMark other) {
+      return transactions.containsAll(((Executed) other).transactions);
     }
 
     private long lastOf(NodeId origin) {
@@ -115,7 +120,6 @@ record MysqlCopies(ReplicationObservation servers, Function<NodeId, MysqlNode> s
   }
 
   static List<String> rowOn(MysqlNode node, String key) {
-    String value = node.rows().get(key);
-    return value == null ? List.of() : List.of(value);
+    return DataCopies.copyOf(node.rows().get(key));
   }
 }

@@ -3,13 +3,13 @@ package dev.skew.system.mysql.cluster;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.check.AcknowledgedWrite;
 import dev.skew.world.check.LossCause;
+import dev.skew.world.check.PrimaryWatch;
 import dev.skew.world.check.WriteLedger;
 import dev.skew.world.node.MachineChanged;
 import dev.skew.world.replica.AdminStatement;
 import dev.skew.world.replica.MysqlNode;
 import dev.skew.world.replica.ReplicaEvent;
 import dev.skew.world.replica.StatementResult;
-import dev.skew.world.topology.NodeId;
 import java.util.Optional;
 
 /**
@@ -20,14 +20,13 @@ final class MysqlLedgerFeed implements AdminWrites.Listener {
   private final MysqlCopies copies;
   private final Cluster cluster;
   private final WriteLedger ledger;
-  private NodeId primary;
-  private boolean wasRunning;
+  private final PrimaryWatch watch;
 
   private MysqlLedgerFeed(MysqlCopies copies, Cluster cluster, WriteLedger ledger) {
     this.copies = copies;
     this.cluster = cluster;
     this.ledger = ledger;
-    this.primary = copies.servers().primary();
+    this.watch = new PrimaryWatch(ledger, copies.servers().primary());
   }
 
   static void start(MysqlCopies copies, Cluster cluster, WriteLedger ledger) {
@@ -43,14 +42,15 @@ final class MysqlLedgerFeed implements AdminWrites.Listener {
       return;
     }
     followPrimary(atNanos);
-    if (event instanceof ReplicaEvent.Rebuilt rebuilt && rebuilt.node().equals(primary)) {
+    if (event instanceof ReplicaEvent.Rebuilt rebuilt && rebuilt.node().equals(watch.primary())) {
       ledger.review(atNanos, LossCause.ROLLED_BACK);
     }
   }
 
   /** A late retry can undo a newer write. */
   private void onCommitted(long atNanos, ReplicaEvent.Committed commit) {
-    MysqlNode server = commit.node().equals(primary) ? copies.servers().node(primary) : null;
+    MysqlNode server =
+        commit.node().equals(watch.primary()) ? copies.servers().node(watch.primary()) : null;
     if (server != null) {
       ledger.onCopyChanged(
           atNanos, commit.key(), Optional.of(MysqlCopies.rowOn(server, commit.key())));
@@ -58,13 +58,7 @@ final class MysqlLedgerFeed implements AdminWrites.Listener {
   }
 
   private void followPrimary(long atNanos) {
-    boolean isFailover = !copies.primary().equals(primary);
-    boolean isRunning = !copies.awaitsLeader();
-    primary = copies.primary();
-    if (isRunning && (isFailover || !wasRunning)) {
-      ledger.onNewLeader(atNanos, isFailover ? LossCause.FAILOVER : LossCause.ROLLED_BACK);
-    }
-    wasRunning = isRunning;
+    watch.update(atNanos, Optional.of(copies.primary()).filter(any -> !copies.awaitsLeader()));
   }
 
   private void onMachineChanged(long atNanos, MachineChanged changed) {
@@ -87,6 +81,6 @@ final class MysqlLedgerFeed implements AdminWrites.Listener {
   /** A fault that plants a row, or a repair of a replica alone, promises nothing to anyone. */
   private boolean isMeantToLast(AdminWrites.Statement statement) {
     AdminStatement.Write write = statement.write();
-    return statement.server().equals(primary) || (write.isLogged() && !write.isForced());
+    return statement.server().equals(watch.primary()) || (write.isLogged() && !write.isForced());
   }
 }

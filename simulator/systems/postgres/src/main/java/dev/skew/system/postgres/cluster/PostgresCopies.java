@@ -91,8 +91,8 @@ record PostgresCopies(Servers servers) implements DataCopies {
   }
 
   private List<String> rowOn(NodeId host, String key) {
-    Optional<DataDirectory> data = servers.data(host);
-    return copyOf(data.map(each -> each.database().rows().get(key)));
+    return DataCopies.copyOf(
+        servers.data(host).map(data -> data.database().rows().get(key)).orElse(null));
   }
 
   /** The row once the host has applied all of its WAL. */
@@ -100,13 +100,9 @@ record PostgresCopies(Servers servers) implements DataCopies {
     List<String> row = rowOn(host, key);
     for (WalRecord record : servers.data(host).map(DataDirectory::unapplied).orElse(List.of())) {
       if (record.change() instanceof WalRecord.Row change && change.key().equals(key)) {
-        row = copyOf(Optional.ofNullable(change.value()));
+        row = DataCopies.copyOf(change.value());
       }
     }
     return row;
-  }
-
-  private static List<String> copyOf(Optional<String> value) {
-    return value.isPresent() ? List.of(value.get()) : List.of();
   }
 }

@@ -2,10 +2,10 @@ package dev.skew.system.postgres.cluster;
 
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.check.LossCause;
+import dev.skew.world.check.PrimaryWatch;
 import dev.skew.world.check.WriteLedger;
 import dev.skew.world.node.MachineChanged;
 import dev.skew.world.topology.NodeId;
-import java.util.Optional;
 
 /** Tells a ledger when a server begins to run as the primary, and when data is replaced. */
 final class PostgresLedgerFeed {
@@ -13,14 +13,13 @@ final class PostgresLedgerFeed {
   private final Servers servers;
   private final Cluster cluster;
   private final WriteLedger ledger;
-  private NodeId primary;
-  private boolean wasRunning;
+  private final PrimaryWatch primary;
 
   private PostgresLedgerFeed(Servers servers, Cluster cluster, WriteLedger ledger) {
     this.servers = servers;
     this.cluster = cluster;
     this.ledger = ledger;
-    this.primary = servers.newest();
+    this.primary = new PrimaryWatch(ledger, servers.newest());
   }
 
   static void start(PostgresDeployment postgres, Cluster cluster, WriteLedger ledger) {
@@ -33,18 +32,12 @@ final class PostgresLedgerFeed {
   }
 
   private void followPrimary() {
-    Optional<NodeId> running = servers.authority();
-    if (running.isPresent() && !(wasRunning && running.get().equals(primary))) {
-      LossCause cause = running.get().equals(primary) ? LossCause.ROLLED_BACK : LossCause.FAILOVER;
-      primary = running.get();
-      ledger.onNewLeader(cluster.queue().nowNanos(), cause);
-    }
-    wasRunning = running.isPresent();
+    primary.update(cluster.queue().nowNanos(), servers.authority());
   }
 
   /** A standby's data counts only while there is no primary. */
   private void onDataReplaced() {
-    if (!wasRunning) {
+    if (!primary.isRunning()) {
       ledger.review(cluster.queue().nowNanos(), LossCause.ROLLED_BACK);
     }
   }
