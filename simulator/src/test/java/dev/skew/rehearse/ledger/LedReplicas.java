@@ -3,10 +3,12 @@ package dev.skew.rehearse.ledger;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** The servers of a store in which the leader's data counts, or everyone's while none leads. */
 abstract class LedReplicas implements Replicas {
@@ -32,7 +34,9 @@ abstract class LedReplicas implements Replicas {
     }
   }
 
-  private final Map<Map<String, String>, Integer> numbers = new HashMap<>();
+  private final Map<Map<String, String>, Integer> numbers =
+      new HashMap<>(Map.of(Map.of(), Table.EMPTY));
+  private final Map<String, Set<Map<String, String>>> pastRows = new HashMap<>();
   private List<Server> servers = List.of();
   private List<Table> tables = List.of();
   private Optional<NodeId> leader = Optional.empty();
@@ -54,6 +58,9 @@ abstract class LedReplicas implements Replicas {
     List<Object> before = List.of(leader, servers);
     leader = findLeader();
     servers = readServers();
+    servers.forEach(
+        each ->
+            pastRows.computeIfAbsent(each.place(), any -> new HashSet<>()).add(each.finalRows()));
     tables = servers.stream().map(this::tableOf).toList();
     return !before.equals(List.of(leader, servers));
   }
@@ -62,7 +69,19 @@ abstract class LedReplicas implements Replicas {
     numbers.putIfAbsent(server.finalRows(), numbers.size());
     int contents = Objects.requireNonNull(numbers.get(server.finalRows()));
     return new Table(
-        server.place(), contents, server.takesWrites(), isAstray(server), isMixing(server.id()));
+        server.place(),
+        contents,
+        server.takesWrites(),
+        isAstray(server),
+        isLagging(server),
+        isMixing(server.id()));
+  }
+
+  private boolean isLagging(Server server) {
+    return servers.stream()
+        .filter(each -> leader.equals(Optional.of(each.id())))
+        .map(each -> Objects.requireNonNull(pastRows.get(each.place())))
+        .anyMatch(past -> past.contains(server.finalRows()));
   }
 
   private boolean isAstray(Server server) {

@@ -136,9 +136,10 @@ final class NaiveKey {
           values.contains(write.value)
               && (!write.isDeletion() || (table.takesWrites() && write.ended == NEVER));
       boolean isCopy =
-          !table.takesWrites()
+          table.contents() != Replicas.Table.EMPTY
               && write.tables.contains(table.contents())
-              && (table.isAstray() || !write.isLost || replicas.awaitsLeader());
+              && (table.isAstray()
+                  || (!table.takesWrites() && (!write.isLost || replicas.awaitsLeader())));
       if (areOlder(values, write)) {
         write.holders.remove(table.place());
       } else if (showsWrite || isCopy) {
@@ -182,7 +183,8 @@ final class NaiveKey {
     if (write.firstLost == NEVER) {
       write.firstLost = step;
       replicas.tables().stream()
-          .filter(table -> table.isAstray() && !areOlder(valuesIn(table, copies), write))
+          .filter(table -> table.isAstray() && !table.isLagging())
+          .filter(table -> !areOlder(valuesIn(table, copies), write))
           .forEach(table -> write.holders.add(table.place()));
     }
   }

@@ -10,30 +10,43 @@ import java.util.stream.Stream;
 /** Writes a short scenario with random settings, clients and faults. */
 final class RandomScenario {
 
+  private enum Kind {
+    SAFE,
+    RECKLESS,
+    BRANCHING
+  }
+
   private final Store store;
+  private final Kind kind;
   private final boolean isSafe;
   private final Dice dice;
   private final int servers;
   private final int latencyMillis;
   private final int episodes;
 
-  private RandomScenario(Store store, boolean isSafe, long seed) {
+  private RandomScenario(Store store, Kind kind, long seed) {
     this.store = store;
-    this.isSafe = isSafe;
+    this.kind = kind;
+    this.isSafe = kind == Kind.SAFE;
     this.dice = new Dice(seed);
     this.servers = store.role.equals("store") || store == Store.ETCD ? dice.oneOf(3, 3, 5) : 3;
     this.latencyMillis = dice.oneOf(1, 20, 80);
-    this.episodes = dice.oneOf(1, 1, 2, 3);
+    this.episodes = kind == Kind.BRANCHING ? dice.oneOf(2, 3) : dice.oneOf(1, 1, 2, 3);
   }
 
   /** A scenario whose settings, faults and operators can lose writes. */
   static String reckless(Store store, long seed) {
-    return new RandomScenario(store, false, seed).text();
+    return new RandomScenario(store, Kind.RECKLESS, seed).text();
+  }
+
+  /** A reckless scenario in which clients delete keys throughout several disasters. */
+  static String branching(Store store, long seed) {
+    return new RandomScenario(store, Kind.BRANCHING, seed).text();
   }
 
   /** A scenario with only the faults that its settings are meant to survive. */
   static String safe(Store store, long seed) {
-    return new RandomScenario(store, true, seed).text();
+    return new RandomScenario(store, Kind.SAFE, seed).text();
   }
 
   private String text() {
@@ -148,7 +161,7 @@ final class RandomScenario {
                 "closed: { sessions: 2, think: %dms }".formatted(thinkMillis)),
             dice.oneOf(2, 5, 40),
             otherOperations(),
-            mayDelete() ? dice.oneOf(0, 2, 2) : 0,
+            deletionWeight(),
             isSafe ? dice.oneOf("1s", "3s") : dice.oneOf("300ms", "1s", "3s"),
             isSafe ? 0 : dice.oneOf(0, 0, 2),
             seconds - dice.oneOf(0, 8));
@@ -158,8 +171,11 @@ final class RandomScenario {
    * An absent key does not show which branch of history it belongs to. After several forced
    * promotions there are more than two branches, and whether its data has come back is undefined.
    */
-  private boolean mayDelete() {
-    return isSafe || episodes == 1 || store.role.equals("store");
+  private int deletionWeight() {
+    if (kind == Kind.BRANCHING) {
+      return 2;
+    }
+    return isSafe || episodes == 1 || store.role.equals("store") ? dice.oneOf(0, 2, 2) : 0;
   }
 
   private String otherOperations() {

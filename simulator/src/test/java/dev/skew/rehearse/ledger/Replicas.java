@@ -23,10 +23,20 @@ interface Replicas {
    * @param contents equal for equal rows, and so for two servers at the same point of one history
    * @param takesWrites whether the server acts as a leader
    * @param isAstray whether it neither is nor follows the leader that counts
+   * @param isLagging whether the leader has had the same contents
    * @param isMixed whether its new values come from another history than its old ones
    */
   record Table(
-      String place, int contents, boolean takesWrites, boolean isAstray, boolean isMixed) {}
+      String place,
+      int contents,
+      boolean takesWrites,
+      boolean isAstray,
+      boolean isLagging,
+      boolean isMixed) {
+
+    /** The contents of a table without rows. An erased table has them too. */
+    static final int EMPTY = 0;
+  }
 
   /** What a copy means for the fate of a write. */
   enum Standing {

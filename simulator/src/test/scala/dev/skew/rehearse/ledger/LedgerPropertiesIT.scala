@@ -1,6 +1,7 @@
 package dev.skew.rehearse.ledger
 
 import dev.skew.SeededProperties
+import dev.skew.rehearse.simulation.DataLoss
 import dev.skew.testkit.Soak
 import org.scalacheck.Gen
 import org.scalactic.anyvals.PosInt
@@ -31,11 +32,21 @@ class LedgerPropertiesIT extends SeededProperties {
     assert(3 * losing >= runs * Store.values.length, "too few of the cases lose writes")
   }
 
+  property("both find the same losses when keys are deleted on several branches of history") {
+    for (store <- Seq(Store.ETCD, Store.MYSQL, Store.POSTGRES)) {
+      forAll(cases(store, RandomScenario.branching), times(runs * 2 / 5)) { each =>
+        assertSame("lost for a time", each.run.ledger.everLost, each.run.naive.everLost)
+        assertSame("stale", each.run.ledger.staleReads, each.run.naive.staleReads)
+      }
+    }
+  }
+
   for (store <- Seq(Store.ETCD, Store.HLC, Store.VECTOR_CLOCK, Store.MYSQL, Store.PATRONI)) {
     property(s"$store with safe settings loses no write") {
       forAll(cases(store, RandomScenario.safe), times(runs * 3 / 5)) { each =>
         assert(each.run.acknowledged > 0)
         assert(each.run.naive.everLost.isEmpty)
+        assert(DataLoss.of(each.run.report).orElseThrow().unjudged == 0)
         assertAgreement(each)
       }
     }

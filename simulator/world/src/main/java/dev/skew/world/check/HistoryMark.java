@@ -5,4 +5,9 @@ public interface HistoryMark {
 
   /** Whether this history has everything that another one of the same store had. */
   boolean includes(HistoryMark other);
+
+  /** Whether this history has had all of that, even if another branch has since overwritten it. */
+  default boolean descendsFrom(HistoryMark other) {
+    return includes(other);
+  }
 }

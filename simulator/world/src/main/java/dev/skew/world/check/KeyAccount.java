@@ -5,7 +5,9 @@ import dev.skew.world.workload.Invocation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ final class KeyAccount {
 
   private final KeyLosses losses = new KeyLosses();
   private final WriteSequence<?> lost = losses.sequence();
+
+  /** The writes that are lost unless a deletion took effect after its client had given up. */
+  private Set<AcknowledgedWrite> doubtful = Set.of();
 
   private @Nullable String latestValue;
   private long acknowledgedCount;
@@ -94,6 +99,22 @@ final class KeyAccount {
     return kept.removeStartedAfter(valueNanos);
   }
 
+  /** Notes the kept writes that only a deletion with an unknown outcome can have replaced. */
+  void doubtUnlessDeleted(List<List<String>> copies) {
+    List<AcknowledgedWrite> missing = kept.startedAfter(times.ofNewestWithoutLateDeletions(copies));
+    if (!missing.isEmpty()) {
+      doubtful = Stream.concat(doubtful.stream(), missing.stream()).collect(Collectors.toSet());
+    }
+  }
+
+  /** The number of those writes that have not been found lost since. */
+  long doubtfulCount() {
+    return doubtful.isEmpty()
+        ? 0
+        : doubtful.size()
+            - losses().stream().map(LostWrite::write).filter(doubtful::contains).count();
+  }
+
   /** Removes the kept writes that had returned with a former leader, and that a new one lacks. */
   List<AcknowledgedWrite> removeGoneAgain(List<String> copy, HistoryMark leader) {
     losses.confirmReturns(times.of(copy), leader);
@@ -111,8 +132,12 @@ final class KeyAccount {
         write ->
             disregarded.stream()
                 .filter(copy -> times.isAsNewAs(copy.values(), write.startNanos()))
-                .flatMap(copy -> copy.history().stream())
+                .flatMap(copy -> copy.history().stream().map(each -> holder(each, copy.values())))
                 .toList());
+  }
+
+  private KeyLosses.Holder holder(HistoryMark history, List<String> copy) {
+    return new KeyLosses.Holder(history, times.of(copy), copy.isEmpty());
   }
 
   boolean hasLosses() {

@@ -16,10 +16,25 @@ import java.util.stream.Stream;
 final class KeyLosses {
 
   /**
-   * @param firstNanos when the write was lost for the first time
-   * @param marks the histories that are known to have the write
+   * A server that does not count, and with which a lost write can come back.
+   *
+   * @param valueNanos when the value that it had then took effect; negative if that is not known
+   * @param isAbsent whether that value was the absence of the key
    */
-  private record Loss(LostWrite lost, long firstNanos, List<HistoryMark> marks) {
+  record Holder(HistoryMark history, long valueNanos, boolean isAbsent) {
+
+    /** Whether a value on the leader stems from this server. A key can be absent on any branch. */
+    boolean isOriginOf(long nanos, Optional<HistoryMark> leader) {
+      return valueNanos == nanos
+          && (!isAbsent || leader.filter(each -> each.descendsFrom(history)).isPresent());
+    }
+  }
+
+  /**
+   * @param firstNanos when the write was lost for the first time
+   * @param holders the servers that are known to have the write
+   */
+  private record Loss(LostWrite lost, long firstNanos, List<Holder> holders) {
 
     AcknowledgedWrite write() {
       return lost.write();
@@ -30,7 +45,7 @@ final class KeyLosses {
     }
 
     boolean isIn(HistoryMark history) {
-      return marks.stream().anyMatch(history::includes);
+      return holders.stream().anyMatch(holder -> history.includes(holder.history));
     }
 
     /** Whether a history has the write, and ends in a value that is not older. */
@@ -39,7 +54,9 @@ final class KeyLosses {
     }
 
     Loss alsoIn(HistoryMark history) {
-      return new Loss(lost, firstNanos, Stream.concat(marks.stream(), Stream.of(history)).toList());
+      Holder leader = new Holder(history, -1, /* isAbsent= */ false);
+      return new Loss(
+          lost, firstNanos, Stream.concat(holders.stream(), Stream.of(leader)).toList());
     }
   }
 
@@ -72,17 +89,16 @@ final class KeyLosses {
 
   /**
    * @param losses in the order of their acknowledgment
-   * @param holders gives the histories that have a write, although they do not count
+   * @param holders gives the servers that have a write, although they do not count
    */
-  void add(List<LostWrite> losses, Function<AcknowledgedWrite, List<HistoryMark>> holders) {
+  void add(List<LostWrite> losses, Function<AcknowledgedWrite, List<Holder>> holders) {
     List<Loss> added = new ArrayList<>();
     for (LostWrite loss : losses) {
-
       Loss earlier = returned.remove(loss.write());
       added.add(
           earlier == null
               ? new Loss(loss, loss.atNanos(), holders.apply(loss.write()))
-              : new Loss(loss, earlier.firstNanos, earlier.marks));
+              : new Loss(loss, earlier.firstNanos, earlier.holders));
       lastLossNanos = loss.atNanos();
       longestDelayNanos =
           Math.max(longestDelayNanos, loss.atNanos() - loss.write().acknowledgedNanos());
@@ -120,7 +136,12 @@ final class KeyLosses {
       return List.of();
     }
     List<HistoryMark> origins =
-        undone.stream().flatMap(each -> each.marks.stream()).distinct().toList();
+        undone.stream()
+            .flatMap(each -> each.holders.stream())
+            .filter(holder -> holder.isOriginOf(valueNanos, leader))
+            .map(Holder::history)
+            .distinct()
+            .toList();
     return restore(
         each ->
             each.isUndoneBy(valueNanos)

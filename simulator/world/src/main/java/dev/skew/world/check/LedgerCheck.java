@@ -70,14 +70,16 @@ final class LedgerCheck implements Checker {
   }
 
   private void reportUnjudged(WriteLedger.Unjudged unjudged) {
-    findings.measure(
-        "unresolved",
-        (double) (unjudged.ofCounters() + unjudged.corrupted() + unjudged.beyondRetention()));
+    findings.measure("unresolved", (double) unjudged.total());
     if (unjudged.ofCounters() > 0) {
       findings.undecided("counters and sets are not checked");
     }
     if (unjudged.corrupted() > 0) {
       findings.undecided("the store has values that no client wrote");
+    }
+    if (unjudged.perhapsDeleted() > 0) {
+      findings.undecided(
+          "a key is absent that a deletion without an answer may or may not have removed; take the deletions out of the workload's mix");
     }
     if (unjudged.beyondRetention() > 0) {
       findings.beyondRetention(

@@ -36,6 +36,9 @@ final class ValueTimes {
 
   private long deletedNanos = -1;
 
+  /** When a server last applied a deletion, whether or not its client still waited. */
+  private long removedNanos = -1;
+
   ValueTimes(WriteLog log, WriteLog.KeyWrites writes, KeySemantics semantics) {
     this.log = log;
     this.writes = writes;
@@ -51,9 +54,20 @@ final class ValueTimes {
     return newest;
   }
 
+  /** The same if no deletion has taken effect unnoticed, after its client had given up. */
+  long ofNewestWithoutLateDeletions(List<List<String>> copies) {
+    long absenceNanos =
+        Math.max(justBefore(writes.deletionAwaitedNanos()), Math.max(deletedNanos, removedNanos));
+    return copies.stream().mapToLong(copy -> of(copy, absenceNanos)).max().orElse(-1);
+  }
+
   /** The time by which every write that can explain a copy had taken effect. */
   long of(List<String> copy) {
-    long newest = copy.isEmpty() || semantics != KeySemantics.REGISTER ? ofAbsence() : -1;
+    return of(copy, ofAbsence());
+  }
+
+  private long of(List<String> copy, long absenceNanos) {
+    long newest = copy.isEmpty() || semantics != KeySemantics.REGISTER ? absenceNanos : -1;
     for (int i = 0; i < copy.size(); i++) {
       newest = Math.max(newest, ofValue(copy.get(i)));
     }
@@ -151,6 +165,11 @@ final class ValueTimes {
         note(part, new Note(atNanos, isExplained(part)));
       }
     }
+  }
+
+  /** A server has applied a deletion. */
+  void onRemoved(long atNanos) {
+    removedNanos = atNanos;
   }
 
   /** Keeps the time of a value that later writes may push out of the history. */

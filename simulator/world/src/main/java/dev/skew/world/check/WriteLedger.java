@@ -118,6 +118,7 @@ public final class WriteLedger {
     for (KeyAccount account : accounts) {
       if (account.acknowledgedCount() > 0) {
         decide(account, copies.serving(account.writes.key), atNanos, cause);
+        doubtAbandonedDeletions(account);
       }
     }
   }
@@ -152,8 +153,14 @@ public final class WriteLedger {
       return; // no client of the history has used the key
     }
     KeyAccount account = accountOf(writes);
+    if (remaining.isPresent() && remaining.get().isEmpty()) {
+      account.times.onRemoved(atNanos);
+    }
     if (account.hasLosses() || remaining.isEmpty() || !account.isCoveredBy(remaining.get())) {
       decide(account, copies.serving(key), atNanos, LossCause.DISCARDED);
+    }
+    if (remaining.isEmpty()) {
+      doubtAbandonedDeletions(account);
     }
   }
 
@@ -258,6 +265,7 @@ public final class WriteLedger {
         copies.serving(write.key()),
         write.acknowledgedNanos(),
         copies.causeOfFalseAcknowledgment());
+    doubtAbandonedDeletions(account);
   }
 
   private boolean isFull(int writesOfKey) {
@@ -277,13 +285,30 @@ public final class WriteLedger {
       noticeForgottenValues(account, serving);
       return;
     }
-    String key = account.writes.key;
-    List<List<String>> all = concat(concat(serving, copies.pending(key)), copies.stopped(key));
+    List<List<String>> all = copiesThatCount(account.writes.key, serving);
     if (all.isEmpty() || isCoveredByAny(account, all)) {
       return;
     }
     lose(account, account.removeAfter(account.times.ofNewest(all)), atNanos, cause);
     all.forEach(copy -> copy.forEach(account.times::retain));
+  }
+
+  /**
+   * A deletion whose client has given up explains any absent key. Unless a server was seen to apply
+   * it, a loss explains the absence equally well.
+   */
+  private void doubtAbandonedDeletions(KeyAccount account) {
+    if (account.writes.hasAbandonedDeletion() && account.isJudged()) {
+      String key = account.writes.key;
+      List<List<String>> all = copiesThatCount(key, copies.serving(key));
+      if (!all.isEmpty()) {
+        account.doubtUnlessDeleted(all);
+      }
+    }
+  }
+
+  private List<List<String>> copiesThatCount(String key, List<List<String>> serving) {
+    return concat(concat(serving, copies.pending(key)), copies.stopped(key));
   }
 
   private List<String> leadersFinalCopy(String key) {
@@ -293,6 +318,9 @@ public final class WriteLedger {
 
   private void lose(
       KeyAccount account, List<AcknowledgedWrite> writes, long atNanos, LossCause cause) {
+    if (writes.isEmpty()) {
+      return;
+    }
     List<LostWrite> losses =
         writes.stream().map(write -> new LostWrite(write, atNanos, cause)).toList();
     account.onLost(losses, diverged(account.writes.key));
@@ -351,13 +379,20 @@ public final class WriteLedger {
    * @param ofCounters writes of counters and sets
    * @param corrupted writes in whose place the store has a value that no client wrote
    * @param beyondRetention writes that may be lost, but were forgotten by then
+   * @param perhapsDeleted writes that are gone, perhaps through a deletion that had timed out
    */
-  record Unjudged(long ofCounters, long corrupted, long beyondRetention) {}
+  record Unjudged(long ofCounters, long corrupted, long beyondRetention, long perhapsDeleted) {
+
+    long total() {
+      return ofCounters + corrupted + beyondRetention + perhapsDeleted;
+    }
+  }
 
   Unjudged unjudged() {
     long ofCounters = 0;
     long corrupted = 0;
     long beyondRetention = 0;
+    long perhapsDeleted = 0;
     for (KeyAccount account : accounts) {
       if (!account.isJudged()) {
         ofCounters += account.acknowledgedCount();
@@ -365,9 +400,11 @@ public final class WriteLedger {
         beyondRetention += account.beyondRetention();
       } else if (hasOnlyUnknownValues(account, copies.serving(account.writes.key))) {
         corrupted += account.latestWrites().size();
+      } else {
+        perhapsDeleted += account.doubtfulCount();
       }
     }
-    return new Unjudged(ofCounters, corrupted, beyondRetention);
+    return new Unjudged(ofCounters, corrupted, beyondRetention, perhapsDeleted);
   }
 
   private KeyAccount accountOf(WriteLog.KeyWrites writes) {

@@ -51,7 +51,12 @@ final class WriteLog implements HistoryObserver {
     private @Nullable KnownWrite newest;
     private final ArrayDeque<KnownWrite> completed = new ArrayDeque<>();
     private long deletedNanos = BEFORE_ALL;
+
+    /** The deletions that the store has not answered, and those whose clients still wait. */
     private int openDeletions;
+
+    private int awaitedDeletions;
+    private long deletionTimedOutNanos = BEFORE_ALL;
 
     KeyWrites(String key, int number) {
       this.key = key;
@@ -108,6 +113,25 @@ final class WriteLog implements HistoryObserver {
     /** The time by which the key was last known to be absent. */
     long absenceSettledNanos() {
       return openDeletions > 0 ? KnownWrite.NEVER : deletedNanos;
+    }
+
+    /** Whether a deletion can still take effect, although its client has given up. */
+    boolean hasAbandonedDeletion() {
+      return openDeletions > awaitedDeletions;
+    }
+
+    /** The last time at which a client waited for a deletion that may have taken effect. */
+    long deletionAwaitedNanos() {
+      return awaitedDeletions > 0
+          ? KnownWrite.NEVER
+          : Math.max(deletedNanos, deletionTimedOutNanos);
+    }
+
+    private void onDeletionEnded(Completion completion) {
+      awaitedDeletions--;
+      if (completion.outcome() == Outcome.UNKNOWN) {
+        deletionTimedOutNanos = completion.atNanos();
+      }
     }
   }
 
@@ -223,6 +247,9 @@ final class WriteLog implements HistoryObserver {
       KeyWrites writes = write.keyWrites;
       complete(write, completion);
       write.completed = true;
+      if (write.isDeletion) {
+        writes.onDeletionEnded(completion);
+      }
       writes.hasTimedOut |= completion.outcome() == Outcome.UNKNOWN;
       write.acknowledged = completion.outcome() == Outcome.OK;
       writes.completed.add(write);
@@ -265,6 +292,7 @@ final class WriteLog implements HistoryObserver {
     }
     if (write.isDeletion) {
       writes.openDeletions++;
+      writes.awaitedDeletions++;
     }
   }
 

@@ -2,6 +2,7 @@ package dev.skew.world.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Invocation;
@@ -100,6 +101,30 @@ class WriteLedgerTest {
   }
 
   @Test
+  void aKeyThatIsErasedAfterADeletionTimedOutDoesNotPass() {
+    script.end(script.begin("a", new Operation.Delete(KEY)), Outcome.UNKNOWN);
+    write("1");
+    failOverTo();
+    write("2");
+
+    CheckReport report = finish();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(report.measures()).containsEntry("lost", 0.0).containsEntry("unresolved", 1.0);
+  }
+
+  @Test
+  void aDeletionThatTimedOutMayBeAppliedAfterALaterWrite() {
+    script.end(script.begin("a", new Operation.Delete(KEY)), Outcome.UNKNOWN);
+    write("1");
+    store.serve();
+
+    ledger.onCopyChanged(script.nowNanos(), KEY, Optional.of(List.of()));
+
+    assertThat(finish().verdict()).isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
   void aDeletionMayLeaveASiblingThatItHadNotRead() {
     store.semantics = KeySemantics.SIBLINGS;
     write("1");
@@ -172,6 +197,21 @@ class WriteLedgerTest {
 
     assertThat(ledger.losses()).hasSize(1);
     assertThat(ledger.losses().get(0).atNanos()).isEqualTo(script.nowNanos());
+  }
+
+  @Test
+  void aKeyThatIsAbsentOnAnotherBranchBringsBackOnlyItsDeletion() {
+    write("1");
+    store.former = new DataCopies.Disregarded(List.of("2"), Optional.of(new Branch("old")));
+    script.put("a", KEY, "2");
+    store.former = new DataCopies.Disregarded(List.of(), Optional.of(new Branch("old")));
+    script.delete("a", KEY);
+    assertThat(ledger.lostCount()).isEqualTo(2);
+
+    store.branch = new Branch("third");
+    failOverTo();
+
+    assertThat(ledger.lostCount()).isOne();
   }
 
   @Test
