@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * Evaluates the five success criteria of a chaos experiment: no permanent data loss, automatic
@@ -86,10 +87,7 @@ final class Criteria {
             "%s%,d of %,d acknowledged writes lost (%s)",
             isAtLeast ? "at least " : "", loss.lost(), loss.acknowledged(), percent(loss.share()))
         + (loss.isLowerBound() && !isAtLeast ? ", unless overwritten" : "")
-        + (loss.outOfReach() > 0
-            ? format(", %,d out of reach on stopped nodes", loss.outOfReach())
-            : "")
-        + (loss.unjudged() > 0 ? format(", %,d could not be checked", loss.unjudged()) : "");
+        + loss.caveats().stream().map(each -> ", " + each).collect(Collectors.joining());
   }
 
   /** A lower bound speaks only of the writes that could be checked. */

@@ -1,7 +1,10 @@
 package dev.skew.rehearse.simulation;
 
 import dev.skew.world.check.LossCause;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -49,6 +52,18 @@ public record DataLoss(
   /** The fraction of the acknowledged writes that are lost. */
   public double share() {
     return acknowledged == 0 ? 0 : (double) lost / acknowledged;
+  }
+
+  /** The counts that qualify the number of lost writes, such as "3 could not be checked". */
+  public List<String> caveats() {
+    List<String> caveats = new ArrayList<>();
+    if (outOfReach > 0) {
+      caveats.add(String.format(Locale.ROOT, "%,d out of reach on stopped nodes", outOfReach));
+    }
+    if (unjudged > 0) {
+      caveats.add(String.format(Locale.ROOT, "%,d could not be checked", unjudged));
+    }
+    return caveats;
   }
 
   public Map<String, Number> figures() {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a run cost its users: requests, acknowledged writes and correct answers. */
@@ -130,7 +131,7 @@ record UserLosses(Report report, RunOverview overview) {
       case NOT_MET -> Paragraph.of(Tone.BAD, count(loss));
       case NOT_APPLICABLE ->
           Paragraph.of(
-              loss.isLowerBound() || loss.unjudged() + loss.outOfReach() == 0
+              loss.isLowerBound() || loss.caveats().isEmpty()
                   ? "Whether writes were lost is not known."
                   : count(loss));
     };
@@ -147,17 +148,12 @@ record UserLosses(Report report, RunOverview overview) {
         + (isStopped() ? " before the run was stopped" : "")
         + (loss.isLowerBound() && loss.lost() == 0 ? ", unless overwritten" : "")
         + (loss.causes().isEmpty() ? "" : " (" + LossCause.describe(loss.causes()) + ")")
-        + remark(loss.outOfReach(), "out of reach on stopped nodes")
-        + remark(loss.unjudged(), "could not be checked")
+        + loss.caveats().stream().map(each -> "; " + each).collect(Collectors.joining())
         + ".";
   }
 
   private boolean isStopped() {
     return report.violations().stream().anyMatch(each -> !each.lastEvents().isEmpty());
-  }
-
-  private static String remark(long writes, String text) {
-    return writes == 0 ? "" : format("; %,d %s", writes, text);
   }
 
   private Paragraph staleReads() {
