@@ -26,7 +26,8 @@ class ReleasedScenariosIT {
   private static final Path RELEASED = PinnedRun.fileOf(Model.V1).resolveSibling("scenarios");
 
   /** Files that expect a result that was wrong. docs/upgrading.md gives the reasons. */
-  private static final Set<String> CORRECTED = Set.of("safe/replica-lag-injection.yaml");
+  private static final Set<String> CORRECTED =
+      Set.of("safe/replica-lag-injection.yaml", "unsafe/promoted-minority.yaml");
 
   static List<String> files() throws IOException {
     try (Stream<Path> files = Files.walk(RELEASED)) {
