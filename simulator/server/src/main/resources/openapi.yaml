@@ -8823,6 +8823,7 @@ components:
               at: { $ref: "#/components/schemas/Seconds" }
               invariant: { type: string }
               detail: { type: string }
+              allowed: { type: boolean, description: True if the violation does not fail the run. }
         criteria:
           type: object
           description: Success criteria of the chaos experiment, each with its measurements.

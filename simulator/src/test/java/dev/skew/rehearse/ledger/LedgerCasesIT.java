@@ -25,6 +25,36 @@ class LedgerCasesIT {
   }
 
   @Test
+  void aPrimaryWithoutPowerDeliversNothingWhenItsPartitionEnds() {
+    String partition = entry(5, "chaos network partition --nodes mysql-0 --duration 6s");
+    String failover = entry(25, "chaos replication promote --force --node mysql-1");
+    String powerLoss = entry(8, "chaos node crash --nodes mysql-0 --kind power");
+    String kill = entry(8, "chaos node crash --nodes mysql-0 --kind kill");
+
+    assertThat(run(Store.MYSQL, BUSY_KEYS, partition + powerLoss + failover).lost())
+        .hasSizeBetween(15, 45);
+    assertThat(run(Store.MYSQL, BUSY_KEYS, partition + kill + failover).lost()).isEmpty();
+  }
+
+  @Test
+  void clientsStayWithTheNewPrimaryWhenTheOldOneReturnsWritable() {
+    String timeline =
+        entry(5, "chaos node crash --nodes mysql-0 --duration 10s")
+            + entry(9, "chaos replication promote --force --node mysql-1");
+
+    assertThat(run(Store.MYSQL, BUSY_KEYS + ", start: 10s", timeline).lost()).isEmpty();
+  }
+
+  @Test
+  void aWriteInTheRelayLogOfARunningReplicaIsWithinReach() {
+    String timeline =
+        entry(5, "chaos replication stop --thread sql --nodes mysql-1,mysql-2")
+            + entry(20, "chaos node crash --nodes mysql-0");
+
+    assertThat(run(Store.MYSQL, BUSY_KEYS + ", stop: 15s", timeline).outOfReach()).isEmpty();
+  }
+
+  @Test
   void aMysqlPrimaryThatFollowsTheFormerOneHasFailedBack() {
     String timeline =
         entry(5, "chaos replication promote --force --node mysql-1")

@@ -45,7 +45,7 @@ final class MysqlReplicas extends LedReplicas {
         id,
         origin,
         Optional.of(rows).filter(any -> cluster.isUp(id)),
-        rows,
+        leader().isEmpty() && cluster.isUp(id) ? node(id).rowsAfterRelayLog() : rows,
         promoted.contains(id),
         true);
   }

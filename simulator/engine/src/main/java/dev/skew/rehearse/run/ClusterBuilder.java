@@ -82,6 +82,9 @@ final class ClusterBuilder {
           .network()
           .attach(node.id(), node.region(), new ClientHost(node.id(), cluster.network()));
     }
+    if (ModelFeature.POWER_LOSS_ENDS_RETRANSMISSION.isIn(scenario.model())) {
+      cluster.network().endRetransmissionAtPowerLoss();
+    }
     if (scenario.machinery().links().isUniform()) {
       return;
     }

@@ -186,7 +186,7 @@ final class InvariantChecks {
     violationCount++;
     // A ledger reports its losses after the run, with the time of the first.
     boolean stopsRun = fatal && !isViolated() && violation.atNanos() == cluster.queue().nowNanos();
-    if (violations.size() < MAX_VIOLATIONS) {
+    if (violations.size() < MAX_VIOLATIONS || (fatal && !isViolated())) {
       violations.add(
           new ViolationReport(
               violation.atNanos(),
@@ -194,7 +194,8 @@ final class InvariantChecks {
               violation.evidence().isEmpty()
                   ? violation.detail()
                   : violation.detail() + "\n" + violation.evidence(),
-              stopsRun ? LastEvents.of(cluster.trace()) : List.of()));
+              stopsRun ? LastEvents.of(cluster.trace()) : List.of(),
+              !fatal));
     }
     if (fatal) {
       fatalViolation = fatalViolation.or(() -> Optional.of(violation.invariant()));

@@ -234,7 +234,13 @@ public enum ModelFeature {
    * A drill shows all lost writes, and counts those that the responders' actions or delay cost. A
    * store that still loses writes has not recovered.
    */
-  LOSS_ATTRIBUTION(Model.V7);
+  LOSS_ATTRIBUTION(Model.V7),
+
+  /** A machine without power does not retransmit the data that its peers have yet to receive. */
+  POWER_LOSS_ENDS_RETRANSMISSION(Model.V7),
+
+  /** Of two writable MySQL servers in their region, clients use the one that was promoted last. */
+  CLIENTS_STAY_WITH_NEW_PRIMARY(Model.V7);
 
   private final Model first;
 

@@ -201,6 +201,11 @@ public record Report(
     return expectations.stream().filter(ExpectationResult::undecided).toList();
   }
 
+  /** The listed violations that have failed the run. */
+  public List<ViolationReport> fatalViolations() {
+    return violations.stream().filter(each -> !each.allowed()).toList();
+  }
+
   public List<RefusedCommand> invalidCommands() {
     return refusals.stream().filter(RefusedCommand::invalid).toList();
   }
@@ -280,12 +285,18 @@ public record Report(
    * An invariant violation found by a checker.
    *
    * @param lastEvents the trace events before it, oldest first; empty unless it stopped the run
+   * @param allowed whether it does not fail the run, as when the scenario leaves the invariant open
    */
   public record ViolationReport(
-      long atNanos, String invariant, String detail, List<String> lastEvents) {
+      long atNanos, String invariant, String detail, List<String> lastEvents, boolean allowed) {
 
     public ViolationReport {
       lastEvents = List.copyOf(lastEvents);
+    }
+
+    /** A violation that fails the run. */
+    public ViolationReport(long atNanos, String invariant, String detail, List<String> lastEvents) {
+      this(atNanos, invariant, detail, lastEvents, false);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.skew.world.check;
 
+import dev.skew.kernel.SimTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +53,8 @@ final class LedgerCheck implements Checker {
         (cause, losses) -> {
           long count = ledger.lossesByCause().getOrDefault(cause, 0L);
           long firstNanos = losses.isEmpty() ? atNanos : losses.get(0).atNanos();
-          findings.violations(count, firstNanos, detail(cause, count), evidence(losses));
+          findings.violations(
+              count, firstNanos, detail(cause, count) + period(losses), evidence(losses));
         });
   }
 
@@ -107,6 +109,14 @@ final class LedgerCheck implements Checker {
         count,
         count == 1 ? "write was" : "writes were",
         LossCause.describe(Map.of(cause, count)));
+  }
+
+  /** A violation has the time of its first loss, which would mislead if others came much later. */
+  private static String period(List<LostWrite> losses) {
+    long lastNanos = losses.isEmpty() ? 0 : losses.get(losses.size() - 1).atNanos();
+    return losses.isEmpty() || lastNanos - losses.get(0).atNanos() < SimTime.SECOND
+        ? ""
+        : "; the last at " + EvidenceFormat.time(lastNanos);
   }
 
   private static String evidence(List<LostWrite> losses) {

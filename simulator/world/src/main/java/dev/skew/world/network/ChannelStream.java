@@ -7,6 +7,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -341,13 +342,21 @@ final class ChannelStream implements Dial.Listener {
     if (node.equals(sender())) {
       takeWaiting().forEach(message -> dispatcher.drop(message, DropReason.PROCESS_DOWN));
     }
+    forEachConnection(connection -> connection.onProcessDied(node));
+  }
+
+  void onPowerLost(NodeId node) {
+    forEachConnection(connection -> connection.onPowerLost(node));
+  }
+
+  private void forEachConnection(Consumer<Connection> action) {
     Connection written = sending;
     Connection read = receiving;
     if (written != null) {
-      written.onProcessDied(node);
+      action.accept(written);
     }
     if (read != null && read != written) {
-      read.onProcessDied(node);
+      action.accept(read);
     }
   }
 

@@ -165,6 +165,20 @@ public final class Connection extends NewConnection implements FlowOwner {
     stream.onSocketClosed(this, atSender);
   }
 
+  /** The data that a machine has yet to retransmit is lost with its memory. */
+  void onPowerLost(NodeId node) {
+    boolean atSender = node.equals(node(true));
+    TcpFlow outgoing = outgoing(atSender);
+    if (outgoing != null && isStalled(outgoing)) {
+      outgoing.abort();
+      sendReset(atSender);
+    }
+  }
+
+  private static boolean isStalled(TcpFlow flow) {
+    return !flow.isOnFastPath() && (flow.nextExpected() < flow.next() || flow.hasPending());
+  }
+
   private void close(boolean atSender, String cause) {
     if (isOpen(atSender)) {
       stopSending(atSender);

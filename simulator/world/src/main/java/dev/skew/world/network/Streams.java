@@ -45,6 +45,10 @@ final class Streams {
     forEachStreamOf(node, stream -> stream.onProcessDied(node));
   }
 
+  void onPowerLost(NodeId node) {
+    forEachStreamOf(node, stream -> stream.onPowerLost(node));
+  }
+
   void onProcessStarted(NodeId node) {
     forEachStreamOf(node, stream -> stream.onProcessStarted(node));
   }

@@ -34,6 +34,8 @@ public final class VirtualNetwork {
   /** Null unless the traffic is sampled. */
   private @Nullable LinkLoads loads;
 
+  private boolean powerLossEndsRetransmission;
+
   /**
    * @param seed the run's seed, from which each link forks its streams
    * @param defaultProfile the profile of links without a region or pair profile
@@ -78,10 +80,19 @@ public final class VirtualNetwork {
     fabric.host(node).endpoint = null;
   }
 
-  /**
-   * The process has exited: its kernel closes connections and refuses dials. A powered-off machine
-   * is modeled as this plus a partition.
-   */
+  /** Gives {@link #powerLost} its effect, which earlier models lack. */
+  public void endRetransmissionAtPowerLoss() {
+    powerLossEndsRetransmission = true;
+  }
+
+  /** The machine has lost power, and with it the data that its peers have yet to receive. */
+  public void powerLost(NodeId node) {
+    if (powerLossEndsRetransmission) {
+      streams.onPowerLost(node);
+    }
+  }
+
+  /** The process has exited: its kernel closes connections and refuses dials. */
   public void processDown(NodeId node) {
     fabric.host(node).running = false;
     fabric.host(node).paused = false;

@@ -160,6 +160,7 @@ final class Machine implements NodeContext {
   void crash(boolean powerLost, boolean torn) {
     if (powerLost) {
       handle.onPowerLost();
+      setup.network().powerLost(self());
     }
     if (status == ProcessStatus.DOWN) {
       if (handle.unit().isBackingOff()) {

@@ -55,8 +55,8 @@ public final class ReportText {
     if (!report.invalidCommands().isEmpty()) {
       reasons.add(Sentences.count(report.invalidCommands().size(), "invalid command"));
     }
-    if (report.verdict() == Report.Verdict.FAILED && !report.violations().isEmpty()) {
-      ViolationReport first = report.violations().get(0);
+    if (!report.fatalViolations().isEmpty()) {
+      ViolationReport first = report.fatalViolations().get(0);
       reasons.add(
           "%s, first: %s at %s"
               .formatted(
@@ -109,7 +109,7 @@ public final class ReportText {
 
   private static List<String> failures(Report report) {
     Stream<String> violation =
-        report.violations().stream()
+        report.fatalViolations().stream()
             .limit(1)
             .map(
                 each ->

@@ -62,9 +62,9 @@ record VerdictStory(Report report) {
     String broken =
         "\"%s\" was found broken at %s"
             .formatted(guarantee, DisplayText.shortClock(violation.atNanos()));
-    return report.verdict() == Report.Verdict.FAILED
-        ? failure("VIOLATED", broken, violation.detail())
-        : new StoryRow("allowed", Text.of(broken));
+    return violation.allowed()
+        ? new StoryRow("allowed", Text.of(broken))
+        : failure("VIOLATED", broken, violation.detail());
   }
 
   private Stream<StoryRow> missedSteps() {

@@ -235,10 +235,10 @@ public final class JunitResults implements ResultWriter {
       if (report.verdict() != Report.Verdict.FAILED) {
         return "";
       }
-      if (report.violations().isEmpty()) {
+      if (report.fatalViolations().isEmpty()) {
         return othersExplainIt ? "" : "the run failed";
       }
-      return report.violations().stream()
+      return report.fatalViolations().stream()
           .map(
               each ->
                   each.invariant()

@@ -104,7 +104,8 @@ public final class RunJson {
   private static void violation(JsonObject json, ViolationReport violation) {
     json.putSeconds("at", violation.atNanos())
         .put("invariant", violation.invariant())
-        .put("detail", violation.detail());
+        .put("detail", violation.detail())
+        .put("allowed", violation.allowed());
   }
 
   /** Writes the differences between a baseline and its branch, and both runs. */

@@ -420,6 +420,11 @@ public final class MysqlNode {
     return state.newestCommitWallNanos();
   }
 
+  /** The transactions that it has executed or has in its relay log. */
+  public GtidSet retrieved() {
+    return applier.retrieved();
+  }
+
   /** The transactions that were deleted from its log ({@code gtid_purged}). */
   public GtidSet purged() {
     return state.log.purged();

@@ -17,7 +17,8 @@ import java.util.function.Function;
  *
  * @param states the state of each server, which is also readable while the server is down
  */
-record MysqlCopies(ReplicationObservation servers, Function<NodeId, MysqlNode> states)
+record MysqlCopies(
+    ReplicationObservation servers, Function<NodeId, MysqlNode> states, RelayedRows relayed)
     implements DataCopies {
 
   /**
@@ -78,6 +79,14 @@ record MysqlCopies(ReplicationObservation servers, Function<NodeId, MysqlNode> s
     return primary == null
         ? servers.liveNodes().map(node -> rowOn(node, key)).toList()
         : List.of(rowOn(primary, key));
+  }
+
+  /** A replica applies its relay log before it takes over. */
+  @Override
+  public List<List<String>> pending(String key) {
+    return awaitsLeader()
+        ? servers.liveNodes().map(node -> relayed.copyOn(node, key)).toList()
+        : List.of();
   }
 
   @Override

@@ -188,7 +188,7 @@ public final class MysqlDeployment extends Deployment implements WriteSource {
   }
 
   private MysqlCopies mysqlCopies() {
-    return new MysqlCopies(servers, member -> software(member).node());
+    return new MysqlCopies(servers, member -> software(member).node(), new RelayedRows());
   }
 
   @Override

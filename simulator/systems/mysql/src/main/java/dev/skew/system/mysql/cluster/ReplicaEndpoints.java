@@ -1,5 +1,6 @@
 package dev.skew.system.mysql.cluster;
 
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.mysql.server.ReplicationObservation;
@@ -15,20 +16,23 @@ import java.util.Optional;
 /**
  * A client-side proxy that checks which reachable servers are read-only and sends writes to a
  * writable one (like ProxySQL's {@code mysql_replication_hostgroups}). Among several writable
- * servers, it prefers a manually promoted primary, then one in its own region, then the last one
- * promoted.
+ * servers, it prefers a manually promoted primary, then those in its own region, and among these
+ * the last one promoted.
  */
 final class ReplicaEndpoints implements Endpoints {
 
   private final Topology.Node client;
   private final Cluster cluster;
   private final ReplicationObservation servers;
+  private final boolean staysWithPrimary;
   private final Map<NodeId, Region> regions = new HashMap<>(); // never iterated
 
   ReplicaEndpoints(Topology.Node client, Cluster cluster, ReplicationObservation servers) {
     this.client = client;
     this.cluster = cluster;
     this.servers = servers;
+    this.staysWithPrimary =
+        ModelFeature.CLIENTS_STAY_WITH_NEW_PRIMARY.isIn(cluster.scenario().model());
     for (Topology.Node node : cluster.scenario().topology().nodes()) {
       regions.put(node.id(), node.region());
     }
@@ -50,7 +54,9 @@ final class ReplicaEndpoints implements Endpoints {
     if (writable.size() == 1) {
       return Optional.of(writable.get(0));
     }
-    if (servers.isPromotedManually() && writable.contains(servers.primary())) {
+    boolean isPreferred =
+        servers.isPromotedManually() || (staysWithPrimary && isNear(servers.primary()));
+    if (isPreferred && writable.contains(servers.primary())) {
       return Optional.of(servers.primary());
     }
     return writable.stream()
