@@ -240,7 +240,31 @@ public enum ModelFeature {
   POWER_LOSS_ENDS_RETRANSMISSION(Model.V7),
 
   /** Of two writable MySQL servers in their region, clients use the one that was promoted last. */
-  CLIENTS_STAY_WITH_NEW_PRIMARY(Model.V7);
+  CLIENTS_STAY_WITH_NEW_PRIMARY(Model.V7),
+
+  /** A run, a step or a wait is undecided unless something was observed that decides it. */
+  EVIDENCE_FOR_RESULTS(Model.V7),
+
+  /** The work of a service on a machine competes for that machine's CPUs. */
+  WORK_ON_HOST_CPUS(Model.V7),
+
+  /** A health check of a service calls the endpoint that its path names. */
+  CHECKS_CALL_ENDPOINTS(Model.V7),
+
+  /** Firewall rules for a port apply to PostgreSQL, services and pods. */
+  PORT_RULES_EVERYWHERE(Model.V7),
+
+  /** A command that its target can never support is invalid. */
+  UNSUPPORTED_IS_INVALID(Model.V7),
+
+  /** A fault is refused for a node on which it could have no effect. */
+  FAULTS_NEED_EFFECT(Model.V7),
+
+  /** A silence is a command of the run, so reports, forks and recordings agree on it. */
+  SILENCE_COMMANDS(Model.V7),
+
+  /** A drill scores a fault that waits for a condition like any other. */
+  WAITING_FAULTS_SCORED(Model.V7);
 
   private final Model first;
 
