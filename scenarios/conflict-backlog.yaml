@@ -51,6 +51,7 @@ timeline:
     fault: chaos store merge --keyspace orders --keep union
 
 expect:
+  - { event: peer-judged, where: { suspect: true }, comment: the nodes notice the partition }
   - measure: conflict-backlog
     comparator: at-least
     value: 20

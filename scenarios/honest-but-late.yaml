@@ -71,6 +71,7 @@ timeline:
     fault: chaos node disk --fault full --nodes 1
 
 expect:
+  - { event: connection-lost, comment: the faults take effect }
   - { event: contradiction-found, comparator: equal, value: 0 }
   - { measure: byzantine-accusations, comparator: equal, value: 0 }
   - { measure: quarantined-nodes, comparator: equal, value: 0 }

@@ -34,6 +34,7 @@ timeline:
     fault: chaos node restart --nodes store-0
 
 expect:
+  - { event: connection-lost, where: { peer: store-0 }, comment: the restart takes effect }
   - measure: conflicts
     comparator: at-least
     value: 50

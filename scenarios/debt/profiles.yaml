@@ -30,6 +30,7 @@ timeline:
     fault: chaos time jump --by +400ms --nodes store-0
 
 expect:
+  - { metric: max(node_time_seconds - timestamp(node_time_seconds)), comparator: at-least, value: 0.3, edge: any, comment: the clock is wrong }
   - measure: conflicts
     comparator: at-least
     value: 100

@@ -69,6 +69,7 @@ drill:
       what: two members have formed a separate cluster, and both sides accept writes
 
 expect:
+  - { event: connection-lost, start: 28s, end: 49s, comment: the partition takes effect }
   - measure: leaders-at-once
     comparator: equal
     value: 2

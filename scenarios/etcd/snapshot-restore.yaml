@@ -30,6 +30,7 @@ timeline:
   - { at: 1m20s, fault: chaos etcd snapshot-restore --file /backup/etcd.db --bump-revision 1000000 }
 
 expect:
+  - { measure: write-availability, comparator: equal, value: 0%, start: 55s, end: 1m15s, comment: the loss takes effect }
   - { invariant: acknowledged-writes, verdict: violated }
   - { invariant: linearizability, verdict: violated }
   - { metric: sum(etcd_server_has_leader), comparator: equal, value: 3, start: 1m50s }

@@ -33,6 +33,7 @@ timeline:
     fault: chaos network delay --latency 100ms --jitter 50ms --distribution uniform --nodes follower --duration 50s
 
 expect:
+  - { measure: replica-lag-max, comparator: at-least, value: 50ms, comment: the slow member lags }
   - measure: write-p50
     comparator: at-least
     value: 3ms

@@ -27,6 +27,7 @@ timeline:
     fault: chaos node crash --nodes majority --kind torn --duration 2s
 
 expect:
+  - { measure: leaderless-time, comparator: at-least, value: 2s, comment: the crashes take effect }
   - invariant: acknowledged-writes
   - invariant: linearizability
   - invariant: one-leader-per-term

@@ -37,6 +37,7 @@ timeline:
     fault: chaos network partition --nodes leader --duration 6s
 
 expect:
+  - { measure: leader-changes, comparator: at-least, value: 1, comment: a partition deposes the leader }
   - invariant: linearizability
   - invariant: acknowledged-writes
   - measure: minority-writes-succeeded

@@ -30,6 +30,7 @@ timeline:
     fault: chaos raft promote --nodes etcd-3,etcd-4
 
 expect:
+  - { event: campaign-started, where: { node: etcd-3 }, start: 20s, comment: the minority has lost its leader }
   - event: fault-refused
     comparator: equal
     value: 1

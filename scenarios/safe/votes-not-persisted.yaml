@@ -34,6 +34,7 @@ timeline:
       chaos node crash --nodes all/role:etcd --duration 200ms
 
 expect:
+  - { measure: leader-changes, comparator: at-least, value: 1, comment: the crashes cause elections }
   - invariant: one-leader-per-term
   - invariant: linearizability
   - invariant: acknowledged-writes

@@ -46,5 +46,6 @@ timeline:
   - { id: outage, at: 30s, for: 40s, fault: chaos node crash --nodes store-2 }
 
 expect:
+  - { event: peer-judged, where: { peer: store-2, suspect: true }, comment: its peers notice the outage }
   - { measure: resurrected-rows, comparator: equal, value: 0 }
   - { measure: divergent-keys, comparator: equal, value: 0 }

@@ -50,6 +50,7 @@ timeline:
   - { at: 4m, fault: chaos store repair --nodes store-2 }
 
 expect:
+  - { event: peer-judged, where: { peer: store-2, suspect: true }, end: 3m, comment: its peers notice the outage }
   - { measure: resurrected-rows, comparator: equal, value: 0 }
   - { measure: divergent-keys, comparator: equal, value: 0 }
   - { invariant: acknowledged-writes }

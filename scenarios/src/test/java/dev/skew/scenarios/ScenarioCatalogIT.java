@@ -83,7 +83,11 @@ class ScenarioCatalogIT {
 
     assertThat(
             Stream.concat(pinned.stream(), additional)
-                .filter(report -> report.verdict() == Report.Verdict.FAILED)
+                .filter(
+                    report ->
+                        length == Length.FULL
+                            ? report.verdict() != Report.Verdict.PASSED
+                            : report.verdict() == Report.Verdict.FAILED)
                 .map(report -> describeFailure(file, report)))
         .isEmpty();
     assertThat(pinned.stream().map(report -> PinnedRun.of(name, length, report)))
@@ -101,7 +105,7 @@ class ScenarioCatalogIT {
     StringBuilder text = new StringBuilder("./skew run scenarios/").append(file).append(" --seed ");
     text.append(report.seed());
     for (ExpectationResult each : report.expectations()) {
-      if (each.failsTheRun()) {
+      if (each.failsTheRun() || each.undecided()) {
         text.append("\n    not met: ").append(each.what()).append(": ").append(each.detail());
       }
     }
