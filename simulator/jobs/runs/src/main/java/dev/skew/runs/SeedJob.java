@@ -46,7 +46,7 @@ public final class SeedJob {
     this.monitoring = monitoringFor(request);
     this.warnings = monitoring.flatMap(each -> warningsFor(request, each));
     this.overview =
-        request.wants(Detail.OVERVIEW) || request.wants(Detail.OVERVIEW_WITHOUT_ALERTS)
+        request.wants(Detail.OVERVIEW)
             ? Optional.of(overviewFor(request, monitoring))
             : Optional.empty();
     this.wallNanos = wallNanos;
@@ -126,9 +126,6 @@ public final class SeedJob {
     RunRequest run = request.run();
     if (request.wants(Detail.ALERTS)) {
       return RunOverview.reading(run, monitoring.orElseThrow());
-    }
-    if (!request.wants(Detail.OVERVIEW)) {
-      return RunOverview.withoutAlerts(run);
     }
     if (request.hasOwnRules()) {
       return RunOverview.evaluating(run, request.alerting().rules());

@@ -22,8 +22,6 @@ public record SeedRequest(
     ALERTS,
     /** The faults and their effect on users, for summaries and charts. */
     OVERVIEW,
-    /** The same without evaluating any rule for it. */
-    OVERVIEW_WITHOUT_ALERTS,
     /** Why the history before the run is missing or may be unrealistic. */
     HISTORY_WARNINGS
   }

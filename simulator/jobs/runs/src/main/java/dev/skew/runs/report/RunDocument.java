@@ -22,21 +22,8 @@ public final class RunDocument {
 
   /** The full report, which starts with the steps of a story and the timeline. */
   public static Document of(FinishedRun run) {
-    return of(run, List.of());
-  }
-
-  /**
-   * The full report, after the run in short.
-   *
-   * @param hasAlerts whether the user asked for alerts
-   */
-  public static Document withStory(FinishedRun run, RunStory story, boolean hasAlerts) {
-    return of(run, story.inReport(hasAlerts));
-  }
-
-  private static Document of(FinishedRun run, List<Block> first) {
     Report report = run.report();
-    List<Block> blocks = new ArrayList<>(first);
+    List<Block> blocks = new ArrayList<>();
     blocks.add(StorySection.full(report.steps()));
     blocks.add(RunSections.timeline(report));
     blocks.addAll(new AlertSections(run).all());

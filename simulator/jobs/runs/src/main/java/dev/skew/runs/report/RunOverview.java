@@ -65,11 +65,6 @@ public final class RunOverview implements RunListener {
     return new RunOverview(request, monitoring, false);
   }
 
-  /** Has no alerts, and so hardly slows down the run. */
-  public static RunOverview withoutAlerts(RunRequest request) {
-    return new RunOverview(request, null, false);
-  }
-
   /** Evaluates rules itself, unless the run is too large to do so by default. */
   public static RunOverview evaluating(RunRequest request, List<RuleGroup> rules) {
     Scenario scenario = request.scenario();

@@ -18,6 +18,9 @@ import dev.skew.runs.document.Table;
 import dev.skew.runs.document.Text;
 import dev.skew.runs.document.Tone;
 import dev.skew.runs.result.DisplayText;
+import dev.skew.world.check.LossCause;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -37,6 +40,9 @@ public final class RunSections {
   private static final String FOLLOW_A_WRITE =
       "A recording (--record FILE) has the diagram of each lost write and stale read. Start"
           + " skew serve, choose Open recording, and go to Writes in the Cluster view.";
+
+  /** As many as there are causes of lost writes, each of which is one violation. */
+  private static final int MAX_OF_A_KIND = LossCause.values().length;
 
   private RunSections() {}
 
@@ -66,7 +72,8 @@ public final class RunSections {
   }
 
   static Section violations(Report report) {
-    int shown = report.violations().size();
+    List<ViolationReport> listed = firstOfEachKind(report.violations());
+    int shown = listed.size();
     String part =
         shown < report.violationCount()
             ? ", the first " + shown + " of " + report.violationCount()
@@ -74,13 +81,25 @@ public final class RunSections {
     String invariants =
         Listing.of(
             report.violations().stream().map(ViolationReport::invariant).distinct().toList(), 3);
-    Table table = Table.of(List.of(), report.violations(), RunSections::violation);
+    Table table = Table.of(List.of(), listed, RunSections::violation);
     return Section.of(
             "Violations" + part,
             table.unwrapped(),
             Paragraph.onlyIf(concernsWrites(report), FOLLOW_A_WRITE))
         .withGist(Text.of(Tone.BAD, invariants))
         .folded();
+  }
+
+  /** Later violations of an invariant repeat the first ones. */
+  private static List<ViolationReport> firstOfEachKind(List<ViolationReport> violations) {
+    Map<String, Integer> counts = new HashMap<>(); // never iterated
+    List<ViolationReport> listed = new ArrayList<>();
+    for (ViolationReport each : violations) {
+      if (counts.merge(each.invariant(), 1, Integer::sum) <= MAX_OF_A_KIND) {
+        listed.add(each);
+      }
+    }
+    return listed;
   }
 
   private static boolean concernsWrites(Report report) {

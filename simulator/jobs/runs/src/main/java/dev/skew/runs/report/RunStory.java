@@ -2,8 +2,6 @@ package dev.skew.runs.report;
 
 import dev.skew.rehearse.simulation.StepResult;
 import dev.skew.runs.document.Block;
-import dev.skew.runs.document.Paragraph;
-import dev.skew.runs.document.Section;
 import java.util.List;
 
 /**
@@ -44,27 +42,11 @@ public final class RunStory {
     this.verdict = new VerdictStory(events.report());
   }
 
-  /** For a terminal. */
   public List<Block> onScreen(Room room) {
     return List.of(
         faults.section(room, steps),
         pages.section(room),
         losses.withBars(room.periods),
         verdict.section(room.reasons));
-  }
-
-  /**
-   * The start of the full report, which has the steps, the verdict and its reasons elsewhere.
-   *
-   * @param hasAlerts whether the user asked for alerts, which slow down a run
-   */
-  List<Block> inReport(boolean hasAlerts) {
-    Room room = Room.CHOICES.get(0);
-    return List.of(
-        faults.section(room, List.of()),
-        hasAlerts
-            ? pages.section(room)
-            : Section.of(PageStory.HEADING, Paragraph.of("Add --alerts to find out.")),
-        losses.withoutBars(room.periods));
   }
 }

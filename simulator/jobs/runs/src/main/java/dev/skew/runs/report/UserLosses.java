@@ -51,7 +51,7 @@ record UserLosses(Report report, RunOverview overview) {
     return hasFailures ? section(maxPeriods, List.of(), bars()) : withoutBars(maxPeriods);
   }
 
-  Section withoutBars(int maxPeriods) {
+  private Section withoutBars(int maxPeriods) {
     if (overview.traffic().byOperation().isEmpty()) {
       return Section.of(HEADING, Paragraph.of("Nothing is known, because no request completed."));
     }

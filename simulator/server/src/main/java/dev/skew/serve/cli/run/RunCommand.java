@@ -14,6 +14,7 @@ import dev.skew.runs.SeedReport;
 import dev.skew.runs.SeedRequest;
 import dev.skew.runs.SeedRequest.Detail;
 import dev.skew.runs.document.HtmlWriter;
+import dev.skew.runs.document.Printer;
 import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
@@ -65,8 +66,8 @@ import picocli.CommandLine.Parameters;
       "Simulate a scenario and check its expectations.",
       "",
       "The same scenario and seed produce the same history and trace hash on every machine. A"
-          + " terminal shows a one-screen summary; --verbose gives the full report, and so does"
-          + " piped output unless all workloads target services."
+          + " terminal shows a one-screen summary, and --verbose gives the full report."
+          + " Piped output has both."
           + " A sweep (--seeds) reports runs in seed order and prints the command that reproduces"
           + " the first failure."
     })
@@ -234,9 +235,9 @@ public final class RunCommand extends CliCommand {
     }
     monitoringOptions.read(file.scenario(), console);
     Calibration.warningsOf(request).forEach(console::warn);
-    boolean isSummary = console.isTerminal() && format == OutputFormat.TEXT && !verbose;
-    boolean needsOverview = isSummary || leadsWithImpact || report != null;
-    SeedRequest seed = monitoringOptions.singleRun(request, detailsOfOutput(needsOverview));
+    boolean needsOverview = format == OutputFormat.TEXT || report != null;
+    SeedRequest seed =
+        monitoringOptions.singleRun(request, needsOverview ? Set.of(Detail.OVERVIEW) : Set.of());
     SeedReport result = runWithFiles(file, seed);
     FinishedRun run = result.run();
     Optional<RunOverview> overview = result.overview();
@@ -247,14 +248,8 @@ public final class RunCommand extends CliCommand {
     }
     result.alertWarnings().forEach(console::warn);
 
-    if (isSummary) {
-      summarize(run, overview.orElseThrow(), file.scenario());
-    } else if (leadsWithImpact) {
-      describeApplication(run, overview.orElseThrow(), file.scenario());
-    } else if (format == OutputFormat.TEXT) {
-      RunStory story = new RunStory(events(run, overview.orElseThrow(), file.scenario()));
-      TerminalWriter.write(
-          RunDocument.withStory(run, story, seed.wants(Detail.ALERTS)), LocalJob.printer(console));
+    if (format == OutputFormat.TEXT) {
+      describe(run, overview.orElseThrow(), file.scenario());
     } else {
       format.results(console, "").writeSingle(run);
     }
@@ -262,13 +257,6 @@ public final class RunCommand extends CliCommand {
       writePage(report, run, file, overview.orElseThrow());
     }
     return run.passed() ? ExitCode.MET : ExitCode.FAILED;
-  }
-
-  private Set<Detail> detailsOfOutput(boolean needsOverview) {
-    if (needsOverview) {
-      return Set.of(Detail.OVERVIEW);
-    }
-    return format == OutputFormat.TEXT ? Set.of(Detail.OVERVIEW_WITHOUT_ALERTS) : Set.of();
   }
 
   /** Shows the progress, and writes the files that grow as the run goes. */
@@ -309,21 +297,23 @@ public final class RunCommand extends CliCommand {
     return new OverviewSections(run.report(), overview, monitoringOptions.routing(system));
   }
 
-  private void describeApplication(FinishedRun run, RunOverview overview, Scenario system) {
-    FinishedRun shown =
-        verbose || monitoringOptions.listsAlerts() ? run : run.with(AlertHistory.NONE);
-    TerminalWriter.write(
-        RunDocument.ofApplication(shown, events(run, overview, system), verbose),
-        LocalJob.printer(console));
-  }
-
-  private void summarize(FinishedRun run, RunOverview overview, Scenario system) {
-    RunStory story = new RunStory(events(run, overview, system));
-    new RunSummary(console, run, story, inspection(run, overview)).print();
-    if (overview.impact().isEmpty() || monitoringOptions.listsAlerts()) {
-      new AlertSections(run)
-          .all()
-          .forEach(each -> TerminalWriter.write(each, LocalJob.printer(console)));
+  /** Every reader gets the summary first. Only a terminal can do without the rest. */
+  private void describe(FinishedRun run, RunOverview overview, Scenario system) {
+    OverviewSections events = events(run, overview, system);
+    boolean isSummaryOnly = console.isTerminal() && !verbose;
+    new RunSummary(console, run, new RunStory(events), inspection(run, overview))
+        .print(isSummaryOnly);
+    boolean isApplication = overview.impact().isPresent();
+    boolean listsAlerts = !isApplication || verbose || monitoringOptions.listsAlerts();
+    FinishedRun shown = listsAlerts ? run : run.with(AlertHistory.NONE);
+    Printer printer = LocalJob.printer(console);
+    if (isSummaryOnly) {
+      new AlertSections(shown).all().forEach(each -> TerminalWriter.write(each, printer));
+    } else {
+      console.println("");
+      TerminalWriter.write(
+          isApplication ? RunDocument.ofApplication(shown, events, verbose) : RunDocument.of(run),
+          printer);
     }
   }
 

@@ -29,17 +29,29 @@ record RunSummary(Console console, FinishedRun run, RunStory story, Optional<Str
 
   private static final int MAX_FIXES = 1;
 
-  /** Shortens the lists of the story until it fits. The assumptions follow it in full. */
-  void print() {
+  /**
+   * Shortens the lists of the story until it fits.
+   *
+   * @param isLast false if the full report follows, which has the assumptions and the trace hash
+   */
+  void print(boolean isLast) {
+    List<String> footer =
+        List.of(
+            faint(console.fit(identity())),
+            faint(console.fit("For more, add --verbose or --report report.html.")));
     List<String> lines = List.of();
     for (RunStory.Room room : RunStory.Room.CHOICES) {
       lines = screen(room);
-      if (lines.size() <= MAX_LINES) {
+      if (lines.size() + footer.size() <= MAX_LINES) {
         break;
       }
     }
     lines.forEach(console::println);
-    if (lines.size() < MAX_LINES) {
+    if (!isLast) {
+      return;
+    }
+    footer.forEach(console::println);
+    if (lines.size() + footer.size() < MAX_LINES) {
       inspection
           .map(command -> "Look inside: " + command)
           .filter(line -> line.length() <= console.columns())
@@ -55,8 +67,6 @@ record RunSummary(Console console, FinishedRun run, RunStory story, Optional<Str
     blocks.add(whatToDo(report));
     List<String> lines = new ArrayList<>(List.of(title()));
     blocks.forEach(each -> lines.addAll(linesOf(each)));
-    lines.add(faint(console.fit(identity())));
-    lines.add(faint(console.fit("For more, add --verbose or --report report.html.")));
     return lines;
   }
 
@@ -77,7 +87,7 @@ record RunSummary(Console console, FinishedRun run, RunStory story, Optional<Str
     Report report = run.report();
     String title =
         report.scenario() + ", seed " + report.seed() + ": " + ReportText.verdict(report);
-    return console.paint(run.passed() ? Paint.GOOD : Paint.WORST, console.fit(title));
+    return console.paint(ReportText.paint(report), console.fit(title));
   }
 
   private String identity() {

@@ -78,7 +78,7 @@ class RunSummaryIT {
             "MemberWithoutLeader",
             "What users lost\n",
             "Lost writes: 0 of the 124 that were acknowledged.\n",
-            "Verdict: passed\n  No expectation was checked")
+            "Verdict: nothing checked\n  No expectation was checked")
         .containsPattern("writes  0:00 {4}█{7}.?▁{24}")
         .doesNotContain("reads", "chaos");
   }
@@ -145,19 +145,20 @@ class RunSummaryIT {
   }
 
   @Test
-  void aPipeGetsTheStoryBetweenTheVerdictAndTheTimeline() throws IOException {
-    Terminal pipe = new Terminal(new Simulation());
+  void aPipeGetsTheSummaryOfATerminalAndThenTheFullReport() throws IOException {
+    String summary = onTerminal(SCENARIO);
 
-    assertThat(run(pipe, SCENARIO).out())
-        .startsWith("outage, seed 1\npassed\n")
+    assertThat(run(new Terminal(new Simulation()), SCENARIO).out())
+        .startsWith(summary.substring(0, summary.indexOf("2:00 of virtual time")))
         .containsSubsequence(
-            "What happened",
-            "Add --alerts",
-            "What users lost",
-            "\nTimeline\n",
-            "! chaos node crash");
-    assertThat(run(pipe, SCENARIO, "--alerts").out())
-        .containsSubsequence("Who was paged", "MemberWithoutLeader: ", "What users lost");
+            "Who was paged", "MemberWithoutLeader: ", "\nTimeline\n", "! chaos node crash");
+  }
+
+  @Test
+  void theFullReportListsOnlyTheFirstViolationsOfAKind() {
+    String out = new Terminal(new Simulation()).type("run", "unsafe/logical-clocks").out();
+
+    assertThat(out).containsPattern("Violations, the first 4 of \\d{2,}");
   }
 
   @Test
@@ -207,9 +208,11 @@ class RunSummaryIT {
     String piped =
         run(new Terminal(new Simulation()), APPLICATION, "--rules", rules("critical")).out();
 
-    assertThat(piped.lines()).hasSizeLessThanOrEqualTo(30);
+    assertThat(piped.substring(piped.indexOf("app, seed 1\n")).lines())
+        .hasSizeLessThanOrEqualTo(30);
     assertThat(piped)
         .containsSubsequence(
+            "Who was paged",
             "User impact",
             "1:00-3:00 (2 min)  100.0 % of requests failed",
             "Faults and",
