@@ -21,11 +21,15 @@ export function severity({ failed, summary }: Sweep): "alert" | "ok" | "none" {
   if (failed > 0 || summary?.verdict === "failed") {
     return "alert";
   }
-  return summary?.verdict === "passed" ? "ok" : "none";
+  return summary?.verdict === "passed" && summary.checked !== false ? "ok" : "none";
 }
 
 /** Summarizes a sweep so far. */
-export function verdict({ seeds, done, failed, undecided = 0, over }: Sweep): string {
+export function verdict(sweep: Sweep): string {
+  const { seeds, done, failed, undecided = 0, over } = sweep;
+  if (sweep.summary?.checked === false) {
+    return `Nothing was checked in ${seedCount(done)}: the scenario expects nothing.`;
+  }
   const passed = done - failed - undecided;
   const decided =
     failed === 0

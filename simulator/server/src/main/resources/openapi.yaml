@@ -6022,6 +6022,7 @@ components:
         passed: { type: integer }
         failed: { type: integer }
         undecided: { type: integer, description: Runs that neither passed nor failed; absent if there are none. }
+        checked: { type: boolean, description: False if every run has passed without checking any expectation; otherwise omitted. }
         undecidedExpectations: { type: array, items: { type: string }, description: The expectations that a run left undecided; absent if there are none. }
         refusals:
           description: Each refused command with its reason, as it first occurred; absent if there are none.
@@ -8783,6 +8784,7 @@ components:
         verdict:
           enum: [passed, failed, undecided]
           description: "`undecided` if nothing failed, but the list `undecided` has entries. Models 1 to 5 report `passed` instead."
+        checked: { type: boolean, description: False if the run has passed without checking any expectation; otherwise omitted. }
         undecided:
           type: array
           items: { type: string }
@@ -8813,6 +8815,7 @@ components:
               tested: { type: boolean, description: False if missing series left the expectation untested; otherwise omitted. }
               detail: { type: string }
               decided: { type: boolean, description: "False if the rest of the run can change `met`; otherwise omitted." }
+              remedy: { type: string, description: What would decide an expectation that is undecided or not tested; otherwise omitted. }
               seeds: { enum: [every-seed, some-seed, no-seed] }
         violations:
           type: array
@@ -8832,6 +8835,7 @@ components:
             required: [met, detail]
             properties:
               met: { type: [boolean, "null"], description: Null if the criterion could not be evaluated. }
+              remedy: { type: string, description: What would let a run evaluate it; omitted if this run has. }
               detail: { type: string }
             additionalProperties: true
         measures: { type: object, additionalProperties: { type: [number, "null"] } }

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.measure;
 
+import static dev.skew.rehearse.simulation.CheckResult.inconclusive;
+
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.scenario.Expectation;
@@ -12,6 +14,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.world.fault.spi.ByzantineSystem;
@@ -22,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether a run can decide an expectation. Each reason why not includes a remedy. */
+/** Finds out whether a run can decide an expectation. */
 final class Applicability {
 
   /** The measures whose start a frozen model ignores. */
@@ -59,17 +62,19 @@ final class Applicability {
   }
 
   /** Why the checkers cannot decide an invariant, if they cannot. */
-  Optional<String> problemOf(Probe.OfInvariant probe) {
+  Optional<CheckResult> problemOf(Probe.OfInvariant probe) {
     Invariant invariant = probe.invariant();
     if (!expectation.span().start().isZero() || expectation.span().end() != null) {
       return Optional.of(
-          "the invariant %s covers the whole run; remove start and end, or expect a measure"
-              .formatted(invariant.label()));
+          inconclusive(
+              "the invariant %s covers the whole run".formatted(invariant.label()),
+              "remove start and end, or expect a measure"));
     }
     boolean isChecked = systems.stream().anyMatch(each -> checks(each, invariant));
     return when(
         !isChecked && probe.verdict() != Expectation.Verdict.OPEN,
-        "no system %s is checked for %s; %s".formatted(where(), invariant.label(), remedy()));
+        inconclusive(
+            "no system %s is checked for %s".formatted(where(), invariant.label()), remedy()));
   }
 
   private static boolean checks(Deployment system, Invariant invariant) {
@@ -89,11 +94,15 @@ final class Applicability {
    *
    * @param meter null if no system provides one
    */
-  Optional<String> problemOf(MeasureType type, @Nullable Meter meter) {
+  Optional<CheckResult> problemOf(MeasureType type, @Nullable Meter meter) {
     Optional<String> refusal =
         systems.stream().flatMap(each -> each.whyNotMeasured(type).stream()).findFirst();
     if (refusal.isPresent()) {
-      return refusal.map(reason -> type.label() + " cannot be measured: " + reason);
+      return refusal.map(
+          reason ->
+              inconclusive(
+                  type.label() + " cannot be measured: " + reason,
+                  "otherwise, remove the expectation"));
     }
     if (!(type instanceof Measure measure)) {
       return when(meter == null, absent(type));
@@ -101,7 +110,7 @@ final class Applicability {
     return frozenProblem(measure).or(() -> unmetNeed(measure, meter));
   }
 
-  private Optional<String> unmetNeed(Measure measure, @Nullable Meter meter) {
+  private Optional<CheckResult> unmetNeed(Measure measure, @Nullable Meter meter) {
     MeasureScope measured = MeasureScope.of(measure);
     if (meter == null) {
       return Optional.of(
@@ -127,11 +136,11 @@ final class Applicability {
     };
   }
 
-  private Optional<String> withoutWorkloads(Measure measure) {
+  private Optional<CheckResult> withoutWorkloads(Measure measure) {
     return when(scenario.workloads().isEmpty(), lacks(measure, "a workload"));
   }
 
-  private Optional<String> withoutKinds(Measure measure) {
+  private Optional<CheckResult> withoutKinds(Measure measure) {
     boolean hasKinds =
         scenario.workloads().stream()
             .filter(each -> expectation.workload() == null || isNamed(each))
@@ -139,8 +148,10 @@ final class Applicability {
             .anyMatch(this::hasReadsAndWrites);
     return when(
         !hasKinds,
-        "%s does not apply to requests to endpoints, which are neither reads nor writes; use request-success, request-p50 or request-p99"
-            .formatted(measure.label()));
+        inconclusive(
+            measure.label()
+                + " does not apply to requests to endpoints, which are neither reads nor writes",
+            "use request-success, request-p50 or request-p99"));
   }
 
   private boolean hasReadsAndWrites(String role) {
@@ -148,7 +159,7 @@ final class Applicability {
         .noneMatch(each -> each.system().name().equals(role) && !each.hasReadsAndWrites());
   }
 
-  private Optional<String> withoutData(Measure measure) {
+  private Optional<CheckResult> withoutData(Measure measure) {
     boolean hasData =
         Stream.concat(
                 systems.stream().filter(each -> each.checks().isPresent()),
@@ -163,24 +174,24 @@ final class Applicability {
         || scenario.workloads().stream().anyMatch(each -> scopeOf(each).reaches(role));
   }
 
-  private Optional<String> withoutReplicas(Measure measure) {
+  private Optional<CheckResult> withoutReplicas(Measure measure) {
     boolean hasReplicas =
         factory.providers(measure, scope).stream().anyMatch(each -> each.members().size() > 1);
     return when(!hasReplicas, lacks(measure, "a data store with replicas"));
   }
 
-  private Optional<String> withoutServices(Measure measure) {
+  private Optional<CheckResult> withoutServices(Measure measure) {
     boolean hasServices = systems.stream().anyMatch(each -> each.system().runsServices());
     return when(!hasServices, lacks(measure, "a service"));
   }
 
-  private Optional<String> withoutByzantineNodes(Measure measure) {
+  private Optional<CheckResult> withoutByzantineNodes(Measure measure) {
     boolean canLie = systems.stream().anyMatch(each -> each.system() instanceof ByzantineSystem);
     return when(!canLie, lacks(measure, "a system to which chaos node lie applies"));
   }
 
   /** A meter that does not follow operations also counts what other workloads cause. */
-  private Optional<String> ignoredWorkload(Measure measure, Meter meter) {
+  private Optional<CheckResult> ignoredWorkload(Measure measure, Meter meter) {
     if (expectation.workload() == null || meter.followsCompletions()) {
       return Optional.empty();
     }
@@ -189,8 +200,10 @@ final class Applicability {
         .findFirst()
         .map(
             other ->
-                "%s cannot be limited to workload %s, because %s uses the same system; remove workload"
-                    .formatted(measure.label(), expectation.workload(), other.name()));
+                inconclusive(
+                    "%s cannot be limited to workload %s, because %s uses the same system"
+                        .formatted(measure.label(), expectation.workload(), other.name()),
+                    "remove workload"));
   }
 
   private boolean sharesASystem(Workload other) {
@@ -198,14 +211,14 @@ final class Applicability {
     return systems.stream().anyMatch(each -> ofOther.reaches(each.system().name()));
   }
 
-  private Optional<String> anyWorkload(Measure measure) {
+  private Optional<CheckResult> anyWorkload(Measure measure) {
     return when(
         expectation.workload() != null,
-        measure.label() + " covers the whole cluster; remove workload");
+        inconclusive(measure.label() + " covers the whole cluster", "remove workload"));
   }
 
   /** What only a frozen model gets wrong. */
-  private Optional<String> frozenProblem(Measure measure) {
+  private Optional<CheckResult> frozenProblem(Measure measure) {
     if (isUniform()) {
       return Optional.empty();
     }
@@ -218,9 +231,10 @@ final class Applicability {
         .map(store -> ignoredByModel(measure, store.system().name()));
   }
 
-  private String ignoredByModel(Measure measure, String ignored) {
-    return "in model %d, %s ignores %s; use a later model"
-        .formatted(scenario.model().number(), measure.label(), ignored);
+  private CheckResult ignoredByModel(Measure measure, String ignored) {
+    return inconclusive(
+        "in model %d, %s ignores %s".formatted(scenario.model().number(), measure.label(), ignored),
+        "use a later model");
   }
 
   private boolean isUniform() {
@@ -235,13 +249,14 @@ final class Applicability {
     return WorkloadScope.of(scenario, workload.name());
   }
 
-  private String absent(MeasureType type) {
-    return "no system %s has the measure %s; %s".formatted(where(), type.label(), remedy());
+  private CheckResult absent(MeasureType type) {
+    return inconclusive(
+        "no system %s has the measure %s".formatted(where(), type.label()), remedy());
   }
 
-  private String lacks(Measure measure, String need) {
-    return "%s needs %s, and there is none %s; %s"
-        .formatted(measure.label(), need, where(), remedy());
+  private CheckResult lacks(Measure measure, String need) {
+    return inconclusive(
+        "%s needs %s, and there is none %s".formatted(measure.label(), need, where()), remedy());
   }
 
   private String where() {
@@ -255,7 +270,7 @@ final class Applicability {
         : "name another workload, or remove the expectation";
   }
 
-  private static Optional<String> when(boolean hasProblem, String problem) {
+  private static Optional<CheckResult> when(boolean hasProblem, CheckResult problem) {
     return hasProblem ? Optional.of(problem) : Optional.empty();
   }
 }

@@ -3,6 +3,7 @@ package dev.skew.rehearse.measure;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
 import dev.skew.rehearse.simulation.DataLoss;
@@ -27,6 +28,9 @@ final class Criteria {
 
   /** The maximum recovery time. */
   static final double RECOVERY_SECONDS = 300;
+
+  private static final String RUN_LONGER = "increase the duration";
+  private static final String ADD_FAULT = "add a fault";
 
   private Criteria() {}
 
@@ -63,22 +67,26 @@ final class Criteria {
    * @param isBeyondRetention whether dropped history may hide a loss
    */
   static Criterion dataLoss(DataLoss loss, boolean isFinal, boolean isBeyondRetention) {
-    Judgement judgement = judgementOf(loss.lost() == 0);
-    String detail = describe(loss);
-    if (!isFinal && loss.lost() == 0) {
-      judgement = Judgement.NOT_APPLICABLE;
-      detail = "the run was stopped early; data loss is checked only at the end";
-    } else if (!isFinal) {
-      detail += ", by the time the run was stopped";
-    } else if (loss.acknowledged() == 0) {
-      judgement = Judgement.NOT_APPLICABLE;
-      detail = "no acknowledged writes";
-    } else if (loss.lost() == 0
-        && (isBeyondRetention || loss.outOfReach() > 0 || isTooMuchUnjudged(loss))) {
-      judgement = Judgement.NOT_APPLICABLE;
+    CheckResult result = isFinal ? finalLoss(loss, isBeyondRetention) : lossSoFar(loss);
+    return Criterion.of(DataLoss.CRITERION, "no permanent data loss", result, loss.figures());
+  }
+
+  private static CheckResult lossSoFar(DataLoss loss) {
+    return loss.lost() == 0
+        ? CheckResult.cutShort("the run was stopped early; data loss is checked only at the end")
+        : CheckResult.fails(describe(loss) + ", by the time the run was stopped");
+  }
+
+  private static CheckResult finalLoss(DataLoss loss, boolean isBeyondRetention) {
+    if (loss.acknowledged() == 0) {
+      return CheckResult.inconclusive("no acknowledged writes", "add writes to a data store");
     }
-    return new Criterion(
-        DataLoss.CRITERION, "no permanent data loss", judgement, detail, loss.figures());
+    boolean mayHideLoss = isBeyondRetention || loss.outOfReach() > 0 || isTooMuchUnjudged(loss);
+    return loss.lost() == 0 && mayHideLoss
+        ? CheckResult.inconclusive(
+            describe(loss),
+            "expect the invariant acknowledged-writes to learn what leaves writes open")
+        : CheckResult.of(loss.lost() == 0, loss.acknowledged(), describe(loss));
   }
 
   private static String describe(DataLoss loss) {
@@ -106,20 +114,18 @@ final class Criteria {
     figures.put("conflicts", conflicts);
     figures.put("resolved", resolved);
     String detail =
-        conflicts == 0
-            ? "no conflicts"
-            : format(
+        format(
                 "%s of %s (target: at least 99 %%)",
-                percent(resolved), Sentences.count(conflicts, "conflict"));
-    if (conflicts > 0 && discarded > 0) {
-      detail += format("; %,d ended in a lost write", Math.min(conflicts, discarded));
-    }
-    return new Criterion(
-        "conflicts-resolved",
-        "conflicts auto-resolved",
-        conflicts == 0 ? Judgement.NOT_APPLICABLE : judgementOf(resolved >= CONFLICTS_RESOLVED),
-        detail,
-        figures);
+                percent(resolved), Sentences.count(conflicts, "conflict"))
+            + (discarded > 0
+                ? format("; %,d ended in a lost write", Math.min(conflicts, discarded))
+                : "");
+    CheckResult result =
+        conflicts == 0
+            ? CheckResult.inconclusive(
+                "no conflicts", "write the same keys on both sides of a partition")
+            : CheckResult.of(resolved >= CONFLICTS_RESOLVED, conflicts, detail);
+    return Criterion.of("conflicts-resolved", "conflicts auto-resolved", result, figures);
   }
 
   /** Degraded service passes; one second in which a target serves no request fails. */
@@ -128,16 +134,16 @@ final class Criteria {
     figures.put("asked-seconds", activeSeconds);
     figures.put("degraded-seconds", degraded);
     figures.put("failed-seconds", failed);
-    return new Criterion(
-        "degradation-not-failure",
-        "degradation, not failure",
-        activeSeconds == 0 ? Judgement.NOT_APPLICABLE : judgementOf(failed == 0),
+    CheckResult result =
         activeSeconds == 0
-            ? "no requests"
-            : format(
-                "degraded for %,.0f s of %,.0f s, failed for %,.0f s",
-                degraded, activeSeconds, failed),
-        figures);
+            ? CheckResult.inconclusive("no requests", "add a workload")
+            : CheckResult.of(
+                failed == 0,
+                (long) Math.ceil(activeSeconds),
+                format(
+                    "degraded for %,.0f s of %,.0f s, failed for %,.0f s",
+                    degraded, activeSeconds, failed));
+    return Criterion.of("degradation-not-failure", "degradation, not failure", result, figures);
   }
 
   /**
@@ -152,45 +158,47 @@ final class Criteria {
     }
     double seconds = losingSeconds.getAsDouble();
     boolean mayStillBeMet = seconds < RECOVERY_SECONDS && apparent.judgement() != Judgement.NOT_MET;
+    String detail =
+        format("not recovered %.1f s after a fault: writes were still being lost", seconds);
     return recoveryCriterion(
-        mayStillBeMet ? Judgement.NOT_APPLICABLE : Judgement.NOT_MET,
-        format("not recovered %.1f s after a fault: writes were still being lost", seconds),
+        mayStillBeMet ? CheckResult.inconclusive(detail, RUN_LONGER) : CheckResult.fails(detail),
         Map.of("bound-seconds", RECOVERY_SECONDS));
   }
 
   static Criterion recovery(Recovery recovery) {
     Map<String, Number> figures = new LinkedHashMap<>();
-    boolean recovered = recovery.hadFault() && Double.isFinite(recovery.seconds());
-    if (recovered) {
+    if (recovery.hadFault() && Double.isFinite(recovery.seconds())) {
       figures.put("recovery-seconds", recovery.seconds());
     }
     figures.put("bound-seconds", RECOVERY_SECONDS);
-    Judgement judgement = Judgement.NOT_APPLICABLE;
-    String detail;
+    return recoveryCriterion(resultOf(recovery), figures);
+  }
+
+  private static CheckResult resultOf(Recovery recovery) {
     if (!recovery.hadFault()) {
-      detail = "no faults";
-    } else if (recovered) {
-      judgement = judgementOf(recovery.seconds() < RECOVERY_SECONDS && !recovery.neededOperator());
-      detail =
+      return CheckResult.inconclusive("no faults", ADD_FAULT);
+    }
+    if (Double.isFinite(recovery.seconds())) {
+      String detail =
           format("recovered within %.1f s of every fault", recovery.seconds())
               + (recovery.isFaultActive() ? ", with a fault still active" : "")
               + (recovery.neededOperator() ? ", but only after an operator action" : "");
-    } else if (recovery.isFaultActive()) {
-      detail = "not recovered; a fault was still active at the end of the run";
-    } else {
-      boolean tooEarly = recovery.unhealthySeconds() < RECOVERY_SECONDS;
-      judgement = tooEarly ? Judgement.NOT_APPLICABLE : Judgement.NOT_MET;
-      detail =
-          format("not recovered %.1f s after a fault", recovery.unhealthySeconds())
-              + (tooEarly ? "; the run ended too early to evaluate" : "");
+      return CheckResult.of(
+          recovery.seconds() < RECOVERY_SECONDS && !recovery.neededOperator(), 1, detail);
     }
-    return recoveryCriterion(judgement, detail, figures);
+    if (recovery.isFaultActive()) {
+      return CheckResult.inconclusive(
+          "not recovered; a fault was still active at the end of the run",
+          "end the fault before the run ends");
+    }
+    String detail = format("not recovered %.1f s after a fault", recovery.unhealthySeconds());
+    return recovery.unhealthySeconds() < RECOVERY_SECONDS
+        ? CheckResult.inconclusive(detail + "; the run ended too early to evaluate", RUN_LONGER)
+        : CheckResult.fails(detail);
   }
 
-  private static Criterion recoveryCriterion(
-      Judgement judgement, String detail, Map<String, Number> figures) {
-    return new Criterion(
-        "automatic-recovery", "automatic recovery in 5 min", judgement, detail, figures);
+  private static Criterion recoveryCriterion(CheckResult result, Map<String, Number> figures) {
+    return Criterion.of("automatic-recovery", "automatic recovery in 5 min", result, figures);
   }
 
   static Criterion audit(AuditTrail.Findings findings) {
@@ -202,24 +210,20 @@ final class Criteria {
     figures.put("missing", findings.missing());
     figures.put("invented", findings.spurious());
     long all = findings.started() + findings.ended() + findings.refused() + gaps;
-    return new Criterion(
-        "audit-trail",
-        "audit trail preserved",
-        all == 0 ? Judgement.NOT_APPLICABLE : judgementOf(gaps == 0),
+    CheckResult result =
         all == 0
-            ? "no faults or operator actions"
-            : format(
-                "%,d started, %,d ended, %,d refused; %,d missing from the trace, %,d spurious",
-                findings.started(),
-                findings.ended(),
-                findings.refused(),
-                findings.missing(),
-                findings.spurious()),
-        figures);
-  }
-
-  private static Judgement judgementOf(boolean met) {
-    return met ? Judgement.MET : Judgement.NOT_MET;
+            ? CheckResult.inconclusive("no faults or operator actions", ADD_FAULT)
+            : CheckResult.of(
+                gaps == 0,
+                all,
+                format(
+                    "%,d started, %,d ended, %,d refused; %,d missing from the trace, %,d spurious",
+                    findings.started(),
+                    findings.ended(),
+                    findings.refused(),
+                    findings.missing(),
+                    findings.spurious()));
+    return Criterion.of("audit-trail", "audit trail preserved", result, figures);
   }
 
   private static String percent(double fraction) {

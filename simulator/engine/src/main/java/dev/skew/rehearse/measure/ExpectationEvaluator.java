@@ -1,6 +1,7 @@
 package dev.skew.rehearse.measure;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.rehearse.meter.LostWriteMeter;
 import dev.skew.rehearse.meter.Meter;
@@ -10,6 +11,7 @@ import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.monitor.Caveat;
 import dev.skew.rehearse.monitor.TelemetryMeters;
+import dev.skew.rehearse.scenario.EventValues;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Condition;
 import dev.skew.rehearse.scenario.Expectation.Edge;
@@ -18,6 +20,7 @@ import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.world.workload.Completion;
@@ -30,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Evaluates one expectation of a scenario during a run and at its end. */
 final class ExpectationEvaluator {
+
+  private static final String WIDEN_WINDOW =
+      "move or widen the window, or add a workload that it measures";
 
   private final Expectation expectation;
   private final Meter meter;
@@ -54,9 +60,13 @@ final class ExpectationEvaluator {
   private boolean everHeld;
   private boolean everFailed;
   private boolean hadOperations;
+  private long comparedSamples;
 
   /** Why no run of the scenario can decide the expectation, if none can. */
-  private Optional<String> refusal = Optional.empty();
+  private Optional<CheckResult> refusal = Optional.empty();
+
+  /** A field of an event filter whose value only a matching event can confirm. */
+  private Optional<String> uncheckedField = Optional.empty();
 
   /** Why the last value could not be compared; empty if it could. */
   private String undecidedAtEnd = "";
@@ -92,6 +102,11 @@ final class ExpectationEvaluator {
             ? Edge.END
             : expectation.span().edge();
     cover(expectation);
+    if (expectation.probe() instanceof Probe.OfEvent probe
+        && ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model())) {
+      uncheckedField = EventValues.uncheckedField(probe.kind(), probe.where(), scenario);
+      baselineMeter = Meter.events(TraceEvent.class, new EventFilter(probe.kind(), probe.where()));
+    }
   }
 
   private void cover(Expectation timed) {
@@ -101,7 +116,7 @@ final class ExpectationEvaluator {
   }
 
   /** Leaves the expectation undecided, because it does not apply to the scenario. */
-  void refuse(String reason) {
+  void refuse(CheckResult reason) {
     refusal = Optional.of(reason);
   }
 
@@ -205,6 +220,7 @@ final class ExpectationEvaluator {
       if (edge == Edge.ANY ? holds && !everHeld : !holds && !everFailed) {
         decidingValue = now;
       }
+      comparedSamples++;
       everHeld |= holds;
       everFailed |= !holds;
     }
@@ -232,36 +248,36 @@ final class ExpectationEvaluator {
   }
 
   ExpectationResult evaluate(boolean stopped, long stoppedNanos, TelemetryMeters telemetry) {
-    String description = Sentences.of(expectation);
     if (refusal.isPresent()) {
-      return ExpectationResult.inapplicable(description, refusal.get());
+      return resultOf(refusal.get());
     }
-    ExpectationResult result = decide(description, stopped, stoppedNanos, telemetry);
-    boolean lacksEvidence =
-        needsOperations && !hadOperations && result.met() && !result.undecided();
-    return lacksEvidence
-        ? ExpectationResult.inapplicable(
-            description, "no operation completed in its window; move or widen the window")
+    ExpectationResult result = decide(stopped, stoppedNanos, telemetry);
+    boolean lacksEvidence = needsOperations && !hadOperations && !result.undecided();
+    return lacksEvidence && (result.met() || (!stopped && Double.isNaN(reportedValue())))
+        ? resultOf(CheckResult.inconclusive("no operation completed in its window", WIDEN_WINDOW))
         : result;
   }
 
-  private ExpectationResult decide(
-      String description, boolean stopped, long stoppedNanos, TelemetryMeters telemetry) {
+  private ExpectationResult resultOf(CheckResult result) {
+    return ExpectationResult.of(Sentences.of(expectation), result, scope());
+  }
+
+  private Scope scope() {
+    return expectation.seeds() == Expectation.Seeds.EVERY ? Scope.EVERY_SEED : Scope.SOME_SEED;
+  }
+
+  private ExpectationResult decide(boolean stopped, long stoppedNanos, TelemetryMeters telemetry) {
     boolean isCutShort = hasUndecidedVerdict && !stopped && stoppedNanos < endOfRunNanos;
     boolean isIncomplete = stoppedNanos < endNanos || (isCutShort && isKnownAtEndOnly());
-    Scope scope =
-        expectation.seeds() == Expectation.Seeds.EVERY ? Scope.EVERY_SEED : Scope.SOME_SEED;
     if (expectation.probe() instanceof Probe.OfInvariant probe) {
       return new InvariantEvaluator(expectation, probe, verdicts, scenario)
-          .evaluate(isCutShort, isIncomplete, scope);
+          .evaluate(isCutShort, isIncomplete, scope());
     }
     if (stopped && isIncomplete) {
-      return new ExpectationResult(
-          description, false, "not evaluated: the run was stopped early", scope);
+      return resultOf(CheckResult.fails("not evaluated: the run was stopped early"));
     }
     if (stoppedNanos < startNanos) {
-      return new ExpectationResult(
-          description, false, "not evaluated: its time window had not started", Scope.NO_SEED);
+      return resultOf(CheckResult.cutShort("not evaluated: its time window had not started"));
     }
     end(stoppedNanos);
     if (isKnownAtEndOnly()) {
@@ -269,16 +285,15 @@ final class ExpectationEvaluator {
       undecidedAtEnd = explainUndecided(value, stoppedNanos);
     }
     if (!undecided().isEmpty()) {
-      return new ExpectationResult(
-          description,
-          false,
-          undecided(),
-          isIncomplete || (isUniform && scope == Scope.EVERY_SEED) ? Scope.NO_SEED : scope);
+      return resultOf(uncertain(isIncomplete));
     }
-    if (isUniform && meter.isEmpty() && readsLedger()) {
-      return ExpectationResult.inapplicable(description, meter.excuse());
+    if (isUniform && readsLedger() && (meter.isEmpty() || Double.isNaN(reportedValue()))) {
+      return resultOf(
+          isIncomplete
+              ? CheckResult.cutShort(meter.excuse())
+              : CheckResult.inconclusive(meter.excuse(), WIDEN_WINDOW));
     }
-    ExpectationResult measured = compared(description, isIncomplete, scope);
+    ExpectationResult measured = resultOf(compared(isIncomplete));
     ExpectationResult result =
         meter
             .error()
@@ -293,16 +308,35 @@ final class ExpectationEvaluator {
 
     // A caveat can still change, as when a page is yet to be sent.
     boolean isDecidedEarly = isCutShort && isSettled() && result.equals(measured);
-    return isIncomplete && !isDecidedEarly
-        ? new ExpectationResult(
-            description, result.met(), result.detail(), Scope.NO_SEED, result.untested())
-        : result;
+    return isIncomplete && !isDecidedEarly ? result.soFar() : result;
   }
 
-  private ExpectationResult compared(String description, boolean isIncomplete, Scope scope) {
-    return rejectsEmptyMeter && meter.isEmpty()
-        ? new ExpectationResult(description, false, meter.excuse(), scope)
-        : new ExpectationResult(description, isMet(), detail(isIncomplete), scope);
+  /** The result for a value whose uncertainty includes the threshold. */
+  private CheckResult uncertain(boolean isIncomplete) {
+    if (isIncomplete) {
+      return CheckResult.cutShort(undecided());
+    }
+    return isUniform && scope() == Scope.EVERY_SEED
+        ? CheckResult.inconclusive(
+            undecided(), "remove that uncertainty, or choose a threshold outside it")
+        : CheckResult.fails(undecided());
+  }
+
+  private CheckResult compared(boolean isIncomplete) {
+    if (rejectsEmptyMeter && meter.isEmpty()) {
+      return CheckResult.fails(meter.excuse());
+    }
+    if (isMet()
+        && !isIncomplete
+        && uncheckedField.isPresent()
+        && value + baselineMeter.value(endNanos) == 0) {
+      return CheckResult.inconclusive(
+          "no event of the run matched, and a misspelled %s would give the same result"
+              .formatted(uncheckedField.get()),
+          "remove %s from where".formatted(uncheckedField.get()));
+    }
+    boolean countsSamples = isUniform && edge != Edge.END;
+    return CheckResult.of(isMet(), countsSamples ? comparedSamples : 1, detail(isIncomplete));
   }
 
   private String detail(boolean isIncomplete) {

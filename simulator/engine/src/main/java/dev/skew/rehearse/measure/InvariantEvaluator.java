@@ -10,6 +10,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.world.check.Verdict;
@@ -47,23 +48,40 @@ final class InvariantEvaluator {
    * @param isIncomplete whether it ended before the expectation's window did
    */
   ExpectationResult evaluate(boolean isCutShort, boolean isIncomplete, Scope scope) {
-    boolean isUndecided =
-        isCutShort ? !isSettled() : isIncomplete && verdicts.checked(invariant, target) == 0;
-    return new ExpectationResult(
-        Sentences.of(expectation),
-        isMet(),
-        evidence(),
-        isUndecided || (scope == Scope.EVERY_SEED && lacksEvidence()) ? Scope.NO_SEED : scope);
+    String what = Sentences.of(expectation);
+    ExpectationResult compared =
+        expected == Expectation.Verdict.OPEN
+            ? ExpectationResult.leftOpen(what, evidence(), scope)
+            : ExpectationResult.of(what, compared(), scope);
+    if (isCutShort ? !isSettled() : isIncomplete && verdicts.checked(invariant, target) == 0) {
+      return compared.soFar();
+    }
+    return scope == Scope.EVERY_SEED && lacksEvidence()
+        ? ExpectationResult.of(what, inconclusive(), scope)
+        : compared;
   }
 
   /** An invariant that was never checked does not count as holding. */
-  private boolean isMet() {
+  private CheckResult compared() {
     Verdict verdict = verdicts.on(invariant, target);
-    return switch (expected) {
-      case HOLDS -> verdict == Verdict.PASSED && verdicts.checked(invariant, target) > 0;
-      case VIOLATED -> verdict == Verdict.FAILED;
-      case OPEN -> true;
-    };
+    long checked = verdicts.checked(invariant, target);
+    return expected == Expectation.Verdict.HOLDS
+        ? CheckResult.of(verdict == Verdict.PASSED && checked > 0, checked, evidence())
+        : CheckResult.of(verdict == Verdict.FAILED, Math.max(1, checked), evidence());
+  }
+
+  private CheckResult inconclusive() {
+    if (verdicts.on(invariant, target) == Verdict.UNDECIDED) {
+      return CheckResult.inconclusive(
+          evidence(), "change the scenario, or leave the invariant open");
+    }
+    return verdicts.checked(invariant, target) == 0
+        ? CheckResult.inconclusive(
+            evidence(),
+            "add the operations that it is about to a workload, or remove the expectation")
+        : CheckResult.inconclusive(
+            "no session read a key whose value it knew",
+            "let sessions write and read fewer keys, or remove the expectation");
   }
 
   /** Whether the checkers have neither found a violation nor ruled one out. */
@@ -71,7 +89,7 @@ final class InvariantEvaluator {
     return ModelFeature.UNIFORM_MEASURES.isIn(scenario.model())
         && !isSettled()
         && (verdicts.on(invariant, target) == Verdict.UNDECIDED
-            || verdicts.checked(invariant, target) == 0);
+            || verdicts.atRisk(invariant, target) == 0);
   }
 
   /** An invariant can be violated at any time until the run ends. */

@@ -13,6 +13,7 @@ import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoryStep;
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.DataLoss;
@@ -356,7 +357,7 @@ public final class Observers implements StepObserver, HistoryObserver {
   private ExpectationEvaluator newEvaluator(
       Expectation expectation, MeterFactory factory, Scenario scenario) {
     Meter meter = UNUSED;
-    Optional<String> problem = Optional.empty();
+    Optional<CheckResult> problem = Optional.empty();
     if (expectation.probe() instanceof Probe.OfMeasure probe) {
       WorkloadScope scope = WorkloadScope.of(scenario, expectation.workload());
       Meter inScope = factory.of(probe.type(), scope);
@@ -380,7 +381,7 @@ public final class Observers implements StepObserver, HistoryObserver {
       evaluator.compareWith(
           Objects.requireNonNullElse(factory.of(probe.type(), WorkloadScope.ALL), UNUSED));
     }
-    problem.ifPresent(reason -> inapplicable.put(evaluators.size(), reason));
+    problem.ifPresent(reason -> inapplicable.put(evaluators.size(), reason.describe()));
     problem.filter(any -> isUniform).ifPresent(evaluator::refuse);
     return evaluator;
   }

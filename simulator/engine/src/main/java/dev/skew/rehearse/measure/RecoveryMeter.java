@@ -7,6 +7,7 @@ import dev.skew.rehearse.meter.OngoingLoss;
 import dev.skew.rehearse.monitor.AutoRemediator;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.check.AcknowledgedWrite;
 import dev.skew.world.check.LedgerListener;
 import dev.skew.world.check.LostWrite;
 import dev.skew.world.fault.FaultTargets;
@@ -19,6 +20,7 @@ import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -52,6 +54,11 @@ public final class RecoveryMeter {
     this.storm = new RetryStormMeter(cluster);
     LedgerListener listener =
         new LedgerListener() {
+          @Override
+          public void onAcknowledged(AcknowledgedWrite write, Optional<String> value) {
+            ongoingLoss.onAcknowledged(write, value);
+          }
+
           @Override
           public void onLost(LostWrite loss) {
             onWriteLost(loss);
@@ -136,8 +143,10 @@ public final class RecoveryMeter {
     return isLosingWrites() ? Double.POSITIVE_INFINITY : apparentRecoverySeconds(fromNanos);
   }
 
+  /** While the fault lasts, a loss does not end merely because clients have stopped writing. */
   private boolean isLosingWrites() {
-    return ongoingLoss.isLosing(cluster.queue().nowNanos());
+    return ongoingLoss.isLosing(cluster.queue().nowNanos())
+        || (ongoingLoss.wasLosingAtLastWrite() && isFaultActive.getAsBoolean());
   }
 
   /** The same if the latest lost write is taken to be the last. */

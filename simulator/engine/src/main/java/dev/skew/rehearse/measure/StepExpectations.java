@@ -2,6 +2,7 @@ package dev.skew.rehearse.measure;
 
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.TelemetryMeters;
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import java.util.ArrayList;
@@ -49,9 +50,11 @@ public final class StepExpectations {
     for (ExpectationEvaluator each : evaluators) {
       results.add(
           isComplete && each.startNanos() >= atNanos
-              ? ExpectationResult.notTested(
+              ? ExpectationResult.of(
                   Sentences.of(each.expectation()),
-                  "the run ends before its window starts; increase the duration",
+                  CheckResult.notTested(
+                      "the run ends before its window starts; increase the duration",
+                      "increase the duration"),
                   Report.Scope.EVERY_SEED)
               : each.evaluate(stopped, atNanos, telemetry));
     }

@@ -1,8 +1,10 @@
 package dev.skew.rehearse.meter;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.world.check.AcknowledgedWrite;
 import dev.skew.world.check.LedgerListener;
 import dev.skew.world.check.LostWrite;
+import java.util.Optional;
 
 /**
  * Tells whether a store still loses new writes, as it does with a wrong clock or a second primary.
@@ -24,6 +26,7 @@ public final class OngoingLoss implements LedgerListener {
 
   private long firstNanos;
   private long lastNanos = -1;
+  private long lastWriteNanos;
   private long count;
 
   @Override
@@ -37,6 +40,16 @@ public final class OngoingLoss implements LedgerListener {
     }
     lastNanos = loss.atNanos();
     count++;
+  }
+
+  @Override
+  public void onAcknowledged(AcknowledgedWrite write, Optional<String> value) {
+    lastWriteNanos = write.acknowledgedNanos();
+  }
+
+  /** Whether the last write came before the loss was known to have ended. */
+  public boolean wasLosingAtLastWrite() {
+    return isLosing(lastWriteNanos);
   }
 
   public boolean isLosing(long atNanos) {

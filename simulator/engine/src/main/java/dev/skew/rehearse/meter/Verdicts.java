@@ -178,6 +178,17 @@ public final class Verdicts {
     return reports(invariant.label(), target).stream().mapToLong(CheckReport::checked).sum();
   }
 
+  /** How many of those items could have violated the invariant. */
+  public long atRisk(Invariant invariant, @Nullable String target) {
+    return reports(invariant.label(), target).stream()
+        .mapToLong(
+            each ->
+                each.measures()
+                    .getOrDefault(CheckSuite.AT_RISK, (double) each.checked())
+                    .longValue())
+        .sum();
+  }
+
   /** Every report, in the order of the systems. */
   public List<CheckReport> all() {
     return suites.values().stream().flatMap(suite -> suite.reports().stream()).toList();

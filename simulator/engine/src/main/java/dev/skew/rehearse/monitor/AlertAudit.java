@@ -53,7 +53,7 @@ public final class AlertAudit {
     this.config = config.evaluatedBy(monitoring);
     this.errors = errors;
     this.nowNanos = nowNanos;
-    this.coverage = RunCoverage.of(monitoring, monitoring.ruleGroups(), nowNanos);
+    this.coverage = RunCoverage.of(monitoring, nowNanos);
     errors.poll();
     for (RuleStatus status : monitoring.rules()) {
       if (status.evaluatedAtMillis().isEmpty()) {

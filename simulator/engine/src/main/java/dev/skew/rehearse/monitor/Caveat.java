@@ -1,5 +1,6 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 
 /** A qualification or override of an expectation's result. */
@@ -26,12 +27,12 @@ public record Caveat(Kind kind, String reason) {
   }
 
   public ExpectationResult applyTo(ExpectationResult result) {
-    return kind == Kind.NOT_TESTED
-        ? ExpectationResult.notTested(result.what(), reason, result.scope())
-        : new ExpectationResult(
-            result.what(),
-            result.met() && kind == Kind.NOTE,
-            result.detail() + "; " + reason,
-            result.scope());
+    CheckResult changed =
+        switch (kind) {
+          case NOT_TESTED -> CheckResult.notTested(reason);
+          case FAILURE -> CheckResult.fails(result.detail()).noting(reason);
+          case NOTE -> result.result().noting(reason);
+        };
+    return ExpectationResult.of(result.what(), changed, result.scope());
   }
 }

@@ -6,6 +6,9 @@ import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.alert.RuleStatus;
+import dev.skew.observe.lint.RuleCoverage;
+import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlQueryException;
@@ -13,6 +16,7 @@ import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.promql.ValueType;
 import dev.skew.rehearse.scenario.AwaitedRules;
 import dev.skew.rehearse.scenario.Expectation;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StepCondition;
 import dev.skew.world.fault.Quantities;
@@ -137,6 +141,22 @@ public final class ConditionWatch {
         .filter(status -> status.rule().name().equals(each.alert()) && !status.error().isEmpty())
         .map(status -> "the query failed to evaluate: " + status.error())
         .findFirst();
+  }
+
+  /** Why the series of the run cannot make a condition reflect the system; empty if they can. */
+  public Optional<String> missingSeries(StepCondition condition, long nowNanos) {
+    Watched each = watched.get(condition);
+    if (each == null || !ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model())) {
+      return Optional.empty();
+    }
+    SelectorCoverage coverage = RunCoverage.of(each.monitoring(), nowNanos);
+    List<RuleCoverage> rules =
+        each.monitoring().rules().stream()
+            .map(RuleStatus::rule)
+            .filter(rule -> rule.name().equals(each.alert()))
+            .map(coverage::of)
+            .toList();
+    return RuleCoverage.whyUntestable(rules);
   }
 
   /** What happened in a period in which an alert or a metric did not hold. */

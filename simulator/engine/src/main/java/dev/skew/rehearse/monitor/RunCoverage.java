@@ -27,6 +27,11 @@ public final class RunCoverage {
         monitoring.scenario().history().plusNanos(nowNanos).toMillis());
   }
 
+  /** Analyzes the rules that a run has evaluated, and queries that read them. */
+  public static SelectorCoverage of(Monitoring monitoring, long nowNanos) {
+    return of(monitoring, monitoring.ruleGroups(), nowNanos);
+  }
+
   /** The shortest scrape interval for each value of the {@code job} label. */
   public static Map<String, Long> scrapeMillisByJob(Scenario scenario) {
     return scrapeMillisByJob(DiscoveredTarget.of(scenario), scenario.monitoring());

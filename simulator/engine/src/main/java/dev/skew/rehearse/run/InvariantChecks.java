@@ -21,12 +21,10 @@ import dev.skew.world.check.CheckSuite;
 import dev.skew.world.check.StoreView;
 import dev.skew.world.check.Violation;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +39,6 @@ final class InvariantChecks {
   private final Scenario scenario;
   private final Verdicts verdicts;
   private final TimelineWriter timeline;
-  private final Set<Invariant> tolerated = EnumSet.noneOf(Invariant.class);
   private final List<ViolationReport> violations = new ArrayList<>();
   private final Map<@Nullable String, Optional<String>> checkedByWorkload =
       new HashMap<>(); // never iterated
@@ -60,12 +57,6 @@ final class InvariantChecks {
     this.scenario = scenario;
     this.verdicts = verdicts;
     this.timeline = timeline;
-    for (Expectation expectation : scenario.allExpectations()) {
-      if (expectation.probe() instanceof Probe.OfInvariant probe
-          && probe.verdict() != Expectation.Verdict.HOLDS) {
-        tolerated.add(probe.invariant());
-      }
-    }
     for (Deployment system : cluster.deployments()) {
       system.checks().ifPresent(checks -> system.attach(addChecks(system, checks)));
     }
@@ -117,6 +108,11 @@ final class InvariantChecks {
   /** Concludes the checks that remain valid in a run that has stopped at a violation. */
   void abandon(long atNanos) {
     checkedTargets.forEach(each -> each.checks().abandon(atNanos));
+  }
+
+  /** Whether the run has a data store, whose checkers can fail it. */
+  boolean areEnforced() {
+    return checkedTargets.stream().anyMatch(CheckedTarget::hasServers);
   }
 
   /** Whether there was a violation that the scenario does not allow. */
@@ -181,7 +177,7 @@ final class InvariantChecks {
     if (!invariant.isAlwaysJudged() && !isNamed(invariant, target)) {
       return; // an optional invariant that no expectation names is counted but not listed
     }
-    boolean fatal = isFatal(invariant);
+    boolean fatal = isFatal(invariant, target);
     timeline.onViolation(violation);
     violationCount++;
     // A ledger reports its losses after the run, with the time of the first.
@@ -204,8 +200,17 @@ final class InvariantChecks {
   }
 
   /** A violation ends the run, unless the scenario expects or tolerates it. */
-  private boolean isFatal(Invariant invariant) {
-    return !tolerated.contains(invariant) && invariant.isAlwaysJudged();
+  private boolean isFatal(Invariant invariant, String target) {
+    boolean isByStore = ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model());
+    return invariant.isAlwaysJudged()
+        && scenario.allExpectations().stream()
+            .noneMatch(each -> tolerates(each, invariant) && (!isByStore || covers(each, target)));
+  }
+
+  private static boolean tolerates(Expectation expectation, Invariant invariant) {
+    return expectation.probe() instanceof Probe.OfInvariant probe
+        && probe.invariant() == invariant
+        && probe.verdict() != Expectation.Verdict.HOLDS;
   }
 
   /** Whether an expectation names an invariant for a target. */
@@ -213,11 +218,15 @@ final class InvariantChecks {
     for (Expectation expectation : scenario.allExpectations()) {
       if (expectation.probe() instanceof Probe.OfInvariant probe
           && probe.invariant() == invariant
-          && checkedTargetOf(expectation).orElse(target).equals(target)) {
+          && covers(expectation, target)) {
         return true;
       }
     }
     return false;
+  }
+
+  private boolean covers(Expectation expectation, String target) {
+    return checkedTargetOf(expectation).orElse(target).equals(target);
   }
 
   private Optional<String> checkedTargetOf(Expectation expectation) {

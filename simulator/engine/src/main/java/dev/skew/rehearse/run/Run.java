@@ -55,6 +55,7 @@ public final class Run implements AutoCloseable {
   private final RunRequest request;
   private final RunCommands commands;
   private final RefusalLog refusals;
+  private final ExperimentCheck experiment;
   private final Scenario scenario;
   private final Cluster cluster;
   private final RunListener listener;
@@ -70,6 +71,7 @@ public final class Run implements AutoCloseable {
   private long endNanos;
   private long nowNanos;
   private long stopNanos;
+  private boolean isEndedByListener;
 
   /**
    * Builds the cluster of a request and starts its nodes at time 0.
@@ -102,6 +104,7 @@ public final class Run implements AutoCloseable {
   private Run(RunRequest request, Cluster cluster, Seed seed, RunListener listener) {
     this.request = request;
     this.commands = new RunCommands(request);
+    this.experiment = new ExperimentCheck(request, commands);
     this.scenario = request.scenario();
     this.cluster = cluster;
     this.listener = listener;
@@ -178,6 +181,7 @@ public final class Run implements AutoCloseable {
         steps.onStop(stop);
         if (stop % Checkpoint.INTERVAL_NANOS == 0 && listener.endsRun(stop)) {
           endNanos = stop;
+          isEndedByListener = true;
         }
       }
       performDue(next);
@@ -289,6 +293,7 @@ public final class Run implements AutoCloseable {
     cluster.deployments().forEach(each -> each.narrate(timeline));
     observers.listenTo(cluster.trace());
     refusals.listenTo(cluster.trace());
+    experiment.listenTo(cluster.trace());
     listener.traceListener().ifPresent(cluster.trace()::listen);
     if (observers.observesSteps()) {
       cluster.deployments().forEach(each -> cluster.observe(each.members(), observers));
@@ -333,6 +338,10 @@ public final class Run implements AutoCloseable {
     List<Report.ExpectationResult> results = new ArrayList<>(observers.evaluate(stopped, atNanos));
     results.addAll(story.expectations());
     results.addAll(AutoRemediator.unknownAlerts(scenario));
+    results.addAll(experiment.refusedFaults(refusals()));
+    if (!stopped && !isEndedByListener && atNanos < scenario.duration().toNanos()) {
+      experiment.earlyStop(atNanos, invariants.areEnforced()).ifPresent(results::add);
+    }
     boolean met = results.stream().noneMatch(Report.ExpectationResult::failsTheRun);
     Map<String, Number> measures = observers.measures(atNanos);
     for (CheckReport report : invariants.reports()) {

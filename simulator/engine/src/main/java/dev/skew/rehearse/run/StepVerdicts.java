@@ -6,6 +6,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StepCondition;
 import dev.skew.rehearse.scenario.StepRole;
 import dev.skew.rehearse.scenario.StoryStep;
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.StepResult;
@@ -72,9 +73,17 @@ final class StepVerdicts {
   private StepResult happened(StepProgress progress) {
     StoryStep step = progress.step;
     long atNanos = progress.happenedNanos();
+    Optional<String> doubt =
+        progress.held.flatMap(held -> conditions.missingSeries(held, endNanos));
+    if (doubt.isPresent()) {
+      return notTested(progress, progress.held.orElseThrow().describe(), doubt.get());
+    }
     progress.held.ifPresent(
         held ->
-            expect(progress, new ExpectationResult(held.describe(), true, "", Scope.EVERY_SEED)));
+            expect(
+                progress,
+                held.describe(),
+                CheckResult.of(true, 1, "the step happened at " + time(atNanos))));
     List<ExpectationResult> results =
         progress.expectations.evaluate(
             violated.isPresent(), endNanos, isOver() && violated.isEmpty());
@@ -82,7 +91,7 @@ final class StepVerdicts {
 
     if (progress.failure.isPresent()) {
       String reason = "its command failed: " + progress.failure.get().strip();
-      expect(progress, new ExpectationResult("it happens", false, reason, Scope.EVERY_SEED));
+      expect(progress, "it happens", CheckResult.fails(reason));
       return result(progress, Status.MISSED, OptionalLong.empty(), reason);
     }
     Optional<ExpectationResult> unmet =
@@ -137,18 +146,38 @@ final class StepVerdicts {
             .flatMap(each -> conditions.problem(each).stream())
             .findFirst();
     if (problem.isPresent()) {
-      expectations.add(
-          named(progress, ExpectationResult.notTested(what, problem.get(), Scope.EVERY_SEED)));
-      return result(progress, Status.NOT_CHECKED, OptionalLong.empty(), problem.get());
+      return notTested(progress, what, problem.get());
     }
     if (!isOver()) {
       String reason = "the run has not got this far";
-      expect(progress, new ExpectationResult(what, false, reason, Scope.NO_SEED));
+      expect(progress, what, CheckResult.cutShort(reason));
       return result(progress, Status.NOT_CHECKED, OptionalLong.empty(), reason);
     }
+    Optional<String> doubt = missingSeries(progress);
+    if (doubt.isPresent()) {
+      return notTested(progress, what, doubt.get());
+    }
     String reason = whyAbsent(progress);
-    expect(progress, new ExpectationResult(what, false, reason, Scope.EVERY_SEED));
+    expect(progress, what, CheckResult.fails(reason));
     return result(progress, Status.MISSED, OptionalLong.empty(), reason);
+  }
+
+  /** Why none of the conditions for which a required step has waited in vain could have held. */
+  private Optional<String> missingSeries(StepProgress progress) {
+    if (progress.step.isOptional() || progress.waitingNanos.isEmpty() || violated.isPresent()) {
+      return Optional.empty();
+    }
+    List<Optional<String>> reasons =
+        progress.step.timing().when().stream()
+            .map(each -> conditions.missingSeries(each, endNanos))
+            .toList();
+    return reasons.stream().allMatch(Optional::isPresent) ? reasons.get(0) : Optional.empty();
+  }
+
+  /** Even an optional step fails the run if its condition says nothing about the system. */
+  private StepResult notTested(StepProgress progress, String what, String reason) {
+    expectations.add(named(progress, ExpectationResult.notTested(what, reason, Scope.EVERY_SEED)));
+    return result(progress, Status.NOT_CHECKED, OptionalLong.empty(), reason);
   }
 
   private static String awaited(StoryStep step) {
@@ -199,21 +228,15 @@ final class StepVerdicts {
   }
 
   /** Adds a result about whether a step happens, unless it need not. */
-  private void expect(StepProgress progress, ExpectationResult result) {
+  private void expect(StepProgress progress, String what, CheckResult result) {
     if (!progress.step.isOptional()) {
-      expectations.add(named(progress, result));
+      expectations.add(named(progress, ExpectationResult.of(what, result, Scope.EVERY_SEED)));
     }
   }
 
   private static ExpectationResult named(StepProgress progress, ExpectationResult result) {
     String step = progress.step.id().isEmpty() ? progress.name : "step " + progress.name;
-    return new ExpectationResult(
-        step + ": " + result.what(),
-        result.met(),
-        result.detail(),
-        result.scope(),
-        result.untested(),
-        result.inapplicable());
+    return result.named(step + ": " + result.what());
   }
 
   private StepResult result(

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.snakeyaml.engine.v2.nodes.Node;
 
@@ -19,9 +18,6 @@ public final class EventKinds {
 
   /** One line per kind: its name, and the names of its fields. */
   static final String FILE = "events.txt";
-
-  /** Fields whose value is always a node name. */
-  private static final Set<String> NODES = Set.of("node", "peer", "source", "donor");
 
   private static final Map<String, List<String>> FIELDS = read();
 
@@ -52,10 +48,26 @@ public final class EventKinds {
               Place place = values.place().child(where.key()).child(YamlNodes.shorten(field));
               if (!known.contains(field)) {
                 place.unknown(map, "field", field, known);
-              } else if (NODES.contains(field)) {
-                NodeNames.checkLater(map, place, value);
+              } else {
+                place.later(names -> checkValue(kind, field, value, names, map, place));
               }
             });
+  }
+
+  private static void checkValue(
+      String kind, String field, String value, Names names, Node map, Place place) {
+    boolean isNode = EventValues.NODES.contains(field);
+    boolean isUnknown =
+        ModelFeature.EVIDENCE_FOR_RESULTS.isIn(names.model()) && names.certain()
+            ? EventValues.isUnknown(kind, field, value, names)
+            : isNode && !names.mayHaveNode(value);
+    if (isUnknown) {
+      place.unknown(
+          map,
+          isNode ? "node" : "value",
+          value,
+          isNode ? names.nodes() : EventValues.of(kind, field, names));
+    }
   }
 
   private static Map<String, List<String>> read() {

@@ -38,6 +38,11 @@ public interface SystemSchema extends UnitNamed {
     return Map.of();
   }
 
+  /** All values that a field of one of its events can have; empty if they are not known. */
+  default List<String> eventValues(String kind, String field, FaultScope scope) {
+    return List.of();
+  }
+
   /** Whether the node selectors {@code leader} and {@code follower} refer to its nodes. */
   default boolean electsLeader() {
     return false;

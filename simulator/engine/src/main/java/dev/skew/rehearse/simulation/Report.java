@@ -201,6 +201,20 @@ public record Report(
     return expectations.stream().filter(ExpectationResult::undecided).toList();
   }
 
+  /** Whether the run has passed only because none of its expectations could fail it. */
+  public boolean hasCheckedNothing() {
+    return hasCheckedNothing(verdict, expectations);
+  }
+
+  /** The same for the parts of a report. */
+  public static boolean hasCheckedNothing(Verdict verdict, List<ExpectationResult> expectations) {
+    return verdict == Verdict.PASSED
+        && expectations.stream()
+            .noneMatch(
+                each ->
+                    each.result().holds() || each.undecided() || each.scope() == Scope.SOME_SEED);
+  }
+
   /** The listed violations that have failed the run. */
   public List<ViolationReport> fatalViolations() {
     return violations.stream().filter(each -> !each.allowed()).toList();
@@ -224,35 +238,71 @@ public record Report(
    * @param what a human-readable description
    * @param detail the value found, and when
    * @param untested whether the run could not exercise it, in which case it is not met
-   * @param inapplicable whether it is undecided because there was nothing to measure, and not
-   *     because the run stopped early
+   * @param result what the other components follow from
    */
   public record ExpectationResult(
-      String what,
-      boolean met,
-      String detail,
-      Scope scope,
-      boolean untested,
-      boolean inapplicable) {
+      String what, boolean met, String detail, Scope scope, boolean untested, CheckResult result) {
 
     private static final String NOT_TESTED = "not tested: ";
 
+    /** A result that a program has decided by itself. */
     public ExpectationResult(
         String what, boolean met, String detail, Scope scope, boolean untested) {
-      this(what, met, detail, scope, untested, false);
+      this(what, met, detail, scope, untested, statedResult(met, detail, scope, untested));
     }
 
     public ExpectationResult(String what, boolean met, String detail, Scope scope) {
       this(what, met, detail, scope, false);
     }
 
-    public static ExpectationResult notTested(String what, String reason, Scope scope) {
-      return new ExpectationResult(what, false, NOT_TESTED + reason, scope, true);
+    private static CheckResult statedResult(
+        boolean met, String detail, Scope scope, boolean untested) {
+      String stated = detail.isBlank() ? "as stated" : detail;
+      if (scope == Scope.NO_SEED) {
+        return CheckResult.cutShort(stated);
+      }
+      return untested ? CheckResult.notTested(stated) : CheckResult.of(met, 1, stated);
     }
 
-    /** The result of an expectation whose measure or invariant does not apply. */
-    public static ExpectationResult inapplicable(String what, String reason) {
-      return new ExpectationResult(what, false, reason, Scope.NO_SEED, false, true);
+    /**
+     * @param scope the seeds that must meet the expectation, if the result decides it
+     */
+    public static ExpectationResult of(String what, CheckResult result, Scope scope) {
+      String detail = result.detail();
+      return switch (result.status()) {
+        case HOLDS, FAILS ->
+            new ExpectationResult(what, result.holds(), detail, scope, false, result);
+        case NOT_TESTED ->
+            new ExpectationResult(what, false, NOT_TESTED + detail, scope, true, result);
+        case CUT_SHORT, INCONCLUSIVE ->
+            new ExpectationResult(what, false, detail, Scope.NO_SEED, false, result);
+      };
+    }
+
+    public static ExpectationResult notTested(String what, String reason, Scope scope) {
+      return of(what, CheckResult.notTested(reason), scope);
+    }
+
+    /** An expectation that permits any outcome. It is met, but shows nothing. */
+    public static ExpectationResult leftOpen(String what, String observed, Scope scope) {
+      CheckResult result =
+          CheckResult.inconclusive(observed, "expect it to hold or to be violated");
+      return new ExpectationResult(what, true, observed, scope, false, result);
+    }
+
+    /** This result as an interim one, which the rest of the run can change. */
+    public ExpectationResult soFar() {
+      return new ExpectationResult(
+          what, met, detail, Scope.NO_SEED, untested, CheckResult.cutShort(result.detail()));
+    }
+
+    public ExpectationResult named(String other) {
+      return new ExpectationResult(other, met, detail, scope, untested, result);
+    }
+
+    /** Whether it is undecided for lack of evidence, and not because the run stopped early. */
+    public boolean inconclusive() {
+      return undecided() && result.status() == CheckResult.Status.INCONCLUSIVE;
     }
 
     /** The detail, for output that shows the status separately. */
@@ -260,7 +310,7 @@ public record Report(
       return detail.startsWith(NOT_TESTED) ? detail.substring(NOT_TESTED.length()) : detail;
     }
 
-    /** Whether it does not apply, or the run stopped before the result was certain. */
+    /** Whether the run lacks evidence for it, or stopped before the result was certain. */
     public boolean undecided() {
       return scope == Scope.NO_SEED;
     }

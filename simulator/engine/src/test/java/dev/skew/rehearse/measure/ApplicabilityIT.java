@@ -67,9 +67,10 @@ class ApplicabilityIT {
     Report report = simulate(scenario);
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.UNDECIDED);
-    assertThat(report.expectations().get(0).detail()).contains(reason);
+    assertThat(report.expectations().get(0).result().describe()).contains(reason);
     assertThat(warnings(scenario))
-        .containsExactly("test.yaml:10:5: expect[0]: " + report.expectations().get(0).detail());
+        .containsExactly(
+            "test.yaml:10:5: expect[0]: " + report.expectations().get(0).result().describe());
   }
 
   @Test
@@ -103,7 +104,7 @@ class ApplicabilityIT {
                 + expectations);
 
     assertThat(report.expectations())
-        .filteredOn(each -> !each.inapplicable())
+        .filteredOn(each -> !each.inconclusive())
         .extracting(each -> each.what().split(" ", -1)[0])
         .containsExactlyInAnyOrder("recovery-time", "retransmissions", "clock-skew", "nodes-up");
   }
@@ -115,7 +116,8 @@ class ApplicabilityIT {
             STORE_AND_ONE_SERVER + "  - { measure: operations-failed, end: 1s, " + NONE + " }");
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.UNDECIDED);
-    assertThat(report.expectations().get(0).detail()).startsWith("no operation completed");
+    assertThat(report.expectations().get(0).result().describe())
+        .startsWith("no operation completed");
   }
 
   @Test
@@ -152,7 +154,7 @@ class ApplicabilityIT {
         """;
 
     assertThat(warnings(scenario)).singleElement().asString().contains(":7:13: timeline[0].expect");
-    assertThat(simulate(scenario).expectations()).anyMatch(ExpectationResult::inapplicable);
+    assertThat(simulate(scenario).expectations()).anyMatch(ExpectationResult::inconclusive);
   }
 
   @Test
@@ -184,7 +186,7 @@ class ApplicabilityIT {
             FAILING_POST + "  - { measure: read-availability, comparator: equal, value: 0% }\n");
 
     assertThat(report.verdict()).isEqualTo(Report.Verdict.UNDECIDED);
-    assertThat(report.expectations().get(0).detail()).contains("use request-success");
+    assertThat(report.expectations().get(0).result().describe()).contains("use request-success");
     assertThat(report.measures()).doesNotContainKey("read-availability");
   }
 

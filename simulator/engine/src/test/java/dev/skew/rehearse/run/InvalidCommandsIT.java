@@ -94,6 +94,7 @@ class InvalidCommandsIT {
         run.perform("chaos " + each);
         run.advanceTo(run.nowNanos() + 3 * SimTime.SECOND);
       }
+      run.advanceTo(run.endNanos());
       return run.report();
     }
   }

@@ -170,7 +170,7 @@ class StoryRunnerIT {
           when: { alert: HostOomKill }                                  | instead, MemberWithoutLeader
           when: { metric: sum(etcd_server_has_leader) < 1 }                 | its left side was between 2 and 3
           when: { metric: etcd_server_has_leader, comparator: equal, value: 0 } | it was between 0 and 1
-          when: { metric: no_such_metric > 0 }                              | had no value
+          when: { metric: (etcd_server_has_leader > 5) > 0 }                | had no value
           when: { metric: etcd_server_has_leader == 0, for: 10m }           | never for its whole duration
           when: { event: fault-cleared }                                    | it never occurred
           expect: { measure: leaders, comparator: equal, value: 7 }         | leaders equal 7: was 1

@@ -4,6 +4,7 @@ import dev.skew.observe.alert.SkippedRule;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Whether the available series can exercise a rule or query.
@@ -20,6 +21,19 @@ public record RuleCoverage(boolean isTestable, boolean firesWithoutData, List<Ga
 
   public RuleCoverage {
     gaps = List.copyOf(gaps);
+  }
+
+  /**
+   * Why neither the firing nor the silence of an alert reflects the system; empty if they do.
+   *
+   * @param rules all rules with the name of the alert
+   */
+  public static Optional<String> whyUntestable(List<RuleCoverage> rules) {
+    boolean hasTestable = rules.stream().anyMatch(RuleCoverage::isTestable);
+    return rules.stream()
+        .filter(each -> each.firesWithoutData || !hasTestable)
+        .map(RuleCoverage::reason)
+        .findFirst();
   }
 
   /** Describes the gaps; empty if there are none. */

@@ -1,10 +1,13 @@
 package dev.skew.serve.prometheus;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.Downtime;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.alert.RuleStatus;
+import dev.skew.observe.promql.Expr;
 import dev.skew.rehearse.monitor.Monitoring;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,9 +34,34 @@ public record AlertCondition(Monitoring monitoring, String name, boolean whileFi
   }
 
   @Override
-  public boolean holds(long nowNanos) {
+  public List<Expr> expressions() {
+    return rules().stream().map(each -> each.rule().expression()).toList();
+  }
+
+  @Override
+  public boolean isTrue(long nowNanos) {
     boolean isFiring = hasInstance(AlertState.FIRING);
-    return whileFiring ? isFiring : !isFiring && hasFired();
+    return whileFiring ? isFiring : !isFiring && hasFired() && !mayFireAgain(nowNanos);
+  }
+
+  /** An alert that ended with Prometheus is not resolved until new samples leave it inactive. */
+  private boolean mayFireAgain(long nowNanos) {
+    long endedMillis =
+        monitoring.episodes().stream()
+            .filter(each -> each.alertName().equals(name) && each.firedAtMillis().isPresent())
+            .mapToLong(each -> each.endedAtMillis().orElse(Long.MAX_VALUE))
+            .max()
+            .orElseThrow();
+    Downtime downtime = monitoring.downtime();
+    if (!downtime.isDownWithin(Downtime.Server.PROMETHEUS, endedMillis - 1, endedMillis)) {
+      return false;
+    }
+    long warmUpMillis =
+        monitoring.scrapeSettings().intervalNanos() / SimTime.MILLISECOND
+            + rules().stream().mapToLong(each -> each.group().intervalMillis()).max().orElse(0);
+    long nowMillis = monitoring.millisAt(nowNanos);
+    return hasInstance(AlertState.PENDING)
+        || downtime.isDownWithin(Downtime.Server.PROMETHEUS, nowMillis - warmUpMillis, nowMillis);
   }
 
   private boolean hasFired() {
@@ -48,6 +76,9 @@ public record AlertCondition(Monitoring monitoring, String name, boolean whileFi
     }
     if (hasInstance(AlertState.PENDING)) {
       return name + " is pending";
+    }
+    if (!whileFiring && hasFired()) {
+      return name + " ended only because Prometheus was stopped";
     }
     List<String> parts =
         new ArrayList<>(List.of(name + (hasFired() ? " is inactive" : " has never fired")));

@@ -65,13 +65,23 @@ public final class QueryCondition implements MonitoredCondition {
   }
 
   @Override
-  public boolean holds(long nowNanos) {
+  public Monitoring monitoring() {
+    return monitoring;
+  }
+
+  @Override
+  public List<Expr> expressions() {
+    return List.of(expression);
+  }
+
+  @Override
+  public boolean isTrue(long nowNanos) {
     return !EmptyResultExplainer.isEmpty(evaluatorAt(nowNanos).apply(expression));
   }
 
   @Override
   public String explain(long nowNanos) {
-    if (!alerts.isEmpty() && alerts.stream().noneMatch(alert -> alert.holds(nowNanos))) {
+    if (!alerts.isEmpty() && alerts.stream().noneMatch(alert -> alert.isTrue(nowNanos))) {
       return alerts.stream()
           .map(alert -> alert.explain(nowNanos))
           .collect(Collectors.joining("; "));
@@ -81,18 +91,6 @@ public final class QueryCondition implements MonitoredCondition {
         "; ",
         QueryAnnotations.of(monitoring)
             .infos(expression, text, evaluator.apply(expression), evaluator));
-  }
-
-  /** With {@code absent}, {@code unless} or {@code or}, a misspelled selector can make it hold. */
-  @Override
-  public String doubt() {
-    MissingSeries missing = new MissingSeries(monitoring.series());
-    return selectors(expression)
-        .filter(selector -> !selector.metric().equals(ALERTS))
-        .flatMap(selector -> missing.explain(selector).stream())
-        .map(cause -> "it holds, but a selector has never matched: " + cause.message())
-        .findFirst()
-        .orElse("");
   }
 
   private Function<Expr, PromqlResult> evaluatorAt(long nanos) {

@@ -2,6 +2,7 @@ package dev.skew.serve.sandbox;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.promql.PromqlException;
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.serve.prometheus.MonitoredCondition;
 import dev.skew.serve.sandbox.ClockMove.Outcome;
 import dev.skew.serve.sandbox.ClockMove.Result;
@@ -47,15 +48,18 @@ final class MoveWatch {
     boolean hasArrived = nowNanos >= move.untilNanos();
     boolean isLast = hasArrived || run.isOver();
     boolean isDue = isLast || nowNanos == move.fromNanos() || nowNanos % SimTime.SECOND == 0;
-    if (condition != null && isDue && condition.holds(nowNanos)) {
-      return end(Outcome.CONDITION, condition.doubt());
+    Outcome otherwise = hasArrived ? Outcome.TIME : Outcome.END;
+    if (condition != null && isDue && condition.isTrue(nowNanos)) {
+      CheckResult result = condition.confirm(nowNanos);
+      if (result.holds()) {
+        return end(Outcome.CONDITION, condition.doubt(nowNanos));
+      }
+      // The missing series can still appear, as before the first scrape.
+      return isLast ? end(otherwise, result.describe()) : Optional.empty();
     }
-    if (!isLast) {
-      return Optional.empty();
-    }
-    return end(
-        hasArrived ? Outcome.TIME : Outcome.END,
-        condition == null ? "" : condition.explain(nowNanos));
+    return isLast
+        ? end(otherwise, condition == null ? "" : condition.explain(nowNanos))
+        : Optional.empty();
   }
 
   private Optional<Result> end(Outcome outcome, String detail) {

@@ -22,6 +22,9 @@ public final class CheckSuite implements HistoryObserver {
   /** The measure of how many acknowledged writes only stopped servers have at the end. */
   public static final String OUT_OF_REACH = "out-of-reach";
 
+  /** The measure of the checked operations that could have been violations, if not all could. */
+  public static final String AT_RISK = "at-risk";
+
   private static final ViolationListener NO_LISTENER = violation -> {};
   private static final String NOT_WATCHED = "no consensus members were observed";
 

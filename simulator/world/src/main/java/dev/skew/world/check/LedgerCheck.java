@@ -116,7 +116,7 @@ final class LedgerCheck implements Checker {
     long lastNanos = losses.isEmpty() ? 0 : losses.get(losses.size() - 1).atNanos();
     return losses.isEmpty() || lastNanos - losses.get(0).atNanos() < SimTime.SECOND
         ? ""
-        : "; the last at " + EvidenceFormat.time(lastNanos);
+        : String.format(Locale.ROOT, "; the last at %.1f s", lastNanos / 1e9);
   }
 
   private static String evidence(List<LostWrite> losses) {

@@ -57,6 +57,12 @@ final class SessionChecker implements Checker {
   private final SequenceMap<PendingRead> inFlight = new SequenceMap<>();
   private long sessionBytes;
 
+  /** The reads that could have violated a guarantee, because their session knew of a value. */
+  private long readsOfOwnWrites;
+
+  private long repeatedReads;
+  private long readsOfCauses;
+
   /**
    * @param isRegister whether a deletion removes any value; otherwise it may leave versions that
    *     its session had not read, and implies no guarantee
@@ -135,6 +141,13 @@ final class SessionChecker implements Checker {
     }
   }
 
+  @Override
+  public void measure() {
+    guarantees.readYourWrites.measure(CheckSuite.AT_RISK, (double) readsOfOwnWrites);
+    guarantees.monotonicReads.measure(CheckSuite.AT_RISK, (double) repeatedReads);
+    guarantees.causality.measure(CheckSuite.AT_RISK, (double) readsOfCauses);
+  }
+
   private void checkFinalValues(KnownWrite own, FinalValues values, long atNanos) {
     if (!values.areOlderThan(own)) {
       return;
@@ -155,6 +168,9 @@ final class SessionChecker implements Checker {
     guarantees.readYourWrites.checked();
     guarantees.monotonicReads.checked();
     guarantees.causality.checked();
+    readsOfOwnWrites += before.own == null ? 0 : 1;
+    repeatedReads += before.seen == null ? 0 : 1;
+    readsOfCauses += before.cause == null ? 0 : 1;
     if (log.hasEvicted() && hasUnknownAge(read)) {
       for (Findings guarantee :
           List.of(

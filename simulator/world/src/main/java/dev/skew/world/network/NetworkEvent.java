@@ -3,6 +3,7 @@ package dev.skew.world.network;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
+import java.util.List;
 
 /** A trace event of the network. */
 public sealed interface NetworkEvent extends TraceEvent {
@@ -64,11 +65,13 @@ public sealed interface NetworkEvent extends TraceEvent {
   /**
    * A node detected that a connection is gone.
    *
-   * @param cause {@code reset}, {@code closed}, {@code read-timeout}, {@code write-timeout} or
-   *     {@code retries-exhausted}
+   * @param cause one of {@link #CAUSES}
    */
   record ConnectionLost(NodeId node, NodeId peer, Channel channel, String cause)
       implements NetworkEvent {
+
+    public static final List<String> CAUSES =
+        List.of("reset", "closed", "read-timeout", "write-timeout", "retries-exhausted");
 
     @Override
     public String kind() {

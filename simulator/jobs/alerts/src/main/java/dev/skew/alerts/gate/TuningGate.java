@@ -9,13 +9,13 @@ import dev.skew.history.threshold.RuleHistory;
 import dev.skew.judge.gate.Gate;
 import dev.skew.judge.gate.Requirement;
 import dev.skew.judge.gate.Requirement.RequirementResult;
-import dev.skew.judge.gate.Requirement.Status;
 import dev.skew.map.gate.MapGate;
 import dev.skew.map.plan.UntestedRule;
 import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.tune.rule.Severity;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -81,7 +81,7 @@ public final class TuningGate {
     if (!dropped.isEmpty()) {
       results.add(
           new RequirementResult(
-              Gate.ALL_DELIVERED, Status.NOT_MET, dropped.size() + " undelivered", dropped));
+              Gate.ALL_DELIVERED, CheckResult.fails(dropped.size() + " undelivered"), dropped));
     }
     return results;
   }
@@ -140,8 +140,7 @@ public final class TuningGate {
     return rules.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new RequirementResult(
-                subject, Status.NOT_TESTED, Sentences.count(rules.size(), "rule"), rules));
+            RequirementResult.untested(subject, Sentences.count(rules.size(), "rule"), rules));
   }
 
   /** Inhibition is intended, and so is dropping heartbeats and informational alerts. */

@@ -106,13 +106,11 @@ public record HistoryGate(HistoryStudy study, Gate gate) {
     if (worst.isMet() || known.status() == Requirement.Status.NOT_MET) {
       return new RequirementResult(
           known.subject(),
-          known.status(),
-          known.measured() + ", besides " + undecided,
+          known.result().withDetail(known.measured() + ", besides " + undecided),
           known.reasons());
     }
-    return new RequirementResult(
+    return RequirementResult.untested(
         known.subject(),
-        Requirement.Status.NOT_TESTED,
         "%s, counting %s".formatted(worst.measured(), undecided),
         List.of("review the episodes to decide"));
   }

@@ -4,6 +4,7 @@ import dev.skew.judge.score.Detection;
 import dev.skew.judge.score.WeeklyRate;
 import dev.skew.judge.statistics.ScoreText;
 import dev.skew.kernel.text.Keyword;
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.world.fault.Quantities;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,40 +78,59 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
    * The result of checking a requirement.
    *
    * @param subject the requirement and its fault, if any
-   * @param measured the formatted value with its confidence interval
+   * @param result has the formatted value with its confidence interval as its detail
    * @param reasons why it was not met, beyond the value
    */
-  public record RequirementResult(
-      String subject, Status status, String measured, List<String> reasons) {
+  public record RequirementResult(String subject, CheckResult result, List<String> reasons) {
+
+    /** A measurement that decides nothing. */
+    public static RequirementResult untested(
+        String subject, String measured, List<String> reasons) {
+      return new RequirementResult(
+          subject,
+          CheckResult.notTested(measured, "supply what is missing, or remove the requirement"),
+          reasons);
+    }
+
+    public Status status() {
+      if (result.holds()) {
+        return Status.MET;
+      }
+      return result.fails() ? Status.NOT_MET : Status.NOT_TESTED;
+    }
+
+    public String measured() {
+      return result.detail();
+    }
 
     public boolean isMet() {
-      return status == Status.MET;
+      return result.holds();
     }
 
     public RequirementResult explainedBy(List<String> causes) {
-      return isMet() ? this : new RequirementResult(subject, status, measured, causes);
+      return isMet() ? this : new RequirementResult(subject, result, causes);
     }
 
     /** The same measurement, which for the given reason decides nothing. */
     public RequirementResult inDoubt(String reason) {
-      return new RequirementResult(subject, Status.NOT_TESTED, measured, List.of(reason));
+      return untested(subject, measured(), List.of(reason));
     }
 
     public RequirementResult in(String group) {
-      return new RequirementResult(subject + " in " + group, status, measured, reasons);
+      return new RequirementResult(subject + " in " + group, result, reasons);
     }
 
     /** For example, {@code not met, measured 0 % [0, 66]}. */
     public String verdict() {
-      return status == Status.NOT_TESTED
-          ? "not tested, " + (measured.equals("-") ? "no data" : measured)
-          : (isMet() ? "met" : "not met") + ", measured " + measured;
+      return status() == Status.NOT_TESTED
+          ? "not tested, " + (measured().equals("-") ? "no data" : measured())
+          : (isMet() ? "met" : "not met") + ", measured " + measured();
     }
 
     /** The failure message; empty if it is met. */
     public String failure() {
       List<String> parts = new ArrayList<>(reasons);
-      parts.add(0, status == Status.NOT_TESTED ? verdict() : "measured " + measured);
+      parts.add(0, status() == Status.NOT_TESTED ? verdict() : "measured " + measured());
       return isMet() ? "" : String.join("; ", parts);
     }
   }
@@ -192,8 +212,9 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
   /** NaN means not measured, and meets no requirement. */
   public RequirementResult result(String suffix, double value, String formatted) {
     boolean isMet = isUpper ? value <= bound : value >= bound;
-    Status failure = Double.isNaN(value) ? Status.NOT_TESTED : Status.NOT_MET;
-    return new RequirementResult(text + suffix, isMet ? Status.MET : failure, formatted, List.of());
+    return Double.isNaN(value)
+        ? RequirementResult.untested(text + suffix, formatted, List.of())
+        : new RequirementResult(text + suffix, CheckResult.of(isMet, 1, formatted), List.of());
   }
 
   public RequirementResult notTested(String reason) {

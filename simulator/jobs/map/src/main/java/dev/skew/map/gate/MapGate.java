@@ -39,10 +39,10 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
     if (result.isMet()) {
       return qualified(result, withoutResult(requirement));
     }
-    Status status =
-        mayBeMet(requirement, gaps, judged.size()) ? Status.NOT_TESTED : result.status();
-    return new RequirementResult(
-        result.subject(), status, result.measured(), violations(requirement, gaps));
+    List<String> violations = violations(requirement, gaps);
+    return mayBeMet(requirement, gaps, judged.size())
+        ? RequirementResult.untested(result.subject(), result.measured(), violations)
+        : result.explainedBy(violations);
   }
 
   /** Further runs can break any requirement, but cannot close a gap that already breaks one. */
@@ -201,7 +201,8 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
     String measured =
         "%s without %d untested %s"
             .formatted(met.measured(), unknown.size(), unknown.size() == 1 ? "fault" : "faults");
-    return new RequirementResult(
-        met.subject(), gate.allowsUntested() ? Status.MET : Status.NOT_TESTED, measured, unknown);
+    return gate.allowsUntested()
+        ? new RequirementResult(met.subject(), met.result().withDetail(measured), unknown)
+        : RequirementResult.untested(met.subject(), measured, unknown);
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.runs.report;
 
+import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.RefusedCommand;
@@ -25,8 +26,20 @@ public final class ReportText {
     return switch (report.verdict()) {
       case FAILED -> "FAILED";
       case UNDECIDED -> "UNDECIDED";
-      case PASSED -> report.undecidedExpectations().isEmpty() ? "passed" : "passed so far";
+      case PASSED -> report.hasCheckedNothing() ? "nothing checked" : passed(report);
     };
+  }
+
+  private static String passed(Report report) {
+    return report.undecidedExpectations().isEmpty() ? "passed" : "passed so far";
+  }
+
+  /** A run that has checked nothing is neither good nor bad news. */
+  public static Paint paint(Report report) {
+    if (report.verdict() != Report.Verdict.PASSED) {
+      return Paint.WORST;
+    }
+    return report.hasCheckedNothing() ? Paint.STRONG : Paint.GOOD;
   }
 
   /** A short explanation of why a run did not pass; empty if it passed. */
@@ -44,13 +57,12 @@ public final class ReportText {
     if (untested > 0) {
       reasons.add(Sentences.count(untested, "expectation") + " not tested");
     }
-    int inapplicable = inapplicable(report).size();
-    if (inapplicable > 0) {
-      reasons.add("nothing to measure for " + Sentences.count(inapplicable, "expectation"));
+    int inconclusive = inconclusive(report).size();
+    if (inconclusive > 0) {
+      reasons.add("too little evidence for " + Sentences.count(inconclusive, "expectation"));
     }
     if (cutShort(report) > 0 && report.verdict() == Report.Verdict.UNDECIDED) {
-      reasons.add(
-          "the run stopped too early for " + Sentences.count(cutShort(report), "expectation"));
+      reasons.add("the run stopped early, at " + DisplayText.shortClock(report.virtualNanos()));
     }
     if (!report.invalidCommands().isEmpty()) {
       reasons.add(Sentences.count(report.invalidCommands().size(), "invalid command"));
@@ -67,13 +79,13 @@ public final class ReportText {
     return reasons.isEmpty() ? "" : ": " + String.join(", ", reasons);
   }
 
-  private static List<ExpectationResult> inapplicable(Report report) {
-    return report.expectations().stream().filter(ExpectationResult::inapplicable).toList();
+  private static List<ExpectationResult> inconclusive(Report report) {
+    return report.expectations().stream().filter(ExpectationResult::inconclusive).toList();
   }
 
   /** The number of expectations that are undecided because the run ended early. */
-  private static int cutShort(Report report) {
-    return report.undecidedExpectations().size() - inapplicable(report).size();
+  static int cutShort(Report report) {
+    return report.undecidedExpectations().size() - inconclusive(report).size();
   }
 
   /** How much of its story a run has reproduced; empty if its scenario has none. */
@@ -98,13 +110,13 @@ public final class ReportText {
     } else if (report.verdict() == Report.Verdict.UNDECIDED && cutShort(report) > 0) {
       fixes.add(RUN_TO_END);
     }
-    inapplicable(report).forEach(each -> fixes.add(correction(each)));
+    inconclusive(report).forEach(each -> fixes.add(correction(each)));
     return fixes;
   }
 
-  static String correction(ExpectationResult inapplicable) {
-    return "Correct the expectation \"%s\": %s."
-        .formatted(inapplicable.what(), inapplicable.detail());
+  static String correction(ExpectationResult inconclusive) {
+    return "\"%s\" is undecided: %s."
+        .formatted(inconclusive.what(), inconclusive.result().describe());
   }
 
   private static List<String> failures(Report report) {
@@ -130,12 +142,12 @@ public final class ReportText {
   /** For example {@code 3 of 4 met}. */
   public static String metExpectations(Report report) {
     List<ExpectationResult> all = report.expectations();
-    int inapplicable = inapplicable(report).size();
+    int inconclusive = inconclusive(report).size();
     int undecided = cutShort(report);
     long met =
         all.stream().filter(each -> each.met() && each.scope() != Report.Scope.NO_SEED).count();
     return (all.isEmpty() ? "none" : met + " of " + all.size() + " met")
-        + (inapplicable == 0 ? "" : ", " + inapplicable + " undecided with nothing to measure")
+        + (inconclusive == 0 ? "" : ", " + inconclusive + " undecided for lack of evidence")
         + (undecided == 0 ? "" : ", " + undecided + " undecided because the run ended early");
   }
 

@@ -13,6 +13,9 @@ public final class RunOpening {
   public static final String READ_WARNINGS =
       "Read the warnings below before you rely on this result.";
 
+  private static final String NOTHING_CHECKED =
+      "No expectation was checked, so this does not mean that users were unharmed.";
+
   private RunOpening() {}
 
   public static Opening of(Report report) {
@@ -32,8 +35,7 @@ public final class RunOpening {
 
   private static Opening withVerdict(Opening opening, Report report) {
     opening.result(
-        report.verdict() == Report.Verdict.PASSED ? Paint.GOOD : Paint.WORST,
-        ReportText.verdict(report) + ReportText.reasons(report));
+        ReportText.paint(report), ReportText.verdict(report) + ReportText.reasons(report));
     ReportText.steps(report).ifPresent(opening::result);
     caveat(report).ifPresent(opening::result);
     ReportText.fixes(report).forEach(opening::fix);
@@ -65,6 +67,9 @@ public final class RunOpening {
                 ? ""
                 : String.format(Locale.ROOT, ", %,d undecided", sweep.undecided())));
 
+    if (sweep.hasCheckedNothing()) {
+      opening.result(NOTHING_CHECKED);
+    }
     long missed = sweep.neverMet();
     if (sweep.isComplete() && missed > 0) {
       opening.result(
@@ -72,9 +77,9 @@ public final class RunOpening {
       opening.step("Try more seeds, or find out why an expectation above was met in no run.");
     }
 
-    sweep.inapplicableExpectations().forEach(each -> opening.step(ReportText.correction(each)));
+    sweep.inconclusiveExpectations().forEach(each -> opening.step(ReportText.correction(each)));
     if (sweep.undecided() > 0
-        && sweep.undecidedExpectations().size() > sweep.inapplicableExpectations().size()) {
+        && sweep.undecidedExpectations().size() > sweep.inconclusiveExpectations().size()) {
       opening.step(ReportText.RUN_TO_END);
     }
     if (sweep.refusals().stream().anyMatch(each -> each.first().invalid())) {
@@ -96,8 +101,6 @@ public final class RunOpening {
 
   /** Warns of a pass that proves little. */
   public static Optional<String> caveat(Report report) {
-    return report.verdict() == Report.Verdict.PASSED && report.expectations().isEmpty()
-        ? Optional.of("No expectation was checked, so this does not mean that users were unharmed.")
-        : Optional.empty();
+    return Optional.of(NOTHING_CHECKED).filter(any -> report.hasCheckedNothing());
   }
 }

@@ -22,7 +22,7 @@ record VerdictStory(Report report) {
 
   Section section(int maxRows) {
     List<StoryRow> rows =
-        Stream.of(violations(), missedSteps(), expectations(), unluckyExpectations())
+        Stream.of(earlyStop(), violations(), missedSteps(), expectations(), unluckyExpectations())
             .flatMap(Function.identity())
             .toList();
     return Section.of(
@@ -43,6 +43,13 @@ record VerdictStory(Report report) {
     long reproduced = report.steps().stream().filter(each -> each.status().isReproduced()).count();
     return "The run reproduced %d of the scenario's %s."
         .formatted(reproduced, Sentences.count(report.steps().size(), "step"));
+  }
+
+  /** A run that was cut short says so, whatever else it has found. */
+  private Stream<StoryRow> earlyStop() {
+    String stop = "The run stopped early, at " + DisplayText.shortClock(report.virtualNanos());
+    return Stream.of(new StoryRow("undecided", Text.of(stop)))
+        .filter(any -> ReportText.cutShort(report) > 0);
   }
 
   /** The first violation of each invariant. */
@@ -80,7 +87,8 @@ record VerdictStory(Report report) {
 
   private Stream<StoryRow> expectations() {
     return report.expectations().stream()
-        .filter(each -> (each.failsTheRun() || each.untested()) && !isToldByStep(each))
+        .filter(each -> each.failsTheRun() || each.untested() || each.inconclusive())
+        .filter(each -> !isToldByStep(each))
         .map(each -> failure(ReportText.status(each), each.what(), each.reason()));
   }
 

@@ -164,8 +164,8 @@ public final class JunitResults implements ResultWriter {
       Report report = run.report();
       List<Case> cases = new ArrayList<>();
       for (ExpectationResult expectation : report.expectations()) {
-        if (expectation.inapplicable()) {
-          cases.add(undecided(report, expectation.what(), expectation.detail()));
+        if (expectation.inconclusive()) {
+          cases.add(undecided(report, expectation.what(), expectation.result().describe()));
         } else if (expectation.undecided()) {
           cases.add(
               undecided(
@@ -175,6 +175,8 @@ public final class JunitResults implements ResultWriter {
                       + DisplayText.clock(report.virtualNanos())
                       + "; "
                       + expectation.detail()));
+        } else if (expectation.met() && !expectation.result().holds()) {
+          cases.add(new Case(expectation.what(), "", "left open: " + expectation.detail()));
         } else if (expectation.scope() == Scope.EVERY_SEED || expectation.failsTheRun()) {
           cases.add(new Case(expectation.what(), failure(expectation)));
         }
@@ -182,7 +184,7 @@ public final class JunitResults implements ResultWriter {
       for (RefusedCommand each : report.invalidCommands()) {
         cases.add(undecided(report, each.command(), "the command had no effect: " + each.reason()));
       }
-      cases.add(new Case(INVARIANTS, invariantFailure(report, cases)));
+      cases.add(invariants(report, cases));
       return new Suite(
           report.scenario() + ", seed " + report.seed(),
           report.scenario(),
@@ -227,6 +229,18 @@ public final class JunitResults implements ResultWriter {
         return "";
       }
       return expectation.detail().isEmpty() ? "not met" : expectation.detail();
+    }
+
+    private static Case invariants(Report report, List<Case> others) {
+      if (report.hasCheckedNothing()) {
+        return new Case(INVARIANTS, "", "nothing checked: the scenario expects nothing");
+      }
+      boolean isOpen =
+          report.verdict() == Report.Verdict.UNDECIDED
+              && report.undecidedExpectations().stream().anyMatch(each -> !each.inconclusive());
+      return isOpen
+          ? new Case(INVARIANTS, "", "undecided: the run stopped early")
+          : new Case(INVARIANTS, invariantFailure(report, others));
     }
 
     /** A violation that the scenario expects fails neither the run nor a case. */

@@ -43,6 +43,9 @@ public final class RunJson {
         .putObjects("expectations", report.expectations(), RunJson::expectation)
         .putObjects("violations", report.violations(), RunJson::violation);
     json.putUnlessEmpty("undecided", undecided(report));
+    if (report.hasCheckedNothing()) {
+      json.put("checked", false);
+    }
     json.putUnlessEmpty("steps", report.steps().stream().map(StepJson::of).toList());
     if (!report.refusals().isEmpty()) {
       json.putObjects("refusals", report.refusals(), RunJson::refusal);
@@ -71,7 +74,8 @@ public final class RunJson {
   private static void criterion(JsonObject json, Criterion criterion) {
     Judgement judgement = criterion.judgement();
     json.put("met", judgement == Judgement.NOT_APPLICABLE ? null : judgement == Judgement.MET)
-        .put("detail", criterion.detail());
+        .put("detail", criterion.detail())
+        .putUnlessEmpty("remedy", criterion.remedy());
     numbers(json, criterion.figures());
   }
 
@@ -99,6 +103,9 @@ public final class RunJson {
       json.put("decided", false);
     }
     json.put("detail", expectation.detail()).put("seeds", expectation.scope().label());
+    if (expectation.undecided() || expectation.untested()) {
+      json.put("remedy", expectation.result().remedy());
+    }
   }
 
   private static void violation(JsonObject json, ViolationReport violation) {

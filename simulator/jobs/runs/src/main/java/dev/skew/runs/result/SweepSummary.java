@@ -3,6 +3,7 @@ package dev.skew.runs.result;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
 import dev.skew.rehearse.simulation.RefusedCommand;
+import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.Report.Verdict;
@@ -29,13 +30,14 @@ public final class SweepSummary {
   private final Map<String, CriterionCounts> criteria = new LinkedHashMap<>();
   private final List<String> historyWarnings = new ArrayList<>();
   private final Set<String> undecidedExpectations = new LinkedHashSet<>();
-  private final Map<String, ExpectationResult> inapplicableExpectations = new LinkedHashMap<>();
+  private final Map<String, ExpectationResult> inconclusiveExpectations = new LinkedHashMap<>();
   private final Map<String, RefusalCount> refusals = new LinkedHashMap<>();
   private List<ExpectationResult> firstFailures = List.of();
   private List<String> assumptions = List.of();
   private List<String> warnings = List.of();
   private int untested;
   private int passed;
+  private int unchecked;
   private int failed;
   private int undecided;
   private OptionalLong firstFailingSeed = OptionalLong.empty();
@@ -55,6 +57,7 @@ public final class SweepSummary {
     }
     if (run.verdict() == Verdict.PASSED) {
       passed++;
+      unchecked += Report.hasCheckedNothing(run.verdict(), run.expectations()) ? 1 : 0;
     } else if (run.verdict() == Verdict.UNDECIDED) {
       undecided++;
     } else {
@@ -78,8 +81,8 @@ public final class SweepSummary {
       } else if (expectation.undecided()) {
         undecidedExpectations.add(expectation.what());
       }
-      if (expectation.inapplicable()) {
-        inapplicableExpectations.putIfAbsent(expectation.what(), expectation);
+      if (expectation.inconclusive()) {
+        inconclusiveExpectations.putIfAbsent(expectation.what(), expectation);
       }
     }
     addRefusals(run);
@@ -108,9 +111,9 @@ public final class SweepSummary {
     return List.copyOf(undecidedExpectations);
   }
 
-  /** The undecided expectations that had nothing to measure in some run. */
-  public List<ExpectationResult> inapplicableExpectations() {
-    return List.copyOf(inapplicableExpectations.values());
+  /** The undecided expectations that had too little evidence in some run. */
+  public List<ExpectationResult> inconclusiveExpectations() {
+    return List.copyOf(inconclusiveExpectations.values());
   }
 
   /**
@@ -149,6 +152,11 @@ public final class SweepSummary {
 
   public int undecided() {
     return undecided;
+  }
+
+  /** Whether every run has passed only because none of its expectations could fail it. */
+  public boolean hasCheckedNothing() {
+    return unchecked > 0 && unchecked == runs();
   }
 
   /** How many of the failed runs have an expectation that was not tested. */
@@ -237,6 +245,9 @@ public final class SweepSummary {
             out.put("what", hits.getKey())
                 .put("met", hits.getValue() > 0)
                 .put("metIn", hits.getValue()));
+    if (hasCheckedNothing()) {
+      json.put("checked", false);
+    }
     json.putLowerCase("verdict", verdict().orElse(null));
   }
 

@@ -8,6 +8,7 @@ import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -36,21 +37,22 @@ class UndecidedRunsTest {
       delimiter = '|',
       textBlock =
           """
-      event: fault-injected, comparator: at-least, value: 2                     | PASSED
-      event: fault-injected, comparator: at-least, value: 3                     | UNDECIDED
-      event: fault-injected, comparator: equal, value: 2                        | UNDECIDED
-      event: fault-injected, comparator: at-most, value: 1                      | FAILED
-      measure: operations, comparator: at-most, value: 1000, end: 3s            | PASSED
-      measure: operations, comparator: at-most, value: 1000, start: 5s          | UNDECIDED
-      measure: operations, comparator: at-least, value: 1, edge: any            | PASSED
-      measure: operations, comparator: at-most, value: 1, continuous: true      | FAILED
-      measure: operations, comparator: at-most, value: 99, continuous: true     | UNDECIDED
-      invariant: linearizability                                                | UNDECIDED
-      invariant: linearizability, verdict: violated                             | UNDECIDED
+      event: fault-injected, comparator: at-least, value: 2                     | HOLDS
+      event: fault-injected, comparator: at-least, value: 3                     | CUT_SHORT
+      event: fault-injected, comparator: equal, value: 2                        | CUT_SHORT
+      event: fault-injected, comparator: at-most, value: 1                      | FAILS
+      measure: operations, comparator: at-most, value: 1000, end: 3s            | HOLDS
+      measure: operations, comparator: at-most, value: 1000, start: 5s          | CUT_SHORT
+      measure: operations, comparator: at-least, value: 1, edge: any            | HOLDS
+      measure: operations, comparator: at-most, value: 1, continuous: true      | FAILS
+      measure: operations, comparator: at-most, value: 99, continuous: true     | CUT_SHORT
+      invariant: linearizability                                                | CUT_SHORT
+      invariant: linearizability, verdict: violated                             | CUT_SHORT
       """)
   void anExpectationIsDecidedOnceTheRestOfTheRunCannotChangeIt(
-      String expectation, Report.Verdict verdict) throws Exception {
-    assertThat(afterFourSeconds(expectation).verdict()).isEqualTo(verdict);
+      String expectation, CheckResult.Status status) throws Exception {
+    assertThat(afterFourSeconds(expectation).expectations().get(0).result().status())
+        .isEqualTo(status);
   }
 
   @Test

@@ -75,10 +75,17 @@ class RunCommandTest {
 
     Answer result = Terminal.real().type("run", scenario, "--report", page.toString());
 
-    assertThat(result.out()).contains("passed\nNo expectation was checked");
+    assertThat(result.out())
+        .contains("nothing checked\nNo expectation was checked")
+        .doesNotContain("passed");
     assertThat(page).content().contains("No expectation was checked").doesNotContain("What to do");
     assertThat(Terminal.real().interactive().type("run", scenario).out())
-        .containsSubsequence("passed", "No expectation was checked", "trace hash");
+        .containsSubsequence("nothing checked", "No expectation was checked", "trace hash");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(Terminal.real().type("run", scenario, "--format", "json").out())
+        .contains("\"verdict\":\"passed\"", "\"checked\":false");
+    assertThat(Terminal.real().type("run", scenario, "--format", "junit").out())
+        .contains("tests=\"1\"", "skipped=\"1\"");
   }
 
   @Test

@@ -66,7 +66,7 @@ class CheckOpeningTest {
         .doesNotContain("Nothing to fix");
     assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(run.out())
-        .contains("UNDECIDED: nothing to measure for 1 expectation", "has the measure elections")
+        .contains("UNDECIDED: too little evidence for 1 expectation", "has the measure elections")
         .doesNotContain("too early", "to its end");
   }
 

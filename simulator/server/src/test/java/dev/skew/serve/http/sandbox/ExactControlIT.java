@@ -253,8 +253,36 @@ class ExactControlIT {
             "{'action': 'run-until', 'query': 'absent(ALERTS{alertname=`Dwn`})', 'within': '1s'}");
 
     assertThat(alert.toString()).contains("\"met\":false", "Down has never fired");
-    assertThat(metric.get("detail").asText()).contains("never matched", "node_load1");
+    assertThat(metric.toString()).contains("\"met\":false", "not tested", "node_load1");
     assertThat(name.body()).contains("\"status\":400", "did you mean Down?");
+  }
+
+  @Test
+  void aMisspelledSelectorDoesNotMeetAWait() {
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
+    String wait =
+        "{'action': 'run-until', 'query': 'absent(up{instance=~`%s-.*`} == 1)', 'within': '40s'}";
+    box.runUntil("20s");
+    box.command("down", "chaos node crash --nodes orders-0,orders-1");
+
+    assertThat(box.post("/clock", wait.formatted("order")).toString())
+        .contains("\"met\":false", "matches no series");
+    assertThat(box.post("/clock", wait.formatted("orders")).get("met").asBoolean()).isTrue();
+  }
+
+  @Test
+  void anAlertIsNotResolvedByStoppingPrometheus() {
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
+    String wait = "{'action': 'run-until', '%s': 'Down', 'within': '%s'}";
+    box.command("down", CRASH);
+    assertThat(box.post("/clock", wait.formatted("alert", "60s")).get("met").asBoolean()).isTrue();
+    box.command("stop", "chaos monitoring stop --server prometheus --duration 20s");
+
+    JsonNode stopped = box.post("/clock", wait.formatted("alertResolved", "10s"));
+    JsonNode restarted = box.post("/clock", wait.formatted("alertResolved", "60s"));
+
+    assertThat(stopped.toString()).contains("\"met\":false", "only because Prometheus was stopped");
+    assertThat(restarted.toString()).contains("\"met\":false", "Down is firing");
   }
 
   @Test

@@ -13,6 +13,7 @@ import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.lever.LeverProvider;
 import dev.skew.rehearse.lever.LeverSource;
 import dev.skew.rehearse.scenario.ConsensusSettings;
+import dev.skew.rehearse.scenario.EventValues;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
@@ -40,6 +41,7 @@ import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.GrpcMetrics;
 import dev.skew.system.etcd.server.ServerEvent;
 import dev.skew.system.etcd.server.VoteEvent;
+import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.RaftAct;
 import dev.skew.world.fault.Untruth;
@@ -47,6 +49,7 @@ import dev.skew.world.fault.spi.ByzantineSystem;
 import dev.skew.world.fault.spi.Choices;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.network.Channel;
+import dev.skew.world.raft.Role;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -289,5 +292,23 @@ public final class EtcdSystem
     return pod.process() instanceof EtcdServer server && server.state().isLeader()
         ? chaos(RaftAct.StepDown.class).on(pod.id()).toString()
         : SimulatedSystem.super.terminateCommand(pod);
+  }
+
+  @Override
+  public List<String> eventValues(String kind, String field, FaultScope scope) {
+    return switch (kind + " " + field) {
+      case "role-changed from", "role-changed role" ->
+          Stream.of(Role.values()).map(Role::label).toList();
+      case "leader-changed from",
+          "leader-changed leader",
+          "transfer-changed to",
+          "vote-decided candidate",
+          "vote-ignored candidate",
+          "accused candidate",
+          "accused other",
+          "lie-told voted" ->
+          EventValues.nodes(scope);
+      default -> List.of();
+    };
   }
 }

@@ -239,4 +239,13 @@ public final class KubernetesSystem
     }
     return Optional.empty();
   }
+
+  @Override
+  public List<String> eventValues(String kind, String field, FaultScope scope) {
+    return switch (kind + " " + field) {
+      case "kube-event reason" -> Event.REASONS;
+      case "container-exited reason" -> List.of("Completed", "Error", "OOMKilled");
+      default -> List.of();
+    };
+  }
 }

@@ -9,6 +9,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.lever.LeverProvider;
 import dev.skew.rehearse.lever.LeverSource;
+import dev.skew.rehearse.scenario.EventValues;
 import dev.skew.rehearse.scenario.ReplicationSettings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
@@ -45,6 +46,7 @@ import dev.skew.system.mysql.server.ShutDown;
 import dev.skew.system.mysql.status.MysqlExporter;
 import dev.skew.system.mysql.status.ProcessListCollector;
 import dev.skew.system.mysql.status.ReplicaColumns;
+import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.ReplicationFault;
 import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.spi.FaultType;
@@ -52,6 +54,7 @@ import dev.skew.world.network.Channel;
 import dev.skew.world.node.NodeProcess;
 import dev.skew.world.replica.MysqlNode;
 import dev.skew.world.replica.ReplicaEvent;
+import dev.skew.world.replica.ReplicaThread;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -346,5 +349,15 @@ public final class MysqlSystem implements SimulatedSystem, CauseSource, MysqlTun
   @Override
   public String unit() {
     return "mysqld";
+  }
+
+  @Override
+  public List<String> eventValues(String kind, String field, FaultScope scope) {
+    return switch (kind + " " + field) {
+      case "replica-thread-started thread", "replica-thread-stopped thread" ->
+          Stream.of(ReplicaThread.values()).map(ReplicaThread::label).toList();
+      case "replica-transactions-missing replica" -> EventValues.nodes(scope);
+      default -> List.of();
+    };
   }
 }

@@ -311,4 +311,9 @@ public final class ServiceSystem
   private static ServiceDeployment deployment(Hosts hosts) {
     return hosts.premises().find(ServiceDeployment.class).orElseThrow();
   }
+
+  @Override
+  public List<String> eventValues(String kind, String field, FaultScope scope) {
+    return ServiceEventValues.of(kind, field, scope);
+  }
 }

@@ -3,6 +3,7 @@ package dev.skew.world.service;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.world.topology.NodeId;
+import java.util.List;
 
 /** An event that a service instance records. */
 public sealed interface ServiceEvent extends TraceEvent {
@@ -80,14 +81,16 @@ public sealed interface ServiceEvent extends TraceEvent {
   /**
    * The caller did not send an attempt.
    *
-   * @param reason {@code breaker}, {@code bulkhead}, {@code budget}, {@code panic}, {@code pool} or
-   *     {@code no-instance}
+   * @param reason one of {@link #REASONS}
    * @param count the number of real attempts that it stands for; for logs only
    * @param detail the state of the pool, or empty; for logs only
    */
   record CallWithheld(
       NodeId node, EdgeName edge, long request, String reason, int count, String detail)
       implements ServiceEvent {
+
+    public static final List<String> REASONS =
+        List.of("breaker", "bulkhead", "budget", "panic", "pool", "no-instance");
 
     /** A single attempt without details. */
     public CallWithheld(NodeId node, EdgeName edge, long request, String reason) {
@@ -109,13 +112,26 @@ public sealed interface ServiceEvent extends TraceEvent {
   /**
    * The callee rejected a call.
    *
-   * @param reason {@code gate}, {@code shed}, {@code queue-full}, {@code expired}, {@code
-   *     rate-limit}, {@code handshake}, {@code not-found}, {@code unauthorized}, {@code
-   *     max-length}, {@code max-memory}, {@code heap} or {@code worker-timeout}
+   * @param reason one of {@link #REASONS}
    * @param count the number of real calls that it stands for; for logs only
    */
   record CallRefused(NodeId node, String service, long request, String reason, int count)
       implements ServiceEvent {
+
+    public static final List<String> REASONS =
+        List.of(
+            "gate",
+            "shed",
+            "queue-full",
+            "expired",
+            "rate-limit",
+            "handshake",
+            "not-found",
+            "unauthorized",
+            "max-length",
+            "max-memory",
+            "heap",
+            "worker-timeout");
 
     /** A single call. */
     public CallRefused(NodeId node, String service, long request, String reason) {

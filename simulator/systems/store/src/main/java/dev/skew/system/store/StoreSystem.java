@@ -10,6 +10,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.lever.LeverProvider;
 import dev.skew.rehearse.lever.LeverSource;
+import dev.skew.rehearse.scenario.EventValues;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
@@ -385,5 +386,14 @@ public final class StoreSystem
 
   static StoreDeployment deployment(Hosts hosts) {
     return hosts.premises().find(StoreDeployment.class).orElseThrow();
+  }
+
+  @Override
+  public List<String> eventValues(String kind, String field, FaultScope scope) {
+    return switch (kind + " " + field) {
+      case "hint-stored target", "hint-replayed target", "read-repaired replica" ->
+          EventValues.nodes(scope);
+      default -> List.of();
+    };
   }
 }

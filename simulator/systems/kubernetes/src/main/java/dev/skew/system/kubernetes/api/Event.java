@@ -3,6 +3,7 @@ package dev.skew.system.kubernetes.api;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
 import dev.skew.observe.log.LogLine;
+import java.util.List;
 
 /**
  * Something that a component reports about an object.
@@ -12,6 +13,45 @@ import dev.skew.observe.log.LogLine;
 public record Event(
     ObjectKey object, boolean isWarning, String reason, String source, String message)
     implements TraceEvent, LogLine.Origin {
+
+  /** The reasons that the simulated controllers and kubelets give. */
+  public static final List<String> REASONS =
+      List.of(
+          "BackOff",
+          "BackoffLimitExceeded",
+          "Completed",
+          "Created",
+          "DeadlineExceeded",
+          "Evicted",
+          "Failed",
+          "FailedCreate",
+          "FailedGetResourceMetric",
+          "FailedGetScale",
+          "FailedMount",
+          "FailedScheduling",
+          "JobAlreadyActive",
+          "Killing",
+          "NodeHasDiskPressure",
+          "NodeHasInsufficientMemory",
+          "NodeHasNoDiskPressure",
+          "NodeHasSufficientMemory",
+          "NodeHasSufficientPID",
+          "NodeNotReady",
+          "NodeReady",
+          "Pulled",
+          "Pulling",
+          "Resumed",
+          "SawCompletedJob",
+          "ScalingReplicaSet",
+          "Scheduled",
+          "Started",
+          "SuccessfulCreate",
+          "SuccessfulDelete",
+          "SuccessfulRescale",
+          "Suspended",
+          "TaintManagerEviction",
+          "Unhealthy");
+
   /** Ends the message of a container that is killed because of a probe. */
   public static final String WILL_RESTART = "will be restarted";
 

@@ -1,0 +1,137 @@
+package dev.skew.rehearse.run;
+
+import dev.skew.kernel.Seed;
+import dev.skew.kernel.Trace;
+import dev.skew.kernel.text.Listing;
+import dev.skew.rehearse.measure.ExpectedRefusals;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.CheckResult;
+import dev.skew.rehearse.simulation.RefusedCommand;
+import dev.skew.rehearse.simulation.Report.ExpectationResult;
+import dev.skew.rehearse.simulation.Report.Scope;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import dev.skew.world.fault.nemesis.PlannedEntry;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Checks that a run was the experiment that its scenario describes. Expectations can be met merely
+ * because a fault was refused, or because the run stopped before it.
+ */
+final class ExperimentCheck {
+
+  private static final int MAX_LISTED = 2;
+
+  private final Scenario scenario;
+  private final RunCommands commands;
+  private final List<PlannedEntry> planned;
+  private final ExpectedRefusals expected;
+
+  /** The entries and commands that have started a fault. */
+  private final Set<String> injected = new HashSet<>(); // never iterated
+
+  /** The first unexpected refusal of a fault, for each entry or command. */
+  private final Map<String, FaultEvent.Refused> refused = new LinkedHashMap<>();
+
+  ExperimentCheck(RunRequest request, RunCommands commands) {
+    this.scenario = request.scenario();
+    this.commands = commands;
+    this.planned =
+        PlannedEntry.of(scenario.timeline(), new Seed(request.seed())).stream()
+            .filter(each -> !each.entry().benign())
+            .toList();
+    this.expected = new ExpectedRefusals(scenario);
+  }
+
+  void listenTo(Trace trace) {
+    trace.listen((atNanos, event) -> onCommand((FaultEvent) event), List.of(FaultEvent.class));
+  }
+
+  private void onCommand(FaultEvent event) {
+    boolean hasFailed = expected.unexpectedFailure(event).isPresent();
+    if (!isFault(event.command().fault())) {
+      return;
+    }
+    if (event instanceof FaultEvent.Injected) {
+      injected.add(event.entry());
+    } else if (hasFailed && event instanceof FaultEvent.Refused refusal) {
+      refused.putIfAbsent(event.entry(), refusal);
+    }
+  }
+
+  private static boolean isFault(Fault fault) {
+    return !fault.isRemedy() && !fault.isOperatorAct() && !fault.isTelemetryOnly();
+  }
+
+  /** The faults that never started, although nothing is wrong with their commands. */
+  List<ExpectationResult> refusedFaults(List<RefusedCommand> refusals) {
+    if (!ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model())) {
+      return List.of();
+    }
+    List<String> invalidCommands =
+        refusals.stream().filter(RefusedCommand::invalid).map(RefusedCommand::command).toList();
+    return refused.values().stream()
+        .filter(each -> !injected.contains(each.entry()) && isEssential(each.entry()))
+        .filter(each -> !invalidCommands.contains(each.line()))
+        .map(
+            each ->
+                undecided(
+                    "the fault starts: " + each.description(),
+                    CheckResult.inconclusive(
+                        "it was refused: " + each.reason(), "give it another time or target")))
+        .distinct()
+        .toList();
+  }
+
+  /** A client is told of a refusal at once, and can try again. */
+  private boolean isEssential(String entry) {
+    Optional<TimedCommand> command = commands.executedAs(entry);
+    return command.isPresent()
+        ? !command.get().byResponder() && injected.isEmpty()
+        : planned.stream().anyMatch(each -> each.name().equals(entry));
+  }
+
+  /**
+   * What a run that was stopped before its end has left open, if anything.
+   *
+   * @param hasInvariants whether it has a data store, whose invariants can break until the end
+   */
+  Optional<ExpectationResult> earlyStop(long atNanos, boolean hasInvariants) {
+    if (!ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model())) {
+      return Optional.empty();
+    }
+    List<String> open = new ArrayList<>();
+    List<String> due = commandsAfter(atNanos);
+    if (!due.isEmpty()) {
+      open.add(Listing.of(due, MAX_LISTED) + " had not run");
+    }
+    if (hasInvariants) {
+      open.add("an invariant can be violated until the end");
+    }
+    return open.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            undecided("the run reaches its end", CheckResult.cutShort(String.join("; ", open))));
+  }
+
+  private List<String> commandsAfter(long atNanos) {
+    return Stream.concat(
+            planned.stream().filter(each -> each.startNanos() > atNanos).map(PlannedEntry::name),
+            commands.all().stream().skip(commands.executedCount()).map(TimedCommand::line))
+        .toList();
+  }
+
+  private static ExpectationResult undecided(String what, CheckResult result) {
+    return ExpectationResult.of(what, result, Scope.EVERY_SEED);
+  }
+}
