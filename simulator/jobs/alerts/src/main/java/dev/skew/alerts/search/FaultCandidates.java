@@ -1,5 +1,6 @@
 package dev.skew.alerts.search;
 
+import dev.skew.rehearse.scenario.LeaderWarnings;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Scenario;
@@ -25,10 +26,12 @@ final class FaultCandidates {
 
   private final List<FaultKind> kinds = new ArrayList<>();
   private final FaultScope scope;
+  private final boolean needsRole;
   private final List<FaultKind> ofCatalogs;
 
-  private FaultCandidates(FaultScope scope, List<FaultKind> ofCatalogs) {
-    this.scope = scope;
+  private FaultCandidates(Scenario scenario, List<FaultKind> ofCatalogs) {
+    this.scope = Names.of(scenario);
+    this.needsRole = LeaderWarnings.needsRole(scenario);
     this.ofCatalogs = ofCatalogs;
   }
 
@@ -44,7 +47,7 @@ final class FaultCandidates {
             .toList();
     FaultCandidates candidates =
         new FaultCandidates(
-            Names.of(scenario),
+            scenario,
             ModelFeature.CATALOG_SEARCH.isIn(scenario.model())
                 ? CatalogKinds.of(scenario, roles)
                 : List.of());
@@ -64,7 +67,7 @@ final class FaultCandidates {
   }
 
   private List<String> groups(String role, String filter) {
-    String ofRole = scope.leader(role).equals(scope.leader()) ? "" : filter;
+    String ofRole = needsRole || !scope.leader(role).equals(scope.leader()) ? filter : "";
     List<String> groups =
         new ArrayList<>(
             SystemSchema.of(role).electsLeader()

@@ -53,6 +53,19 @@ class FaultCandidatesIT {
   }
 
   @Test
+  void aCandidateNamesTheRoleOfItsLeaderIfSeveralSystemsHaveOne()
+      throws IOException, ScenarioException {
+    Scenario scenario =
+        ScenarioReader.read(Checkout.path("scenarios", "postgres/shop-failsafe.yaml"));
+
+    assertThat(FaultCandidates.of(scenario))
+        .filteredOn(kind -> kind.line(0, 0).startsWith("chaos node crash"))
+        .flatExtracting(FaultKind::targets)
+        .contains("leader/role:etcd", "leader/role:postgres")
+        .doesNotContain("leader", "follower");
+  }
+
+  @Test
   void aFamilyOfTheCatalogsIsAKindWithItsSizesAsStrengths() throws IOException {
     Map<String, FaultKind> kinds = kinds("shop", 4);
     FaultKind errors = Objects.requireNonNull(kinds.get("app-errors"));

@@ -97,7 +97,7 @@ record CheckOpening(List<CheckedFile> files, CheckReport report, DrillChecks dri
 
   private static void addFixesOfWarnings(CheckedFile checked, Opening opening) {
     for (Problem each : checked.warnings()) {
-      opening.fix("Correct the expectation at %s:%d.".formatted(each.file(), each.line()));
+      opening.fix("Resolve the warning at %s:%d.".formatted(each.file(), each.line()));
     }
   }
 }

@@ -13,6 +13,7 @@ import dev.skew.observe.ruletest.RuleTestFile;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.run.ExpectationWarnings;
 import dev.skew.rehearse.runbook.Runbook;
+import dev.skew.rehearse.scenario.LeaderWarnings;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ProfileWarnings;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param problems errors that make the file unusable
  * @param findings lint findings and notes in valid rules
  * @param notes messages that do not affect the exit code
- * @param warnings the expectations that no run can decide, which do not affect it either
+ * @param warnings undecidable expectations and ambiguous selectors, which do not affect it either
  */
 record CheckedFile(
     Path file,
@@ -88,6 +89,7 @@ record CheckedFile(
           Scenario scenario = ScenarioFile.parse(name, text, model);
           ProfileWarnings.of(scenario).forEach(warning -> notes.add(name + ": " + warning));
           warnings.addAll(ExpectationWarnings.of(name, text, scenario));
+          warnings.addAll(LeaderWarnings.ofFile(name, text, scenario));
         }
       }
       routing.ifPresent(read -> read.notes().forEach(note -> notes.add(note.toString())));

@@ -62,7 +62,7 @@ class CheckOpeningTest {
 
     assertThat(check.exitCode()).isEqualTo(ExitCode.MET);
     assertThat(check.out())
-        .containsSubsequence("Correct the expectation at", "warning: ", "zebra.yaml:5:5: expect[0]")
+        .containsSubsequence("Resolve the warning at", "warning: ", "zebra.yaml:5:5: expect[0]")
         .doesNotContain("Nothing to fix");
     assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(run.out())

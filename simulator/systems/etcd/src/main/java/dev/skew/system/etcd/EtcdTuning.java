@@ -3,6 +3,7 @@ package dev.skew.system.etcd;
 import static dev.skew.world.fault.NodeSelector.Group.FOLLOWER;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
+import dev.skew.rehearse.scenario.LeaderWarnings;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.RoutineScript;
@@ -54,6 +55,8 @@ interface EtcdTuning extends TuningSupport {
 
   @Override
   default String pauseTarget(RoutineScript script, List<Topology.Node> group) {
-    return script.isFirstOccurrence() ? "leader" : script.anyOf(group);
+    String leader =
+        LeaderWarnings.needsRole(script.scenario()) ? "leader/role:" + EtcdSystem.ROLE : "leader";
+    return script.isFirstOccurrence() ? leader : script.anyOf(group);
   }
 }

@@ -5,6 +5,7 @@ import dev.skew.kernel.Seed;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.FaultScript;
+import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.SelectionRefusedException;
 import dev.skew.world.fault.spi.Choices;
 import dev.skew.world.fault.spi.FaultTypes;
@@ -28,6 +29,15 @@ public final class Feasibility {
       FaultTypes.of(command.fault()).runValidation(command.fault(), scope).ifPresent(refusals::add);
     }
     return refusals.stream().map(Reason::text).toList();
+  }
+
+  /** The selectors of a script that refer to a leader, although nothing says of which role. */
+  public static List<NodeSelector> leadersWithoutRole(FaultScript script, FaultScope scope) {
+    Choices choices = new Choices(scope, new Seed(0).random());
+    for (FaultScript.Step step : script.steps()) {
+      preflight(step.command(), choices);
+    }
+    return choices.leadersWithoutRole();
   }
 
   private static Optional<Reason> preflight(FaultCommand command, Choices choices) {

@@ -11,6 +11,7 @@ import dev.skew.world.fault.NodeSelector.Group;
 import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.SelectionRefusedException;
 import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class Choices {
   private final FaultScope scope;
   private final RandomSource random;
   private final Map<NodeSelector, List<NodeId>> chosen = new HashMap<>();
+  private final List<NodeSelector> leadersWithoutRole = new ArrayList<>();
 
   public Choices(FaultScope scope, RandomSource random) {
     this.scope = scope;
@@ -50,6 +52,9 @@ public final class Choices {
   public List<NodeId> among(List<Member> candidates, NodeSelector selector) {
     List<String> roles = candidates.stream().map(Member::role).distinct().toList();
     String role = selector.role() == null && roles.size() == 1 ? roles.get(0) : selector.role();
+    if (role == null && isRelativeToLeader(selector)) {
+      leadersWithoutRole.add(selector);
+    }
     return selector.choose(candidates, role == null ? scope.leader() : scope.leader(role), random);
   }
 
@@ -100,10 +105,17 @@ public final class Choices {
 
   /** Whether a selection can fail with one leader and succeed with another. */
   public static boolean dependsOnLeader(NodeSelector nodes) {
-    boolean relative =
-        nodes.amount() == Group.LEADER
-            || nodes.amount() == Group.FOLLOWER
-            || nodes.amount() == Group.FOLLOWERS;
-    return relative && nodes.region() != null;
+    return isRelativeToLeader(nodes) && nodes.region() != null;
+  }
+
+  private static boolean isRelativeToLeader(NodeSelector nodes) {
+    return nodes.amount() == Group.LEADER
+        || nodes.amount() == Group.FOLLOWER
+        || nodes.amount() == Group.FOLLOWERS;
+  }
+
+  /** The selectors so far that needed a leader, of a role that neither they nor a command gave. */
+  public List<NodeSelector> leadersWithoutRole() {
+    return List.copyOf(leadersWithoutRole);
   }
 }
