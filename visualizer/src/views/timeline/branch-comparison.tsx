@@ -43,6 +43,11 @@ export function BranchComparison(props: { comparison: Comparison }) {
           </>
         )}
       </p>
+      {comparison.refusals?.map(({ at, command, reason }, index) => (
+        <p key={index} className={styles.worse}>
+          Refused in the branch at {stopwatch(at)}: {command}: {reason}
+        </p>
+      ))}
       <Alerts comparison={comparison} />
       <UntestedAlerts comparison={comparison} />
       <table className={styles.table}>

@@ -2850,7 +2850,7 @@ paths:
       security: [{ trainer: [] }]
       responses:
         "200":
-          description: Faults and operator actions in chronological order, including scheduled ones.
+          description: Faults and operator actions in chronological order, including scheduled ones. A step that waits is listed once its time is known.
           content:
             application/json:
               schema:
@@ -7408,6 +7408,10 @@ components:
             `what` begins with `resolved:`, and a time is null if the alert was still firing at the end.
           items: { $ref: "#/components/schemas/Difference" }
         notifications: { type: array, items: { $ref: "#/components/schemas/Difference" } }
+        refusals:
+          type: array
+          description: Commands that were refused in the branch but not in the baseline. The comparison does not show their effect.
+          items: { $ref: "#/components/schemas/RefusedCommand" }
         untested:
           type: array
           description: Alerts that neither run tested, so that their silence proves nothing.
@@ -7440,6 +7444,7 @@ components:
       required: [name, at, command]
       properties:
         name: { type: string, description: Name to use in a fork's `without` list. }
+        id: { type: string, description: "The ID that it was given, or else its name. `without` accepts it too." }
         at: { $ref: "#/components/schemas/Seconds" }
         command: { type: string }
         text: { type: string, description: "In the list of actions: the line that a trainee typed, or else the action in words." }
@@ -7449,17 +7454,19 @@ components:
         at: { type: string, description: "Fork time, such as `5m` (default: now)." }
         with:
           type: array
-          description: Commands to add.
+          description: Commands to add. Each is checked like a scheduled command.
           items:
             type: object
             required: [command]
             properties:
               at: { type: string, description: "Time of the command (default: the fork time)." }
               command: { type: string }
+              id: { type: string, description: The ID of the command and its faults. The status is 409 if it is in use or reserved. }
         without:
           type: array
           description: |
-            Commands to omit, each identified by its ID, its name or a substring. The other commands after the
+            Commands, timeline entries and steps to omit, each identified by its ID, its name or a substring.
+            Commands that only end an omitted one are omitted too. The other commands after the
             fork time stay in the branch, unless the request has neither `with` nor `without`.
           items: { type: string }
         speed: { type: number, minimum: 0, maximum: 1000000, description: The default is `0`. }
@@ -8163,7 +8170,7 @@ components:
       required: [command]
       properties:
         command: { type: string, description: A command in timeline syntax. }
-        id: { type: string, description: Idempotency key of up to 1000 characters. A command repeated with the same ID is applied once. It is also the ID of the command's faults. }
+        id: { type: string, description: Idempotency key of up to 1000 characters. A command repeated with the same ID is applied once. It is also the ID of the command's faults. The status is 409 if another command has it, or if the trainer gives the ID of a timeline entry or a reserved one such as `command-0`. }
         at: { type: string, description: "Virtual time at which to run it, measured from the start of the run (trainer only). The command is checked like a timeline entry. The default is now." }
     Done:
       type: object

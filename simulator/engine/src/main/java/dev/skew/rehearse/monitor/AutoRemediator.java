@@ -1,6 +1,7 @@
 package dev.skew.rehearse.monitor;
 
 import dev.skew.rehearse.scenario.AwaitedRules;
+import dev.skew.rehearse.scenario.GeneratedIds;
 import dev.skew.rehearse.scenario.Remedy;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Cluster;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
  */
 public final class AutoRemediator {
 
-  private static final String ID_PREFIX = "remedy-";
+  private static final String ID_PREFIX = GeneratedIds.REMEDY;
 
   private final Cluster cluster;
   private final Nemesis nemesis;

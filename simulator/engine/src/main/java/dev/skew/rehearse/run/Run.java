@@ -13,6 +13,8 @@ import dev.skew.rehearse.monitor.AutoRemediator;
 import dev.skew.rehearse.monitor.ConditionWatch;
 import dev.skew.rehearse.monitor.MonitoringPool;
 import dev.skew.rehearse.monitor.TelemetryMeters;
+import dev.skew.rehearse.scenario.GeneratedIds;
+import dev.skew.rehearse.scenario.LeaderWarnings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSeeds;
 import dev.skew.rehearse.scenario.WorkloadTarget;
@@ -40,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One run of a scenario, from the first boot to the report. The caller advances it and may issue
@@ -50,7 +53,7 @@ import java.util.stream.IntStream;
  */
 public final class Run implements AutoCloseable {
 
-  private static final String COMMAND_PREFIX = "command-";
+  private static final String COMMAND_PREFIX = GeneratedIds.COMMAND;
 
   private final RunRequest request;
   private final RunCommands commands;
@@ -372,9 +375,14 @@ public final class Run implements AutoCloseable {
         timeline.entries(atNanos),
         scenario.model(),
         scenario.assumptions(),
-        SampleWarnings.of(cluster),
+        Stream.concat(leaderWarnings().stream(), SampleWarnings.of(cluster).stream()).toList(),
         refusals(),
         story.steps());
+  }
+
+  private List<String> leaderWarnings() {
+    return LeaderWarnings.ofRun(
+        scenario, commands().stream().limit(performedCount()).map(TimedCommand::script).toList());
   }
 
   /** Why expectations do not apply, by their index in {@link Scenario#allExpectations}. */

@@ -185,6 +185,7 @@ final class TimelineTable {
           .anyOf(AT, AFTER, WHEN)
           .anyOf(FAULT, COMMAND, TEXT, COMMENT, WHEN, EXPECT)
           .check(TimelineTable::checkTiming, AT, AFTER, WHEN, DELAY)
+          .check(TimelineTable::checkId, ID)
           .check(TimelineTable::checkContent, FAULT, COMMAND)
           .check(TimelineTable::checkRate, BENIGN, PER_WEEK, ROLE)
           .requires(UNTIL, EVERY)
@@ -268,6 +269,16 @@ final class TimelineTable {
     if (!window.from().equals(window.to()) && (waits || !hasCommand(values))) {
       values.reject(AT, "can be a range only for a command that does not wait; give one time");
     }
+  }
+
+  private static void checkId(Values values) {
+    values
+        .place()
+        .later(
+            names ->
+                GeneratedIds.conflictOf(values.get(ID))
+                    .filter(any -> ModelFeature.EVIDENCE_FOR_RESULTS.isIn(names.model()))
+                    .ifPresent(conflict -> values.reject(ID, conflict)));
   }
 
   private static boolean hasCommand(Values values) {

@@ -1,6 +1,5 @@
 package dev.skew.rehearse.simulation;
 
-import dev.skew.world.fault.EndFault;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
@@ -34,9 +33,7 @@ public record TimedCommand(long atNanos, String line, String id, boolean byRespo
 
   /** Whether all it does is end the fault with this ID. */
   public boolean onlyEnds(String faultId) {
-    return script().steps().stream()
-        .allMatch(
-            step -> step.command().fault() instanceof EndFault end && end.id().equals(faultId));
+    return script().onlyEnds(faultId);
   }
 
   /**

@@ -1,44 +1,84 @@
 package dev.skew.rehearse.whatif;
 
 import dev.skew.rehearse.scenario.Story;
-import dev.skew.rehearse.scenario.StoryStep;
 import dev.skew.rehearse.simulation.RunRequest;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds the actions to omit from a fork, and lists the alternatives if none matches. */
 final class ActionFinder {
 
-  private static final String WAITS =
-      "that step waits for a condition or for a step without a fixed time, and a fork can omit only commands whose times are known before the run (instead, use skew import --scenario FILE --what-if 'without %s')";
-
   private final RunRequest base;
   private final long atNanos;
-  private final List<ScheduledAction> actions;
+  private final List<ScheduledAction> timed;
+  private final List<ScheduledAction> waiting;
+  private final Function<String, OptionalLong> stepTimes;
   private final List<String> problems;
 
-  ActionFinder(RunRequest base, long atNanos, List<String> problems) {
+  /**
+   * Looks among the actions at or after a time.
+   *
+   * @param stepTimes when the step with a name happens in the base; empty if it does not
+   */
+  ActionFinder(
+      RunRequest base,
+      long atNanos,
+      Function<String, OptionalLong> stepTimes,
+      List<String> problems) {
     this.base = base;
     this.atNanos = atNanos;
-    this.actions = ScheduledAction.from(atNanos, base);
+    this.timed = ScheduledAction.from(atNanos, base);
+    this.waiting = ScheduledAction.waitingSteps(base, atNanos);
+    this.stepTimes = stepTimes;
     this.problems = problems;
   }
 
   /** The only matching action; otherwise records a problem and returns empty. */
   Optional<ScheduledAction> find(String query) {
-    List<ScheduledAction> found = matching(query, actions);
+    List<ScheduledAction> matches = matching(query, timed);
+    List<ScheduledAction> found = matches.stream().filter(this::isAfterFork).toList();
     if (found.size() == 1) {
-      return Optional.of(found.get(0));
+      return Optional.of(withTime(found.get(0)));
     }
     problems.add(
         "cannot omit '" + query + "': " + (found.isEmpty() ? missing(query) : ambiguous(found)));
     return Optional.empty();
   }
 
+  /** The action, and those that would only end it. */
+  Stream<ScheduledAction> withItsEnds(ScheduledAction action) {
+    boolean hasRunBefore =
+        !waiting.contains(action.at(atNanos)) && !ScheduledAction.from(0, base).contains(action);
+    if (hasRunBefore) { // A repeating entry keeps the occurrences before the fork.
+      return Stream.of(action);
+    }
+    Stream<ScheduledAction> ends =
+        Stream.concat(timed.stream(), waiting.stream())
+            .filter(each -> each.onlyEnds(action) && isAfterFork(each))
+            .map(this::withTime);
+    return Stream.concat(Stream.of(action), ends);
+  }
+
+  private boolean isAfterFork(ScheduledAction action) {
+    return withTime(action).atNanos() >= atNanos;
+  }
+
+  /** A step that never happens in the base can still happen in the branch, from the fork on. */
+  private ScheduledAction withTime(ScheduledAction action) {
+    return waiting.contains(action)
+        ? action.at(stepTimes.apply(action.name()).orElse(atNanos))
+        : action;
+  }
+
   /** The actions that can be omitted, as a message suffix. */
   @Override
   public String toString() {
+    List<ScheduledAction> actions = Stream.concat(timed.stream(), waiting.stream()).toList();
     return actions.isEmpty()
         ? "; no commands run at or after the fork at " + Fork.formatTime(atNanos)
         : "; commands at or after the fork at " + Fork.formatTime(atNanos) + ":" + list(actions);
@@ -49,51 +89,44 @@ final class ActionFinder {
     if (!past.isEmpty()) {
       return ("it ran at %s, before the fork at %s; fork earlier, or add a command that "
               + "reverts it")
-          .formatted(Fork.formatTime(past.get(0).atNanos()), Fork.formatTime(atNanos));
+          .formatted(Fork.formatTime(withTime(past.get(0)).atNanos()), Fork.formatTime(atNanos));
     }
-    return whyUnscheduled(query).orElse("no matching command") + this;
-  }
-
-  /** Explains a step of a story that has no command with a time known before the run. */
-  private Optional<String> whyUnscheduled(String query) {
     Story story = base.scenario().story();
-    List<Optional<Duration>> times = story.fixedTimes();
-    for (int i = 0; i < times.size(); i++) {
-      StoryStep step = story.steps().get(i);
-      boolean isNamed = story.nameAt(i).equals(query);
-      if (step.command().isEmpty() && isNamed) {
-        return Optional.of("that step has no command");
-      }
-      if (step.command().isPresent()
-          && times.get(i).isEmpty()
-          && (isNamed || step.commandLine().contains(query))) {
-        return Optional.of(WAITS.formatted(step.id().isEmpty() ? "ID" : step.id()));
-      }
-    }
-    return Optional.empty();
+    boolean isStepWithoutCommand =
+        IntStream.range(0, story.steps().size())
+            .anyMatch(
+                i -> story.nameAt(i).equals(query) && story.steps().get(i).command().isEmpty());
+    return (isStepWithoutCommand ? "that step has no command" : "no matching command") + this;
   }
 
-  private static String ambiguous(List<ScheduledAction> found) {
+  private String ambiguous(List<ScheduledAction> found) {
     return "ambiguous; use an ID or a longer part of one of these commands:" + list(found);
   }
 
+  /** A part of a line selects a step that waits only if no action with a known time has it. */
   private List<ScheduledAction> matching(String query, List<ScheduledAction> actions) {
-    List<ScheduledAction> named =
-        actions.stream()
-            .filter(action -> action.name().equals(query) || action.idIn(base).equals(query))
-            .toList();
-    return named.isEmpty()
-        ? actions.stream().filter(action -> action.line().contains(query)).toList()
-        : named;
+    Predicate<ScheduledAction> hasPart = action -> action.line().contains(query);
+    return Stream.of(
+            Stream.concat(actions.stream(), waiting.stream()).filter(each -> each.isCalled(query)),
+            actions.stream().filter(hasPart),
+            waiting.stream().filter(hasPart))
+        .map(Stream::toList)
+        .filter(found -> !found.isEmpty())
+        .findFirst()
+        .orElse(List.of());
   }
 
-  private static String list(List<ScheduledAction> actions) {
+  private String list(List<ScheduledAction> actions) {
     StringBuilder list = new StringBuilder();
     for (ScheduledAction action : actions) {
+      // In a run that an earlier release stored, two actions can have the same ID.
+      boolean isUnique = actions.stream().filter(each -> each.isCalled(action.id())).count() == 1;
       list.append("\n  ")
-          .append(action.name())
-          .append(", at ")
-          .append(Fork.formatTime(action.atNanos()));
+          .append(isUnique ? action.id() : action.name())
+          .append(
+              waiting.contains(action)
+                  ? ", which waits"
+                  : ", at " + Fork.formatTime(action.atNanos()));
       if (!action.name().contains(action.line())) {
         list.append(": ").append(action.line());
       }

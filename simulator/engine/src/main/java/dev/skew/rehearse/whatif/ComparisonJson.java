@@ -76,6 +76,7 @@ public final class ComparisonJson {
         fork.without(),
         (out, action) ->
             out.put("name", action.name())
+                .put("id", action.id())
                 .putRounded("at", action.atNanos() / 1e9)
                 .put("command", action.line()));
   }

@@ -1,8 +1,14 @@
 package dev.skew.rehearse.whatif;
 
+import dev.skew.rehearse.run.CommandChecks;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.StepTiming;
 import dev.skew.rehearse.scenario.Story;
+import dev.skew.rehearse.scenario.StoryStep;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.Quantities;
@@ -16,6 +22,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -37,14 +44,26 @@ public record Fork(
     without = List.copyOf(without);
   }
 
+  /** Validates and creates a fork, with a simulation of its own if one is needed. */
+  public static Fork of(
+      RunRequest base, long atNanos, List<TimedCommand> with, List<String> without)
+      throws ForkException {
+    return of(base, atNanos, with, without, new Simulation());
+  }
+
   /**
-   * Validates and creates a fork.
+   * Validates and creates a fork. The commands that only end an omitted one are omitted too.
    *
-   * @param without each the name of an {@link ScheduledAction}, or a unique part of its line
+   * @param without each the name or ID of a {@link ScheduledAction}, or a unique part of its line
+   * @param runner runs the base, if the time of a step that waits is needed
    * @throws ForkException with all problems
    */
   public static Fork of(
-      RunRequest base, long atNanos, List<TimedCommand> with, List<String> without)
+      RunRequest base,
+      long atNanos,
+      List<TimedCommand> with,
+      List<String> without,
+      SimulationRunner runner)
       throws ForkException {
     long endNanos = base.endNanos();
     if (atNanos < 0 || atNanos >= endNanos) {
@@ -54,20 +73,52 @@ public record Fork(
                   .formatted(formatTime(endNanos), formatTime(atNanos))));
     }
     List<String> problems = new ArrayList<>();
-    with.forEach(command -> check(command, atNanos, endNanos, problems));
-    ActionFinder finder = new ActionFinder(base, atNanos, problems);
+    List<TimedCommand> added = new ArrayList<>();
+    for (TimedCommand command : with) {
+      checkTime(command, atNanos, endNanos, problems);
+      if (parses(command, problems)) {
+        added.add(command);
+      }
+    }
+
+    ActionFinder finder =
+        new ActionFinder(base, atNanos, new StepTimes(base, runner)::of, problems);
     List<ScheduledAction> omitted =
-        without.stream().flatMap(query -> finder.find(query).stream()).toList();
+        without.stream()
+            .flatMap(query -> finder.find(query).stream())
+            .flatMap(finder::withItsEnds)
+            .distinct()
+            .toList();
     if (with.isEmpty() && without.isEmpty()) {
       problems.add("no changes specified: add or omit a command" + finder);
     }
+
+    Fork fork = new Fork(base, atNanos, added, omitted);
+    problems.addAll(fork.problemsOfAdditions());
     if (!problems.isEmpty()) {
       throw new ForkException(problems);
     }
-    return new Fork(base, atNanos, with, omitted);
+    return fork;
   }
 
-  private static void check(
+  /**
+   * The scenario of a branch that was validated before. It omits exactly the named entries.
+   *
+   * @throws ForkException if the scenario lacks one of them
+   */
+  public static Scenario scenarioWithout(RunRequest base, long atNanos, List<String> names)
+      throws ForkException {
+    List<String> problems = new ArrayList<>();
+    ActionFinder finder = new ActionFinder(base, atNanos, step -> OptionalLong.empty(), problems);
+    List<ScheduledAction> omitted =
+        names.stream().flatMap(name -> finder.find(name).stream()).toList();
+    if (!problems.isEmpty()) {
+      throw new ForkException(problems);
+    }
+    return new Fork(base, atNanos, List.of(), omitted).scenario();
+  }
+
+  private static void checkTime(
       TimedCommand command, long atNanos, long endNanos, List<String> problems) {
     if (command.atNanos() < atNanos || command.atNanos() >= endNanos) {
       problems.add(
@@ -78,33 +129,31 @@ public record Fork(
                   formatTime(endNanos),
                   formatTime(command.atNanos())));
     }
+  }
+
+  private static boolean parses(TimedCommand command, List<String> problems) {
     try {
       FaultGrammar.parse(command.line());
+      return true;
     } catch (FaultSyntaxException e) {
       e.mistakes().forEach(each -> problems.add(command.line() + ": " + each.message()));
+      return false;
     }
+  }
+
+  private List<String> problemsOfAdditions() {
+    CommandChecks checks = new CommandChecks(request());
+    return with.stream()
+        .flatMap(
+            command ->
+                checks.problemsOf(command, command.atNanos()).stream()
+                    .map(problem -> command.line() + ": " + problem))
+        .toList();
   }
 
   /** The forked run, which equals the base up to the first change. */
   public RunRequest request() {
-    List<TimedCommand> commands = new ArrayList<>();
-    for (int i = 0; i < base.commands().size(); i++) {
-      TimedCommand command = base.commands().get(i);
-      if (!without.contains(ScheduledAction.of(i, command)) && !endsOmittedFault(command)) {
-        commands.add(command);
-      }
-    }
-    commands.addAll(with);
-    commands.sort(BY_TIME);
-    return new RunRequest(scenario(), base.seed(), commands, base.untilNanos());
-  }
-
-  /** Whether a command only ends a fault that never starts in the branch. */
-  private boolean endsOmittedFault(TimedCommand command) {
-    return without.stream()
-        .filter(action -> command.onlyEnds(action.idIn(base)))
-        // A repeating entry keeps the occurrences before the fork.
-        .anyMatch(action -> ScheduledAction.from(0, base).contains(action));
+    return new RunRequest(scenario(), base.seed(), BranchCommands.of(this), base.untilNanos());
   }
 
   /** The earliest time at which the two histories can differ. */
@@ -120,11 +169,43 @@ public record Fork(
     IdentityHashMap<TimelineEntry, PlannedEntry> planned =
         new IdentityHashMap<>(); // never iterated
     ScheduledAction.timeline(base).forEach(each -> planned.put(each.entry(), each));
-    return Story.replaceCommands(
-        base.scenario(),
-        base.scenario().timeline().stream()
-            .map(entry -> Optional.ofNullable(planned.get(entry)).flatMap(this::retained))
-            .toList());
+    Scenario scenario =
+        Story.replaceCommands(
+            base.scenario(),
+            base.scenario().timeline().stream()
+                .map(entry -> Optional.ofNullable(planned.get(entry)).flatMap(this::retained))
+                .toList());
+    Story story = scenario.story();
+    if (story.isEmpty()) {
+      return scenario;
+    }
+    List<StoryStep> steps =
+        IntStream.range(0, story.steps().size()).mapToObj(i -> stepAt(story, i)).toList();
+    return scenario.withStory(new Story(steps, story.traineeSteps()));
+  }
+
+  /** An omitted step loses only its command, and keeps its time for the steps that follow it. */
+  private StoryStep stepAt(Story story, int index) {
+    StoryStep step = story.steps().get(index);
+    Optional<ScheduledAction> omitted =
+        without.stream()
+            .filter(action -> !action.isOperatorCommand())
+            .filter(action -> action.name().equals(story.nameAt(index)))
+            .findFirst();
+    if (omitted.isEmpty()) {
+      return step;
+    }
+    if (base.scenario().story().fixedTimes().get(index).isEmpty()) {
+      return step.withCommand(Optional.empty());
+    }
+    // A range of times belongs to the command, so the time that the seed chose takes its place.
+    boolean needsTime =
+        step.command().isEmpty()
+            && step.timing().isPlain()
+            && ModelFeature.EVIDENCE_FOR_RESULTS.isIn(base.scenario().model());
+    return needsTime
+        ? step.withTiming(StepTiming.at(Duration.ofNanos(omitted.get().atNanos())))
+        : step;
   }
 
   /** The entry as it appears in the fork; a repeating entry keeps its earlier occurrences. */

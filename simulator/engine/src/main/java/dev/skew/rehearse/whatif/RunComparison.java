@@ -7,6 +7,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.AlertSummary;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Checkpoint;
+import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.rehearse.whatif.EventDifference.TimedEvent;
@@ -36,6 +37,13 @@ public record RunComparison(
   /** Whether the changes made no difference at all. */
   public boolean isSame() {
     return base.report().traceHash().equals(forked.report().traceHash());
+  }
+
+  /** The commands that the branch refused and the baseline did not, so that they were not tried. */
+  public List<RefusedCommand> refusals() {
+    List<RefusedCommand> refusals = new ArrayList<>(forked.report().refusals());
+    base.report().refusals().forEach(refusals::remove);
+    return refusals;
   }
 
   /** All differing measures, sorted by name. */

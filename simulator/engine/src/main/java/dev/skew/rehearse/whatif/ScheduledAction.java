@@ -2,40 +2,51 @@ package dev.skew.rehearse.whatif;
 
 import dev.skew.kernel.Seed;
 import dev.skew.rehearse.run.Run;
+import dev.skew.rehearse.run.StepState;
+import dev.skew.rehearse.scenario.Story;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.PlannedEntry;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A timeline entry or operator command of a run.
  *
  * @param name as in the trace: the entry's ID or else its text; {@code command-0} for the
- *     operator's first command
+ *     operator's first command. A step that waits has its name in the story.
+ * @param id the ID that it was given, or else its name
  * @param atNanos its first occurrence in the period of interest
  * @param line in the fault grammar
  */
-public record ScheduledAction(String name, long atNanos, String line) {
+public record ScheduledAction(String name, String id, long atNanos, String line) {
+
+  private static final Comparator<ScheduledAction> BY_TIME =
+      Comparator.comparingLong(ScheduledAction::atNanos);
 
   /** Whether it is an operator command rather than a timeline entry. */
   public boolean isOperatorCommand() {
-    return name.matches("command-\\d+");
+    return Run.isCommandId(name);
   }
 
-  /** The ID that its command was given in a run, or else its name. */
-  String idIn(RunRequest request) {
-    for (int i = 0; i < request.commands().size(); i++) {
-      TimedCommand command = request.commands().get(i);
-      if (!command.id().isEmpty() && equals(of(i, command))) {
-        return command.id();
-      }
-    }
-    return name;
+  boolean isCalled(String query) {
+    return name.equals(query) || id.equals(query);
   }
 
-  /** All actions at or after the given time, in time order. */
+  boolean onlyEnds(ScheduledAction fault) {
+    return new TimedCommand(atNanos, line).onlyEnds(fault.id);
+  }
+
+  ScheduledAction at(long nanos) {
+    return new ScheduledAction(name, id, nanos, line);
+  }
+
+  /** The actions at or after the given time whose times are known before the run, in time order. */
   public static List<ScheduledAction> from(long fromNanos, RunRequest request) {
     List<ScheduledAction> actions = new ArrayList<>();
     for (PlannedEntry entry : timeline(request)) {
@@ -48,16 +59,46 @@ public record ScheduledAction(String name, long atNanos, String line) {
     }
     long endNanos = request.endNanos();
     actions.removeIf(action -> action.atNanos() >= endNanos);
-    actions.sort((one, other) -> Long.compare(one.atNanos(), other.atNanos()));
+    actions.sort(BY_TIME);
     return actions;
   }
 
+  /** All actions of a run in progress, with the steps that have stopped waiting, in time order. */
+  public static List<ScheduledAction> knownSoFar(RunRequest request, List<StepState> steps) {
+    List<ScheduledAction> actions = new ArrayList<>(from(0, request));
+    for (ScheduledAction waiting : waitingSteps(request, 0)) {
+      steps.stream()
+          .filter(step -> step.name().equals(waiting.name))
+          .flatMapToLong(step -> step.atNanos().stream())
+          .filter(atNanos -> atNanos < request.endNanos())
+          .forEach(atNanos -> actions.add(waiting.at(atNanos)));
+    }
+    actions.sort(BY_TIME);
+    return actions;
+  }
+
+  /** The commands of the steps that wait, all with one time, because only a run tells theirs. */
+  static List<ScheduledAction> waitingSteps(RunRequest request, long atNanos) {
+    Story story = request.scenario().story();
+    List<Optional<Duration>> times = story.fixedTimes();
+    return IntStream.range(0, times.size())
+        .filter(i -> times.get(i).isEmpty() && story.steps().get(i).command().isPresent())
+        .mapToObj(i -> ofEntry(story.nameAt(i), atNanos, story.steps().get(i).commandLine()))
+        .toList();
+  }
+
   static ScheduledAction of(PlannedEntry entry, long atNanos) {
-    return new ScheduledAction(entry.name(), atNanos, FaultGrammar.render(entry.entry().script()));
+    return ofEntry(entry.name(), atNanos, FaultGrammar.render(entry.entry().script()));
+  }
+
+  private static ScheduledAction ofEntry(String name, long atNanos, String line) {
+    return new ScheduledAction(name, name, atNanos, line);
   }
 
   static ScheduledAction of(int number, TimedCommand command) {
-    return new ScheduledAction(Run.commandId(number), command.atNanos(), command.line());
+    String name = Run.commandId(number);
+    String id = command.id().isEmpty() ? name : command.id();
+    return new ScheduledAction(name, id, command.atNanos(), command.line());
   }
 
   static List<PlannedEntry> timeline(RunRequest request) {

@@ -129,6 +129,19 @@ class ForkIT {
   }
 
   @Test
+  void anInheritedEndKeepsItsTargetWhenPositionsChange() throws ForkException {
+    RunRequest unnamed =
+        group(at(20, "chaos node pause --nodes etcd-1"), at(25, "chaos end --id command-0"));
+    List<TimedCommand> with = List.of(at(18, "chaos node slow --factor 2 --nodes etcd-2"));
+
+    RunComparison comparison = compare(Fork.of(unnamed, seconds(15), with, List.of()));
+
+    assertThat(injections(comparison.forked(), "ended: chaos node pause --nodes etcd-1"))
+        .hasSize(1);
+    assertThat(injections(comparison.forked(), "ended: chaos node slow")).isEmpty();
+  }
+
+  @Test
   void forkAtTheEndIsRejected() {
     assertThatThrownBy(() -> Fork.of(base, seconds(30), List.of(), List.of("beat")))
         .hasMessage(

@@ -111,7 +111,8 @@ record RunControl(RunLoader loader, SandboxEffects effects, ActorSystem<?> syste
 
   private Effect<SandboxEvent, SandboxState> replyToDuplicate(
       SandboxState state, Execute command, ActorRef<RunProtocol.Command> run) {
-    TimedCommand stored = state.commandWith(command.id()).orElseThrow().command();
+    StoredCommand first = state.commandWith(command.id()).orElseThrow();
+    TimedCommand stored = first.command();
     if (!stored.line().equals(command.line())
         || command.atNanos().orElse(stored.atNanos()) != stored.atNanos()) {
       // The message omits the stored command, which may reveal a fault.
@@ -120,7 +121,7 @@ record RunControl(RunLoader loader, SandboxEffects effects, ActorSystem<?> syste
           Kind.CONFLICT,
           "a different command already has the id " + command.id());
     }
-    int index = state.indexOf(command.id());
+    int index = state.indexOf(first.id());
     if (index < 0) {
       return effects.reply(command.replyTo(), CommandResult.ofCanceled(stored));
     }

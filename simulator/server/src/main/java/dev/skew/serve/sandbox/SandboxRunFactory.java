@@ -180,9 +180,7 @@ public final class SandboxRunFactory {
       Scenario forked =
           omission.names().isEmpty()
               ? full
-              : Fork.of(baseline, omission.atNanos(), List.of(), omission.names())
-                  .request()
-                  .scenario();
+              : Fork.scenarioWithout(baseline, omission.atNanos(), omission.names());
       return plan.monitoring().applyTo(Takeover.without(forked, omission.steps()));
     } catch (BadFileException e) {
       throw new IllegalStateException("the stored profile is invalid: " + e.getMessage(), e);

@@ -1,5 +1,6 @@
 package dev.skew.serve.sandbox;
 
+import dev.skew.rehearse.scenario.GeneratedIds;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.journal.Stored;
@@ -49,7 +50,7 @@ record SandboxState(
           null,
           null);
 
-  static final String INHERITED_ID_PREFIX = "past-";
+  static final String INHERITED_ID_PREFIX = GeneratedIds.INHERITED;
 
   /**
    * Snapshots of the first release have no checkpoints, and those before journal 7 no moves or
@@ -196,11 +197,13 @@ record SandboxState(
     return commands.stream().map(StoredCommand::id).toList().indexOf(id);
   }
 
-  /** The command that has an ID, even if it was canceled. */
+  /** The command that has an ID, even if it was canceled or inherited. */
   Optional<StoredCommand> commandWith(String id) {
-    return Stream.concat(commands.stream(), canceled.stream())
+    List<StoredCommand> all = Stream.concat(commands.stream(), canceled.stream()).toList();
+    return all.stream()
         .filter(each -> each.id().equals(id))
-        .findFirst();
+        .findFirst()
+        .or(() -> all.stream().filter(each -> each.listedId().equals(id)).findFirst());
   }
 
   /** The indexes of the trainer's commands. */

@@ -37,8 +37,13 @@ public record StoredCommand(
     this(id, command, byTrainer, by, "");
   }
 
+  /** The ID that clients see. An inherited command is stored by its position, but keeps its ID. */
+  public String listedId() {
+    return command.id().isEmpty() ? id : command.id();
+  }
+
   public void writeTo(JsonObject json) {
-    json.put("id", id)
+    json.put("id", listedId())
         .putSeconds("at", command.atNanos())
         .put("command", command.line())
         .putUnlessEmpty("by", by);

@@ -25,6 +25,12 @@ public record FaultScript(List<Step> steps) {
     return steps.stream().allMatch(step -> step.command().fault().isOperatorAct());
   }
 
+  /** Whether all it does is end the fault with an ID, so that it is left out with that fault. */
+  public boolean onlyEnds(String id) {
+    return steps.stream()
+        .allMatch(step -> step.command().fault() instanceof EndFault end && end.id().equals(id));
+  }
+
   /**
    * Whether only a trainer may enter it: it injects a fault, or writes a tool's telemetry directly.
    */

@@ -7,10 +7,8 @@ import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.scenario.StepRole;
 import dev.skew.rehearse.scenario.Story;
 import dev.skew.rehearse.scenario.StoryStep;
-import dev.skew.world.fault.EndFault;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.Quantities;
-import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.time.Duration;
 import java.util.List;
@@ -47,17 +45,13 @@ record StepEdits(ScenarioDocument document, Story story) {
    */
   void omit(String id) {
     for (StoryStep step : story.steps()) {
-      if (step.id().equals(id) || step.command().filter(each -> onlyEnds(each, id)).isPresent()) {
+      if (step.id().equals(id)
+          || step.command().filter(each -> each.script().onlyEnds(id)).isPresent()) {
         ObjectNode entry =
             entry(step).remove(OF_COMMAND).put("text", YamlWriter.oneLine(step.title(), 1_000));
         step.timing().at().ifPresent(at -> entry.put("at", Quantities.duration(at))); // not a range
       }
     }
-  }
-
-  private static boolean onlyEnds(TimelineEntry entry, String id) {
-    return entry.script().steps().stream()
-        .allMatch(each -> each.command().fault().equals(new EndFault(id)));
   }
 
   /**

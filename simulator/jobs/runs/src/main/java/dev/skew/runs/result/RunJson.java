@@ -118,6 +118,7 @@ public final class RunJson {
   /** Writes the differences between a baseline and its branch, and both runs. */
   public static void comparison(JsonObject json, RunComparison comparison) {
     ComparisonJson.write(json, comparison);
+    json.putObjects("refusals", comparison.refusals(), RunJson::refusal);
     writeBranch(json.putObject("base"), comparison.base());
     writeBranch(json.putObject("forked"), comparison.forked());
   }

@@ -159,7 +159,13 @@ public final class ForkCommand extends CliCommand {
         (request, listener) ->
             services.runner().run(request, input.withComparison(request, listener));
     try {
-      Fork fork = Fork.of(base, at.nanos(), with.stream().map(this::command).toList(), without);
+      Fork fork =
+          Fork.of(
+              base,
+              at.nanos(),
+              with.stream().map(this::command).toList(),
+              without,
+              services.runner());
       RunProgress progress = new RunProgress(console, input.endNanos(), services.wallNanos());
       return new ForkRunner(
               runner,

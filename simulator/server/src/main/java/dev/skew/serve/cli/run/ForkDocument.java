@@ -5,6 +5,7 @@ import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.simulation.Criterion;
+import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.SampleWarnings;
@@ -26,6 +27,7 @@ import dev.skew.runs.result.DisplayText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -77,6 +79,7 @@ final class ForkDocument {
                 base.scenario(), base.seed(), DisplayText.clock(comparison.fork().atNanos())));
     addVerdict(opening, "baseline   ", base);
     addVerdict(opening, "branch     ", forked);
+    addRefusals(opening, comparison.refusals());
     if (comparison.isSame()) {
       opening.result("No difference: the branch is identical to the baseline.");
       opening.step("Try another change, or an earlier --at.");
@@ -101,6 +104,19 @@ final class ForkDocument {
     }
     opening.step("This is one seed. Compare others before you rely on a difference.");
     return opening;
+  }
+
+  private static void addRefusals(Opening opening, List<RefusedCommand> refusals) {
+    for (RefusedCommand each : refusals) {
+      opening.result(
+          Paint.WORST,
+          "refused    in the branch at %s: %s"
+              .formatted(DisplayText.clock(each.atNanos()), each.describe()));
+    }
+    if (!refusals.isEmpty()) {
+      opening.fix(
+          "The comparison does not show the effect of a refused command. Check its target and time.");
+    }
   }
 
   private static Table changes(RunComparison comparison) {
@@ -152,13 +168,23 @@ final class ForkDocument {
                     label(each.change()).then("  " + each.name())));
   }
 
-  /** Both lists hold the same expectations, because the runs share a scenario. */
+  /** A step has other results if it happens in only one run, so they are paired by their text. */
   private static Stream<Row> expectations(
       List<ExpectationResult> base, List<ExpectationResult> forked) {
-    return IntStream.range(0, base.size())
-        .filter(i -> base.get(i).met() != forked.get(i).met())
-        .mapToObj(
-            i -> row(label(base.get(i).met()), label(forked.get(i).met()), base.get(i).what()));
+    List<ExpectationResult> unpaired = new ArrayList<>(forked);
+    List<Row> rows = new ArrayList<>();
+    for (ExpectationResult each : base) {
+      Optional<ExpectationResult> other =
+          unpaired.stream().filter(it -> it.what().equals(each.what())).findFirst();
+      other.ifPresent(unpaired::remove);
+      if (each.met() != other.map(ExpectationResult::met).orElse(true)) {
+        rows.add(row(label(each.met()), other.map(it -> label(it.met())).orElse("-"), each.what()));
+      }
+    }
+    unpaired.stream()
+        .filter(each -> !each.met())
+        .forEach(each -> rows.add(row("-", label(false), each.what())));
+    return rows.stream();
   }
 
   private static Stream<Row> criteria(List<Criterion> base, List<Criterion> forked) {

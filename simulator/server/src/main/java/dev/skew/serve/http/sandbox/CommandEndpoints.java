@@ -3,6 +3,7 @@ package dev.skew.serve.http.sandbox;
 import dev.skew.kernel.TraceJson;
 import dev.skew.kernel.text.JsonNumbers;
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.run.CommandChecks;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
@@ -13,22 +14,21 @@ import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.sandbox.CommandResult;
 import dev.skew.serve.sandbox.SandboxCommands;
 import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
-import dev.skew.serve.sandbox.StoredCommand;
 import dev.skew.world.fault.EndFault;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.nemesis.FaultEvent;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
+import org.apache.pekko.Done;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
@@ -67,14 +67,12 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
                 "command",
                 "a fault command or operator action, such as chaos network heal")
             .strip();
-    FaultScript script = call.role().authorize(line);
+    call.role().authorize(line);
     rate.acquire(call.id());
     String id = idempotencyKey(call, request.id()).orElseGet(() -> UUID.randomUUID().toString());
-    CompletionStage<OptionalLong> time =
-        request.at() == null
-            ? CompletableFuture.completedStage(OptionalLong.empty())
-            : scheduledTime(call, id, script, request.at());
-    return time.thenCompose(atNanos -> execute(call, id, line, atNanos))
+    OptionalLong atNanos = scheduledTime(call, request.at());
+    return check(call, id, line, atNanos)
+        .thenCompose(checked -> execute(call, id, line, atNanos))
         .thenApply(result -> response(id, result));
   }
 
@@ -83,52 +81,46 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
     return Optional.ofNullable(field).or(() -> call.header("Idempotency-Key"));
   }
 
-  /**
-   * Nobody waits for the result of a scheduled command, so it is checked like a timeline entry. A
-   * repetition is not checked again, because the fault that it ends may have been canceled since.
-   */
-  private CompletionStage<OptionalLong> scheduledTime(
-      Call call, String id, FaultScript script, String at) {
+  private static OptionalLong scheduledTime(Call call, @Nullable String at) {
+    if (at == null) {
+      return OptionalLong.empty();
+    }
     if (!call.isTrainer()) {
       throw new HttpProblem(
           StatusCodes.FORBIDDEN, "only the trainer can schedule a command; remove at");
     }
-    long atNanos = SandboxEndpoints.nanos("at", at);
-    if (knownCommands(call).anyMatch(each -> each.id().equals(id))) {
-      return CompletableFuture.completedStage(OptionalLong.of(atNanos));
+    return OptionalLong.of(SandboxEndpoints.nanos("at", at));
+  }
+
+  /**
+   * A repetition is not checked again, because the fault that it ends may have been canceled since.
+   * A responder's ID names no fault, and a conflict would reveal the IDs of a drill's timeline.
+   */
+  private CompletionStage<Done> check(Call call, String id, String line, OptionalLong atNanos) {
+    CommandIds ids = CommandIds.of(call);
+    if (!call.isTrainer() || ids.isKnown(id)) {
+      return CompletableFuture.completedStage(Done.done());
     }
-    script.steps().forEach(step -> requireEndAfterStart(call, step, atNanos));
     return sandboxes.query(
         call.id(),
         run -> {
-          if (atNanos >= run.endNanos()) {
-            throw HttpProblem.badRequest(
-                "at must be before the end of the run (%s s), got %s"
-                    .formatted(JsonNumbers.seconds(run.endNanos()), at));
-          }
-          List<String> problems = run.commands().problemsOf(script);
-          if (!problems.isEmpty()) {
-            throw HttpProblem.badRequest("command: " + String.join("; ", problems));
-          }
-          return OptionalLong.of(atNanos);
+          ids.requireUnused(List.of(id), run.plannedRequest());
+          atNanos.ifPresent(nanos -> requireSchedulable(run, new TimedCommand(nanos, line)));
+          return Done.done();
         });
   }
 
-  /** The canceled commands, and then the others in time order. */
-  private static Stream<StoredCommand> knownCommands(Call call) {
-    return Stream.concat(call.sandbox().canceled().stream(), call.sandbox().commands().stream());
-  }
-
-  private static void requireEndAfterStart(Call call, FaultScript.Step step, long atNanos) {
-    for (StoredCommand each : call.sandbox().commands()) {
-      TimedCommand start = each.command();
-      if (step.command().fault() instanceof EndFault end
-          && end.id().equals(start.id())
-          && atNanos + step.after().toNanos() < start.atNanos()) {
-        throw HttpProblem.badRequest(
-            "at must not be before the start of %s (%s s)"
-                .formatted(start.id(), JsonNumbers.seconds(start.atNanos())));
-      }
+  private static void requireSchedulable(SandboxRun run, TimedCommand command) {
+    if (command.atNanos() >= run.endNanos()) {
+      throw HttpProblem.badRequest(
+          "at must be before the end of the run (%s s), got %s s"
+              .formatted(
+                  JsonNumbers.seconds(run.endNanos()), JsonNumbers.seconds(command.atNanos())));
+    }
+    List<String> problems =
+        new CommandChecks(run.plannedRequest()).problemsOf(command, run.nowNanos());
+    if (!problems.isEmpty()) {
+      throw HttpProblem.badRequest("command: " + String.join("; ", problems));
     }
   }
 
@@ -174,14 +166,7 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
   private CompletionStage<HttpResponse> endFault(Call call) {
     rate.acquire(call.id());
     String fault = call.variable("fault");
-    // An inherited command is stored under another ID than that of its fault.
-    String storedId =
-        knownCommands(call)
-            .filter(each -> each.command().id().equals(fault))
-            .map(StoredCommand::id)
-            .reduce((earlier, later) -> later)
-            .orElse(fault);
-    return cancel(call, storedId)
+    return cancel(call, CommandIds.of(call).storedIdOf(fault))
         .thenCompose(isCanceled -> isCanceled ? cancelEnds(call, fault) : endStarted(call, fault));
   }
 
@@ -199,16 +184,17 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
         .thenApply(canceled -> noContent());
   }
 
-  /** The command's own ID follows from the fault, so that a repeated request changes nothing. */
   private CompletionStage<HttpResponse> endStarted(Call call, String fault) {
+    CommandIds ids = CommandIds.of(call);
     return sandboxes
-        .query(call.id(), run -> startedFault(run.commands(), fault))
+        .query(
+            call.id(),
+            run -> startedFault(run.commands(), ids.nameInRun(fault, run.plannedRequest())))
         .thenCompose(
             started ->
                 execute(
                     call,
-                    "end-"
-                        + UUID.nameUUIDFromBytes(started.entry().getBytes(StandardCharsets.UTF_8)),
+                    ids.ofEnd(started.entry()),
                     ChaosLine.chaos(new EndFault(started.id())).toString(),
                     OptionalLong.empty()))
         .thenApply(result -> noContent());

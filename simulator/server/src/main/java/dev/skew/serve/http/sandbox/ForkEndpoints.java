@@ -104,8 +104,12 @@ public final class ForkEndpoints {
       @Nullable Double speed,
       @Nullable Boolean compare) {}
 
-  /** A command to add to the branch. */
-  record Addition(@Nullable String at, @Nullable String command) {}
+  /**
+   * A command to add to the branch.
+   *
+   * @param id the name of its faults
+   */
+  record Addition(@Nullable String at, @Nullable String command, @Nullable String id) {}
 
   /** Lists the past and scheduled actions that a branch can omit. */
   private CompletionStage<HttpResponse> listActions(Call call) {
@@ -116,9 +120,11 @@ public final class ForkEndpoints {
     ActionTexts texts = ActionTexts.of(run, call.sandbox().commands());
     json.putObjects(
         "acts",
-        ScheduledAction.from(0, untilEnd(run.plannedRequest(), call.sandbox().plan())),
+        ScheduledAction.knownSoFar(
+            untilEnd(run.plannedRequest(), call.sandbox().plan()), run.steps()),
         (out, action) ->
             out.put("name", action.name())
+                .put("id", action.id())
                 .putSeconds("at", action.atNanos())
                 .put("command", action.line())
                 .put("text", texts.of(action.atNanos(), action.line())));
@@ -150,11 +156,14 @@ public final class ForkEndpoints {
   private CompletionStage<HttpResponse> createBranch(
       Call call, ForkRequest request, Baseline base) {
     long at = request.at() == null ? base.nowNanos() : SandboxEndpoints.nanos("at", request.at());
-    List<TimedCommand> with =
-        Objects.requireNonNullElse(request.with(), List.<Addition>of()).stream()
-            .map(each -> command(each, at))
+    CommandIds ids = CommandIds.of(call);
+    List<TimedCommand> with = additions(request, at);
+    ids.requireUnused(
+        with.stream().map(TimedCommand::id).filter(id -> !id.isEmpty()).toList(), base.request());
+    List<String> without =
+        Objects.requireNonNullElse(request.without(), List.<String>of()).stream()
+            .map(id -> ids.nameInRun(id, base.request()))
             .toList();
-    List<String> without = Objects.requireNonNullElse(request.without(), List.of());
     SandboxDefinition plan = call.sandbox().plan();
     Pace pace = SandboxEndpoints.pace(request.speed() == null ? 0 : request.speed());
     long sharedNanos = Math.min(at, base.nowNanos());
@@ -172,7 +181,7 @@ public final class ForkEndpoints {
           new InheritedHistory(past, at, shared));
     }
     try {
-      Fork fork = Fork.of(untilEnd(base.request(), plan), at, with, without);
+      Fork fork = Fork.of(untilEnd(base.request(), plan), at, with, without, runner);
       SandboxFactory.SandboxSpec spec = specOf(plan, omission(plan.omission(), fork), inherited);
       InheritedHistory past = new InheritedHistory(fork.request().commands(), at, shared);
       if (Boolean.FALSE.equals(request.compare())) {
@@ -230,13 +239,21 @@ public final class ForkEndpoints {
     return plan.isDrill() ? Drills.request(full) : full;
   }
 
+  private static List<TimedCommand> additions(ForkRequest request, long atNanos) {
+    return Objects.requireNonNullElse(request.with(), List.<Addition>of()).stream()
+        .map(each -> command(each, atNanos))
+        .toList();
+  }
+
   private static TimedCommand command(Addition addition, long atNanos) {
     if (addition.command() == null) {
       throw HttpProblem.badRequest("with: each entry requires a command");
     }
     return new TimedCommand(
         addition.at() == null ? atNanos : SandboxEndpoints.nanos("with.at", addition.at()),
-        addition.command());
+        addition.command().strip(),
+        Objects.requireNonNullElse(addition.id(), ""),
+        false);
   }
 
   /** Omitted commands are simply not issued, but timeline faults must be listed by name. */

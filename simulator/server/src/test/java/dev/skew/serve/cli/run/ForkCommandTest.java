@@ -59,6 +59,44 @@ class ForkCommandTest {
   }
 
   @Test
+  void aMisspelledNodeIsRejectedBeforeTheRun() {
+    Answer result = fork("--with", "chaos node crash --nodes etdc-1");
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err()).contains("did you mean etcd-1?");
+    assertThat(result.out()).isEmpty();
+  }
+
+  @Test
+  void aCommandThatIsRefusedDuringTheRunIsNamedWithTheVerdicts() {
+    Answer result =
+        fork("--with", "chaos network heal", "--with", "2500ms chaos end --id command-0");
+
+    assertThat(result.out())
+        .containsSubsequence(
+            "refused    in the branch at 0:02.500: chaos end --id command-0", "What to do");
+  }
+
+  @Test
+  void aStepThatHappensInOnlyOneRunIsCompared() throws IOException {
+    Files.writeString(
+        scenario,
+        """
+        name: story
+        duration: 30s
+        topology: { nodes: [{ role: etcd, count: 3 }] }
+        timeline:
+          - { id: cut, at: 5s, command: chaos node crash --nodes etcd-0 }
+          - { id: seen, after: cut, when: { metric: up == 0 }, expect: { metric: count(up), comparator: at-least, value: 3 } }
+        """);
+
+    Answer result = fork("--without", "cut");
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(result.out()).containsPattern("met +NOT MET +step seen");
+  }
+
+  @Test
   void aRuleThatNeitherRunTestsIsNamed() throws IOException {
     String text =
         """
