@@ -66,7 +66,10 @@ public record CommandChecks(RunRequest planned) {
       return Optional.of(
           "ids that start with " + ROUTINE_PREFIX + " are reserved for noise; choose another");
     }
-    return GeneratedIds.conflictOf(id);
+    // Clients number their requests, so an ID such as command-1 is theirs to choose.
+    boolean mayNameRemedy =
+        id.startsWith(GeneratedIds.REMEDY) && !planned.scenario().remedies().isEmpty();
+    return GeneratedIds.conflictOf(id).filter(any -> mayNameRemedy);
   }
 
   private Stream<String> timelineIds() {

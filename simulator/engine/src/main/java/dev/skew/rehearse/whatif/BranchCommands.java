@@ -11,6 +11,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The operator commands of a branch. */
 final class BranchCommands {
@@ -21,13 +23,17 @@ final class BranchCommands {
   static List<TimedCommand> of(Fork fork) {
     List<TimedCommand> inherited = fork.base().commands();
     Map<String, String> newNames = new HashMap<>(); // never iterated
+    // A given ID takes precedence over a position of the same name.
+    Set<String> givenIds = inherited.stream().map(TimedCommand::id).collect(Collectors.toSet());
     List<TimedCommand> commands = new ArrayList<>();
     for (int i = 0; i < inherited.size(); i++) {
       TimedCommand command = inherited.get(i);
       if (!fork.without().contains(ScheduledAction.of(i, command))) {
         long addedBefore =
             fork.with().stream().filter(each -> each.atNanos() < command.atNanos()).count();
-        newNames.put(Run.commandId(i), Run.commandId(commands.size() + (int) addedBefore));
+        if (!givenIds.contains(Run.commandId(i))) {
+          newNames.put(Run.commandId(i), Run.commandId(commands.size() + (int) addedBefore));
+        }
         commands.add(renamed(command, newNames));
       }
     }

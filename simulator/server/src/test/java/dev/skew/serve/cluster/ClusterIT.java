@@ -160,7 +160,7 @@ class ClusterIT {
     return server.sendWithRetry(
         "POST",
         sandbox + "/commands",
-        "{\"command\": \"chaos network heal\", \"id\": \"heal-%d\"}".formatted(number));
+        "{\"command\": \"chaos network heal\", \"id\": \"command-%d\"}".formatted(number));
   }
 
   /**

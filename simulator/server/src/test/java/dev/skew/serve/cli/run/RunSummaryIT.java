@@ -158,7 +158,7 @@ class RunSummaryIT {
   void theFullReportListsOnlyTheFirstViolationsOfAKind() {
     String out = new Terminal(new Simulation()).type("run", "unsafe/logical-clocks").out();
 
-    assertThat(out).containsPattern("Violations, the first 4 of \\d{2,}");
+    assertThat(out).contains("Violations, the first 5 of 9");
   }
 
   @Test

@@ -52,8 +52,8 @@ class CommandIdsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"cut", "seen", "repair", "down", "command-0", "past-7", "remedy-0"})
-  void anIdThatIsInUseOrReservedIsAConflict(String id) {
+  @ValueSource(strings = {"cut", "seen", "repair", "down"})
+  void anIdThatIsInUseIsAConflict(String id) {
     ControlledSandbox box = ControlledSandbox.create(server, STORY);
     box.schedule("down", "60s", CRASH);
     String command = "{'id': '%s', 'command': '%s'}".formatted(id, PAUSE);
@@ -62,6 +62,16 @@ class CommandIdsIT {
     assertThat(box.send("POST", "/forks", "{'with': [" + command + "]}").statusCode())
         .isEqualTo(409);
     assertThat(idsOf(box)).containsExactly("down");
+  }
+
+  @Test
+  void aClientMayNumberItsCommandsAsSkewDoes() {
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
+
+    box.schedule("command-1", "60s", CRASH);
+    box.schedule("command-2", "70s", PAUSE);
+
+    assertThat(idsOf(box)).containsExactly("command-1", "command-2");
   }
 
   @Test
