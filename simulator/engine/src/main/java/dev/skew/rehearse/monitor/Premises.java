@@ -12,8 +12,10 @@ import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
+import dev.skew.rehearse.scenario.ServerPorts;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Firewalls;
 import dev.skew.world.application.Span;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.host.Packet;
@@ -97,27 +99,25 @@ public final class Premises {
   }
 
   /**
-   * Whether a request and its reply pass the partitions and firewalls between two machines.
+   * Whether a request and its reply pass the partitions and firewalls between two addresses.
    *
    * @param from null for the management network
    */
   public boolean passes(@Nullable NodeId from, NodeId to, Packet request) {
-    if (from == null) {
-      return !drops(machineOf(to), null, request);
-    }
-    NodeId source = machineOf(from);
-    NodeId target = machineOf(to);
-    return source.equals(target)
-        || (cluster.network().hasPath(source, target)
-            && cluster.network().hasPath(target, source)
-            && !drops(target, source, request)
-            && !drops(source, target, request.reply()));
+    return new Firewalls(cluster).pass(from, to, request);
   }
 
-  /** Whether a machine's firewall drops an incoming packet, or those in the other direction. */
-  private boolean drops(NodeId machine, @Nullable NodeId peer, Packet incoming) {
-    return cluster.handle(machine) != null
-        && cluster.operatingSystem(machine).firewall().dropsIncoming(peer, incoming);
+  /** The same for a connection. The port of a service leads to the one of its pod. */
+  public boolean connects(@Nullable NodeId from, NodeId to, int port) {
+    return passes(from, to, Packet.to(new Firewalls(cluster).podPort(to).orElse(port)));
+  }
+
+  /** The port on which a machine serves its clients; empty if it is unknown. */
+  public Optional<Integer> clientPort(NodeId machine) {
+    return new Firewalls(cluster)
+        .portsOf(machine)
+        .map(ServerPorts::clientPort)
+        .filter(port -> port != Packet.NO_PORT);
   }
 
   /**

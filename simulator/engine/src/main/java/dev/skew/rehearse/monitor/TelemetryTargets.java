@@ -21,6 +21,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.Firewalls;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.host.Packet;
 import dev.skew.world.node.NodeHandle;
@@ -206,7 +207,7 @@ public final class TelemetryTargets {
       if (handle == null) {
         return ScrapeResponses.REFUSED;
       }
-      if (isFirewalled(handle)) {
+      if (isFirewalled(host.get().orElseThrow())) {
         return ScrapeAnswer.SILENCE;
       }
       if (target.job().equals(ScrapeJob.NODE)) {
@@ -222,13 +223,11 @@ public final class TelemetryTargets {
           : answer;
     }
 
-    /** A pod has an address of its own, to which the rules of its machine do not apply. */
-    private boolean isFirewalled(NodeHandle handle) {
-      return handle.equals(cluster.handle(machine))
-          && cluster
-              .operatingSystem(machine)
-              .firewall()
-              .dropsIncoming(null, Packet.to(target.port()));
+    private boolean isFirewalled(Cluster.Host server) {
+      Firewalls firewalls = new Firewalls(cluster);
+      int port = firewalls.podPort(server.id()).orElse(target.port());
+      return (server.id().equals(machine) || firewalls.coverAllServers())
+          && !firewalls.pass(null, server.id(), Packet.to(port));
     }
 
     @Override

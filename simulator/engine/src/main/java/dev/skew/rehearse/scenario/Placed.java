@@ -23,6 +23,16 @@ public record Placed(String program, String namespace, String workload, int repl
       return List.of();
     }
 
+    /** The ports on which the instances of its workloads serve requests. */
+    default List<Integer> servedPorts(FaultScope scope) {
+      return List.of();
+    }
+
+    /** The ports on which a machine probes its own instances. */
+    default List<Integer> probedPorts(FaultScope scope) {
+      return List.of();
+    }
+
     /** The names of its workloads, in which a drill can locate a fault. */
     default List<String> workloads(FaultScope scope) {
       return programs(scope).stream().map(Placed::workload).distinct().toList();

@@ -2,6 +2,7 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.plugin.Plugins;
+import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,11 @@ public interface SystemSchema extends UnitNamed {
 
   /** The port on which its metrics are scraped. */
   int metricsPort();
+
+  /** The ports of the server on a node. Without them, firewall rules for its ports are refused. */
+  default Optional<ServerPorts> ports(NodeId node, Names names) {
+    return Optional.empty();
+  }
 
   /** Its top-level key. */
   default Optional<Section<?>> section() {

@@ -19,6 +19,7 @@ public final class Guests {
   private final ClusterClocks clocks;
   private final List<Entry> entries = new ArrayList<>();
   private final Map<NodeId, String> ips = new HashMap<>(); // never iterated
+  private final Map<NodeId, Integer> ports = new HashMap<>(); // never iterated
 
   /** The handle of an address without a server. */
   private final NodeHandle down = new NodeHandle();
@@ -53,6 +54,15 @@ public final class Guests {
   /** Sets the IP address at which others see a guest. */
   public void setIp(NodeId address, String ip) {
     ips.put(address, ip);
+  }
+
+  /** Sets the port of a guest whose packets its machine forwards, as it does those of a pod. */
+  public void forward(NodeId address, int port) {
+    ports.put(address, port);
+  }
+
+  Optional<Integer> forwardedPort(NodeId node) {
+    return Optional.ofNullable(ports.get(node));
   }
 
   /** The servers at all addresses. That of an address without a server is down. */

@@ -3,12 +3,10 @@ package dev.skew.rehearse.shell;
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.monitor.Premises;
 import dev.skew.world.host.Packet;
-import dev.skew.world.network.Channel;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeAddresses;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -151,8 +149,7 @@ public final class Hosts {
    * @param from the source; null for the bastion, whose network has no faults
    */
   public Reach reach(@Nullable NodeId from, NodeId to) {
-    Map<Channel, Integer> ports = ToolProvider.of(machine(to)).channelPorts();
-    return reach(from, to, ports.getOrDefault(Channel.CLIENT_REQUEST, Packet.NO_PORT));
+    return reach(from, to, premises.clientPort(to).orElse(Packet.NO_PORT));
   }
 
   /** The same for another port than that of its clients. */

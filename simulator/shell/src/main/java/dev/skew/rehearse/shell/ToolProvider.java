@@ -8,7 +8,6 @@ import dev.skew.observe.log.LogRecord;
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.scenario.UnitNamed;
 import dev.skew.world.fault.UnitAct;
-import dev.skew.world.network.Channel;
 import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
@@ -26,14 +25,6 @@ public interface ToolProvider extends UnitNamed, Toolbox {
   /** The ports of its server, the client port first. The metrics port is added if it is missing. */
   default List<Integer> listenPorts() {
     return List.of();
-  }
-
-  /**
-   * The port on which its server accepts each channel. Without them, firewall rules for its ports
-   * are refused.
-   */
-  default Map<Channel, Integer> channelPorts() {
-    return Map.of();
   }
 
   /** The ports of the real server that {@code curl} reports as not simulated. */

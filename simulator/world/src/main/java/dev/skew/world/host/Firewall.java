@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
 /** The filter table of a host. The fault that owns a rule applies its effect to the network. */
 public final class Firewall {
 
-  /** The chains that a host's own traffic passes. */
+  /** A host's own traffic passes the first two chains, and that of its pods the third. */
   public enum Chain implements Keyword {
     INPUT,
-    OUTPUT
+    OUTPUT,
+    FORWARD
   }
 
   /** The action on a matching packet. */
@@ -68,8 +69,10 @@ public final class Firewall {
 
     /** Whether its addresses match the packets between a host and a peer. */
     public boolean matches(NodeId self, NodeId peer) {
-      NodeId from = chain == Chain.INPUT ? peer : self;
-      NodeId to = chain == Chain.INPUT ? self : peer;
+      return chain == Chain.INPUT ? matchesAddresses(peer, self) : matchesAddresses(self, peer);
+    }
+
+    private boolean matchesAddresses(@Nullable NodeId from, @Nullable NodeId to) {
       return (source == null || source.equals(from))
           && (destination == null || destination.equals(to));
     }
@@ -123,12 +126,14 @@ public final class Firewall {
           : List.of();
     }
 
-    /** Whether it is the first rule to match a packet, and drops it. */
-    public boolean drops(NodeId peer, Packet packet) {
-      return dropping(rule.chain(), peer, packet).filter(this::equals).isPresent();
+    /** Whether it decides packet by packet what to drop, instead of cutting whole links. */
+    public boolean isFilter() {
+      return rule.chain() == Chain.FORWARD
+          ? rule.target() == Target.DROP && isInstalled()
+          : !filteredPeers().isEmpty();
     }
 
-    /** Counts a packet that it has dropped for one of the {@link #filteredPeers}. */
+    /** Counts a packet that it has dropped as a {@linkplain #isFilter filter}. */
     public void countFiltered() {
       filteredPackets++;
     }
@@ -160,7 +165,9 @@ public final class Firewall {
     }
 
     private boolean isPeer(NodeId node) {
-      return !node.equals(setup.id()) && rule.matches(setup.id(), node);
+      return rule.chain() != Chain.FORWARD
+          && !node.equals(setup.id())
+          && rule.matches(setup.id(), node);
     }
 
     private long count(NodeId peer) {
@@ -217,33 +224,38 @@ public final class Firewall {
 
   /** Whether a rule drops everything that the host sends to a peer. */
   public boolean blocksOutputTo(NodeId peer) {
-    return !peer.equals(setup.id()) && drops(Chain.OUTPUT, peer, Packet.ECHO);
+    return !peer.equals(setup.id()) && dropping(Chain.OUTPUT, peer, Packet.ECHO).isPresent();
   }
 
   /**
-   * Whether it drops every such packet.
+   * The rule that drops every such packet of the host's own traffic.
    *
-   * @param peer null for the management network
+   * @param peer null for an address that no rule can name: the management network, or a local pod
    */
-  public boolean drops(Chain chain, @Nullable NodeId peer, Packet packet) {
-    return !entries.isEmpty() && dropping(chain, peer, packet).isPresent();
+  public Optional<Entry> dropping(Chain chain, @Nullable NodeId peer, Packet packet) {
+    return dropping(
+        chain,
+        packet,
+        rule -> peer == null ? rule.matchesManagement(setup.id()) : rule.matches(setup.id(), peer));
   }
 
-  /** Whether it drops a request to the host, or the reply. */
-  public boolean dropsIncoming(@Nullable NodeId peer, Packet request) {
-    return drops(Chain.INPUT, peer, request) || drops(Chain.OUTPUT, peer, request.reply());
+  private Optional<Entry> dropping(Chain chain, Packet packet, Predicate<Rule> hasAddresses) {
+    for (Entry each : entries) {
+      Rule rule = each.rule;
+      if (rule.chain() == chain
+          && rule.probability() == 1
+          && rule.matchesPortsOf(packet)
+          && hasAddresses.test(rule)) {
+        return rule.target() == Target.DROP ? Optional.of(each) : Optional.empty();
+      }
+    }
+    return Optional.empty();
   }
 
-  private Optional<Entry> dropping(Chain chain, @Nullable NodeId peer, Packet packet) {
-    return chain(chain).stream()
-        .filter(each -> each.rule.probability() == 1 && each.rule.matchesPortsOf(packet))
-        .filter(
-            each ->
-                peer == null
-                    ? each.rule.matchesManagement(setup.id())
-                    : each.rule.matches(setup.id(), peer))
-        .findFirst()
-        .filter(each -> each.rule.target() == Target.DROP);
+  /** The rule that drops a packet from or to a pod. An end that is no machine is null. */
+  public Optional<Entry> droppingForwarded(
+      @Nullable NodeId from, @Nullable NodeId to, Packet packet) {
+    return dropping(Chain.FORWARD, packet, rule -> rule.matchesAddresses(from, to));
   }
 
   long estimatedBytes() {

@@ -95,7 +95,8 @@ public record Ports(List<Range> ranges) {
     return ranges.stream().anyMatch(range -> range.covers(wanted));
   }
 
-  boolean matches(int port) {
+  /** Whether a rule with these ports accepts a port of a {@link Packet}. */
+  public boolean matches(int port) {
     return isAny() || names(port);
   }
 

@@ -238,12 +238,18 @@ final class Fabric {
   }
 
   private void refreshFilters(Link link) {
-    link.setFilters(filters.stream().filter(each -> selects(each.links(), link)).toList());
+    link.setFilters(
+        filters.stream()
+            .flatMap(each -> each.on(link.from.node(), link.to.node()).stream())
+            .toList());
   }
 
   boolean canReach(NetworkHost from, NetworkHost to) {
     for (PacketFilter filter : filters) {
-      if (filter.severs() && selects(filter.links(), from, to)) {
+      if (filter
+          .on(from.site.node(), to.site.node())
+          .filter(PacketFilter.Effect::severs)
+          .isPresent()) {
         return false;
       }
     }

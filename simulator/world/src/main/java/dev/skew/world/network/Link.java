@@ -38,7 +38,7 @@ final class Link extends LinkCounters {
 
   private record Overlay(OverlayId id, NetemStage stage) {}
 
-  private List<PacketFilter> filters = List.of();
+  private List<PacketFilter.Effect> filters = List.of();
   private int cutCount;
   private boolean plain;
   private boolean lossy;
@@ -143,13 +143,14 @@ final class Link extends LinkCounters {
     return !filters.isEmpty();
   }
 
-  void setFilters(List<PacketFilter> value) {
+  void setFilters(List<PacketFilter.Effect> value) {
     filters = value.isEmpty() ? List.of() : value;
     refresh();
   }
 
   boolean isCut() {
-    return cutCount > 0 || (!filters.isEmpty() && filters.stream().anyMatch(PacketFilter::severs));
+    return cutCount > 0
+        || (!filters.isEmpty() && filters.stream().anyMatch(PacketFilter.Effect::severs));
   }
 
   /** Whether a partition or overlay affects it. */

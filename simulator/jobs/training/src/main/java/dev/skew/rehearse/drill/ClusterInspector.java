@@ -204,6 +204,6 @@ final class ClusterInspector {
   private boolean dropsPackets(NodeId node) {
     return Stream.of(Firewall.Chain.values())
         .flatMap(chain -> cluster.operatingSystem(node).firewall().chain(chain).stream())
-        .anyMatch(rule -> !rule.droppedPeers().isEmpty() || !rule.filteredPeers().isEmpty());
+        .anyMatch(rule -> !rule.droppedPeers().isEmpty() || rule.isFilter());
   }
 }

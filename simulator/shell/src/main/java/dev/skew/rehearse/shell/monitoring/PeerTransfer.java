@@ -104,7 +104,9 @@ record PeerTransfer(
       Function<Transfer, Turn> failed) {
     long limit = connectLimitNanos > 0 ? connectLimitNanos : Curl.DEFAULT_NANOS;
     OptionalLong echo = hosts.echoNanos(from, to);
-    if (echo.isPresent() && waitedNanos + echo.getAsLong() < limit) {
+    if (echo.isPresent()
+        && hosts.premises().connects(from, to, url.port())
+        && waitedNanos + echo.getAsLong() < limit) {
       return next.apply(new Connection(from, to, echo.getAsLong(), waitedNanos));
     }
     long pause = waitedNanos + SimTime.SECOND;

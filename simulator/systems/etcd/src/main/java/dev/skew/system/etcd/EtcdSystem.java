@@ -16,8 +16,10 @@ import dev.skew.rehearse.scenario.ConsensusSettings;
 import dev.skew.rehearse.scenario.EventValues;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scenario.ServerPorts;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
@@ -96,16 +98,17 @@ public final class EtcdSystem
   }
 
   @Override
-  public Map<Channel, Integer> channelPorts() {
-    return Map.of(
-        Channel.CLIENT_REQUEST,
-        EtcdPorts.CLIENT,
-        Channel.RAFT_APPEND,
-        EtcdPorts.PEER,
-        Channel.RAFT_MESSAGE,
-        EtcdPorts.PEER,
-        Channel.RAFT_PIPELINE,
-        EtcdPorts.PEER);
+  public Optional<ServerPorts> ports(NodeId node, Names names) {
+    return Optional.of(
+        ServerPorts.ofStore(
+            EtcdPorts.CLIENT,
+            Map.of(
+                Channel.RAFT_APPEND,
+                EtcdPorts.PEER,
+                Channel.RAFT_MESSAGE,
+                EtcdPorts.PEER,
+                Channel.RAFT_PIPELINE,
+                EtcdPorts.PEER)));
   }
 
   @Override

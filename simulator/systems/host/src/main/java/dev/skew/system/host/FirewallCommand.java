@@ -24,10 +24,11 @@ final class FirewallCommand {
 
   private static final String USAGE =
       "usage: iptables -A INPUT|OUTPUT [-s|-d NODES] [-m statistic --mode"
-          + " random --probability P | -p tcp --dport|--sport PORTS] -j DROP, or iptables -F";
+          + " random --probability P | -p tcp --dport|--sport PORTS] -j DROP, or iptables -F;"
+          + " a rule for ports can also be in FORWARD";
 
   private final Words words;
-  private @Nullable Direction direction;
+  private Firewall.@Nullable Chain chain;
   private NodeSelector peers = NodeSelector.REST;
   private @Nullable Double probability;
   private boolean drops;
@@ -58,9 +59,9 @@ final class FirewallCommand {
 
   private void option(Word option) {
     switch (option.text()) {
-      case "-A", "--append" -> direction = chain(value(option));
+      case "-A", "--append" -> chain = chain(value(option));
       case "-I", "--insert" -> {
-        direction = chain(value(option));
+        chain = chain(value(option));
         position = 1;
       }
       case "-m", "--match" -> expect(option, "statistic", "tcp", "multiport");
@@ -111,16 +112,17 @@ final class FirewallCommand {
     }
   }
 
-  private static Direction chain(String name) {
+  private static Firewall.Chain chain(String name) {
     return switch (name) {
-      case "INPUT" -> Direction.INBOUND;
-      case "OUTPUT" -> Direction.OUTBOUND;
+      case "INPUT" -> Firewall.Chain.INPUT;
+      case "OUTPUT" -> Firewall.Chain.OUTPUT;
+      case "FORWARD" -> Firewall.Chain.FORWARD;
       default -> throw new IllegalArgumentException("unknown chain \"" + name + "\"; " + USAGE);
     };
   }
 
   private Fault fault() {
-    if (direction == null || !drops) {
+    if (chain == null || !drops || (chain == Firewall.Chain.FORWARD && !isTcp)) {
       throw new IllegalArgumentException(USAGE);
     }
     if (isTcp == (sourcePorts.isAny() && destinationPorts.isAny())) {
@@ -128,7 +130,7 @@ final class FirewallCommand {
     }
     if (isTcp) {
       return new HostAction.AddRule(
-          direction == Direction.INBOUND ? Firewall.Chain.INPUT : Firewall.Chain.OUTPUT,
+          chain,
           source,
           destination,
           probability == null ? 1 : probability,
@@ -137,6 +139,7 @@ final class FirewallCommand {
           sourcePorts,
           destinationPorts);
     }
+    Direction direction = chain == Firewall.Chain.INPUT ? Direction.INBOUND : Direction.OUTBOUND;
     if (probability != null) {
       Cause cause = direction == Direction.INBOUND ? Cause.AUTO : Cause.FIREWALL;
       return new NetworkFault.Loss(probability, 0, 1, new Reach(direction, peers, false, cause));

@@ -15,6 +15,13 @@ enum HostReason implements ReasonCode {
       "dropping port {0} would end all logins, which is not supported; name one other node in the rule"),
   PORT_NOT_SIMULATED(
       "rules for port {0} are not supported, because its server's connections are not simulated by port; match a node instead"),
+  NO_FORWARD_CHAIN("model {0} has no chain FORWARD; use a later model"),
+  FORWARDS_NOTHING(
+      "{0} runs no pods, so no packet passes its chain forward; use --chain input or output"),
+  UNUSED_PORT(
+      "the rule would match no packet of {0}, which listens on {1}; name a port that is in use"),
+  UNUSED_PORT_OF_PODS(
+      "the rule would match no packet of {0}; use --chain forward for its pods, whose ports are {1}"),
   MACHINE_DOWN("the machine of {0} is down, so no process can run on it"),
   NO_SUCH_UNIT("{0} has no unit {1} that can be changed; list its units with systemctl"),
   UNIT_MASKED("the unit of {0} is masked; run systemctl unmask first"),

@@ -110,7 +110,7 @@ final class Impairment {
 
   private boolean hasAcceptRule(NodeId node) {
     Firewall firewall = HostFaults.host(active, node).firewall();
-    return Stream.of(Chain.values())
+    return Stream.of(Chain.INPUT, Chain.OUTPUT)
         .flatMap(chain -> firewall.chain(chain).stream())
         .anyMatch(each -> each.rule().target() == Target.ACCEPT);
   }
@@ -146,7 +146,8 @@ final class Impairment {
     rules.forEach(
         (node, entries) ->
             entries.stream()
-                .flatMap(entry -> new PortFilters(active.get(Cluster.class)).of(node, entry))
+                .filter(Firewall.Entry::isFilter)
+                .map(entry -> new FirewallFilter(active.get(Cluster.class), node, entry))
                 .forEach(current::add));
     applyFilters(current);
   }

@@ -3,7 +3,8 @@ package dev.skew.system.host;
 import static dev.skew.world.fault.spi.FaultType.Layer.NETWORK;
 
 import dev.skew.kernel.Reason;
-import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.host.tools.HostAction.AddRule;
 import dev.skew.system.host.tools.HostAction.Chains;
@@ -17,10 +18,10 @@ import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.NetworkFault;
 import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.Choices;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.host.Firewall;
-import dev.skew.world.host.Packet;
 import dev.skew.world.host.Ports;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
@@ -79,6 +80,7 @@ final class NetworkActions {
                       + "[ to {destination}][ from port {sport}][ to port {dport}]"
                       + "[, {probability} of the time][, at position {position}]")
               .validate(NetworkActions::checkAddresses)
+              .preflight(NetworkActions::checkPorts)
               .refuse(active -> refuseFullChain(active).or(() -> refusePorts(active)))
               .apply(NetworkActions::add)
               .drillIf(rule -> rule.probability() < 1, List.of("message-loss")),
@@ -139,26 +141,20 @@ final class NetworkActions {
   }
 
   private static Optional<Reason> refusePorts(ActiveFault<AddRule> active) {
-    AddRule rule = active.fault();
-    boolean isInput = rule.chain() == Firewall.Chain.INPUT;
-    Ports own = isInput ? rule.destinationPorts() : rule.sourcePorts();
-    Ports other = isInput ? rule.sourcePorts() : rule.destinationPorts();
-    if (own.isAny() && other.isAny()) {
+    return new RulePorts(active.fault(), Names.of(active.get(Cluster.class).scenario()))
+        .checkSupported();
+  }
+
+  /** Only a planned fault needs an effect; iptables in the shell accepts a rule for any port. */
+  private static Optional<Reason> checkPorts(AddRule rule, List<NodeId> nodes, Choices choices) {
+    if (!(choices.scope() instanceof Names names)) {
       return Optional.empty();
     }
-    boolean locksOut =
-        rule.target() == Firewall.Target.DROP
-            && (isInput ? rule.source() : rule.destination()).isEmpty()
-            && (own.isAny() || own.names(Hosts.SSH_PORT))
-            && (other.isAny() || other.names(Packet.to(Hosts.SSH_PORT).sourcePort()));
-    if (locksOut) {
-      return Optional.of(HostReason.LOCKS_OUT.with(Hosts.SSH_PORT));
+    RulePorts ports = new RulePorts(rule, names);
+    if (ModelFeature.PORT_RULES_EVERYWHERE.isIn(names.model())) {
+      return ports.checkSupported().or(() -> ports.checkEffect(nodes));
     }
-    return new PortFilters(active.get(Cluster.class))
-        .unsupportedPorts()
-        .filter(port -> own.names(port) || other.names(port))
-        .findFirst()
-        .map(HostReason.PORT_NOT_SIMULATED::with);
+    return rule.chain() == Firewall.Chain.FORWARD ? ports.checkSupported() : Optional.empty();
   }
 
   private static Optional<Reason> refuseMissingRule(ActiveFault<DeleteRule> active) {

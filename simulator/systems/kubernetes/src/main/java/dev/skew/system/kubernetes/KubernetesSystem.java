@@ -10,10 +10,13 @@ import dev.skew.rehearse.lever.LeverSource;
 import dev.skew.rehearse.monitor.TargetSource;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.MetricSettings;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scenario.ServerPorts;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scene.KeyChart;
 import dev.skew.rehearse.scene.NodeShape;
@@ -43,6 +46,7 @@ import dev.skew.system.kubernetes.metrics.KubernetesTargets;
 import dev.skew.system.kubernetes.node.PodLogged;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -73,6 +77,31 @@ public final class KubernetesSystem
   @Override
   public int metricsPort() {
     return KubernetesTargets.PORT;
+  }
+
+  /** Only scrapes connect to a node itself. */
+  @Override
+  public Optional<ServerPorts> ports(NodeId node, Names names) {
+    return ModelFeature.PORT_RULES_EVERYWHERE.isIn(names.model())
+        ? Optional.of(ServerPorts.NONE)
+        : Optional.empty();
+  }
+
+  @Override
+  public List<Integer> servedPorts(FaultScope scope) {
+    return scope.find(KubernetesSettings.class).stream()
+        .flatMap(settings -> settings.containers().stream().map(settings::portOf))
+        .toList();
+  }
+
+  @Override
+  public List<Integer> probedPorts(FaultScope scope) {
+    return scope.find(KubernetesSettings.class).stream()
+        .flatMap(settings -> settings.containers().stream())
+        .map(KubernetesSettings.Use::container)
+        .flatMap(
+            each -> each.probes().stream().flatMap(probe -> each.findPort(probe.port()).stream()))
+        .toList();
   }
 
   @Override

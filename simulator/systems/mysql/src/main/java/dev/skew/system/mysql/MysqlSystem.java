@@ -10,9 +10,11 @@ import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.lever.LeverProvider;
 import dev.skew.rehearse.lever.LeverSource;
 import dev.skew.rehearse.scenario.EventValues;
+import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.ReplicationSettings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scenario.ServerPorts;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
@@ -117,9 +119,9 @@ public final class MysqlSystem implements SimulatedSystem, CauseSource, MysqlTun
   }
 
   @Override
-  public Map<Channel, Integer> channelPorts() {
-    return Map.of(
-        Channel.CLIENT_REQUEST, ServerConfig.PORT, Channel.REPLICATION, ServerConfig.PORT);
+  public Optional<ServerPorts> ports(NodeId node, Names names) {
+    return Optional.of(
+        ServerPorts.ofStore(ServerConfig.PORT, Map.of(Channel.REPLICATION, ServerConfig.PORT)));
   }
 
   @Override

@@ -8,8 +8,10 @@ import dev.skew.rehearse.lever.LeverProvider;
 import dev.skew.rehearse.lever.LeverSource;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scenario.ServerPorts;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scene.KeyChart;
 import dev.skew.rehearse.scene.Mechanism;
@@ -30,6 +32,8 @@ import dev.skew.system.postgres.fault.PostgresCommands;
 import dev.skew.system.postgres.fault.ProcessFaults;
 import dev.skew.system.postgres.incident.PostgresAnalysis;
 import dev.skew.system.postgres.metrics.PostgresMonitoring;
+import dev.skew.system.postgres.patroni.Patroni;
+import dev.skew.system.postgres.pooler.PgBouncer;
 import dev.skew.system.postgres.psql.PsqlTools;
 import dev.skew.system.postgres.server.DatabaseHost;
 import dev.skew.system.postgres.server.PostgresSettings;
@@ -37,7 +41,9 @@ import dev.skew.system.postgres.tools.PostgresTools;
 import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.kv.Consistency;
+import dev.skew.world.network.Channel;
 import dev.skew.world.node.NodeProcess;
+import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,6 +85,20 @@ public final class PostgresSystem
   @Override
   public boolean electsLeader() {
     return true;
+  }
+
+  /** Standbys connect to PostgreSQL itself, and Patroni calls the REST API of the other members. */
+  @Override
+  public Optional<ServerPorts> ports(NodeId node, Names names) {
+    if (!ModelFeature.PORT_RULES_EVERYWHERE.isIn(names.model())) {
+      return Optional.empty();
+    }
+    boolean isPooled =
+        names.find(PostgresSettings.class).filter(each -> each.pgbouncer().enabled()).isPresent();
+    return Optional.of(
+        ServerPorts.ofStore(
+            isPooled ? PgBouncer.PORT : Postgres.PORT,
+            Map.of(Channel.CLIENT_REQUEST, Postgres.PORT, Channel.SERVICE_REQUEST, Patroni.PORT)));
   }
 
   @Override

@@ -105,7 +105,7 @@ record ServiceHosts(
 
   /** False if the machine refuses a connection to the port. */
   private static boolean listens(Hosts hosts, NodeId node, int port) {
-    Hosts.Reach reach = hosts.reach(null, node);
+    Hosts.Reach reach = hosts.reach(null, node, port);
     if (reach == Hosts.Reach.SILENT) {
       return true; // A machine that is off refuses nothing, so the connection times out.
     }
@@ -118,6 +118,7 @@ record ServiceHosts(
     return reach == Hosts.Reach.ANSWERS
         && (hosts.premises().isExternal(node)
             || system.listenPorts().contains(port)
+            || hosts.premises().clientPort(node).equals(Optional.of(port))
             || port == ScrapeJob.ofRole(hosts.machine(node).role()).get(0).port());
   }
 

@@ -10,9 +10,12 @@ import dev.skew.rehearse.lever.LeverProvider;
 import dev.skew.rehearse.lever.LeverSource;
 import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scenario.ServerPorts;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
@@ -37,6 +40,7 @@ import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.service.EdgeName;
 import dev.skew.world.service.EdgeSettings;
 import dev.skew.world.service.ServiceEvent;
+import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +61,9 @@ public final class ServiceSystem
         Placed.Guest {
 
   static final String ROLE = "service";
+
+  private static final int HTTP_PORT = 80;
+  private static final int HTTPS_PORT = 443;
 
   @Override
   public String name() {
@@ -92,6 +99,23 @@ public final class ServiceSystem
   @Override
   public int metricsPort() {
     return 8080;
+  }
+
+  @Override
+  public Optional<ServerPorts> ports(NodeId node, Names names) {
+    if (!ModelFeature.PORT_RULES_EVERYWHERE.isIn(names.model())) {
+      return Optional.empty();
+    }
+    return ServiceScope.of(names)
+        .map(services -> services.kindOf(ServicePlan.serviceOf(node.name())))
+        .map(kind -> ServerPorts.ofService(portOf(kind)));
+  }
+
+  private int portOf(Kind kind) {
+    if (kind instanceof Kind.External || ServiceScope.hasTls(kind)) {
+      return HTTPS_PORT;
+    }
+    return kind instanceof Kind.Ingress ? HTTP_PORT : metricsPort();
   }
 
   @Override

@@ -12,8 +12,10 @@ import dev.skew.rehearse.lever.LeverProvider;
 import dev.skew.rehearse.lever.LeverSource;
 import dev.skew.rehearse.scenario.EventValues;
 import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scenario.ServerPorts;
 import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
@@ -93,14 +95,11 @@ public final class StoreSystem
   }
 
   @Override
-  public Map<Channel, Integer> channelPorts() {
-    return Map.of(
-        Channel.CLIENT_REQUEST,
-        StorePorts.CLIENT,
-        Channel.STORE,
-        StorePorts.PEER,
-        Channel.GOSSIP,
-        StorePorts.PEER);
+  public Optional<ServerPorts> ports(NodeId node, Names names) {
+    return Optional.of(
+        ServerPorts.ofStore(
+            StorePorts.CLIENT,
+            Map.of(Channel.STORE, StorePorts.PEER, Channel.GOSSIP, StorePorts.PEER)));
   }
 
   @Override

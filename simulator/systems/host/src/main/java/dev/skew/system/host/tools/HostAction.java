@@ -90,6 +90,13 @@ public interface HostAction extends Fault {
       if (probability != 1 && !(sourcePorts.isAny() && destinationPorts.isAny())) {
         throw new IllegalArgumentException("--probability is not supported in a rule for ports");
       }
+      if (probability != 1 && chain == Firewall.Chain.FORWARD) {
+        throw new IllegalArgumentException("--probability is not supported in the chain forward");
+      }
+    }
+
+    public boolean hasPorts() {
+      return !sourcePorts.isAny() || !destinationPorts.isAny();
     }
 
     @Override
@@ -110,7 +117,8 @@ public interface HostAction extends Fault {
   enum Chains implements Keyword {
     ALL,
     INPUT,
-    OUTPUT
+    OUTPUT,
+    FORWARD
   }
 
   record Flush(Chains chains) implements HostAction {

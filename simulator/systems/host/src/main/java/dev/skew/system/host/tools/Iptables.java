@@ -50,6 +50,7 @@ record Iptables(Node node, Arguments args) {
       -S [CHAIN]
       -A|-I|-D|-C INPUT|OUTPUT [-s NODE] [-d NODE] -j DROP|ACCEPT
       -A|-I|-D|-C INPUT|OUTPUT -p tcp --dport|--sport PORT[:PORT] -j DROP|ACCEPT
+      -A|-I|-D|-C FORWARD -p tcp --dport|--sport PORT[:PORT] -j DROP|ACCEPT    for pods
       -A INPUT -p tcp -m multiport --dports PORT,PORT -j DROP
       -A INPUT -m statistic --mode random --probability 0.1 -j DROP
       -D CHAIN NUMBER
@@ -95,7 +96,7 @@ record Iptables(Node node, Arguments args) {
       case "-L" -> Turn.print(text.list(chains, args));
       case "-S" -> Turn.print(text.specifications(chains));
       case "-F" ->
-          chain.equals("FORWARD")
+          chain.equals("FORWARD") && node.os().firewall().chain(Chain.FORWARD).isEmpty()
               ? Turn.print("")
               : node.run(chaos(new Flush(chain.isEmpty() ? Chains.ALL : Chains.valueOf(chain))));
       case "-X" ->
@@ -111,8 +112,8 @@ record Iptables(Node node, Arguments args) {
   }
 
   private Turn change(String command, String name) throws OptionException {
-    if (name.isEmpty() || name.equals("FORWARD")) {
-      throw args.error(command + " supports the chains INPUT and OUTPUT");
+    if (name.isEmpty()) {
+      throw args.error(command + " needs a chain: INPUT, FORWARD or OUTPUT");
     }
     Chain chain = Chain.valueOf(name);
     List<Rule> rules =
@@ -154,6 +155,9 @@ record Iptables(Node node, Arguments args) {
     }
     if (rule.hasPorts() && rule.probability() != 1) {
       throw args.error("--probability is not supported in a rule for ports");
+    }
+    if (rule.chain() == Chain.FORWARD && (rule.probability() != 1 || !node.hasCauses())) {
+      throw args.error("a rule in FORWARD needs hosts.causes, and cannot have --probability");
     }
     if (rule.hasPorts() && !node.hasCauses()) {
       throw args.error("rules for ports need hosts.causes; match a node with -s or -d");

@@ -24,18 +24,14 @@ record Route(Hosts hosts, @Nullable NodeId from, NodeId to) {
 
   /** The round-trip time of an echo request sent now; empty if it is lost. */
   OptionalLong echoNanos() {
-    return roundTripNanos(Packet.ECHO);
+    return hosts.premises().passes(from, to, Packet.ECHO)
+        ? hosts.echoNanos(from, to)
+        : OptionalLong.empty();
   }
 
   /** Whether a SYN sent now is answered. */
   boolean reaches(int port) {
-    return roundTripNanos(Packet.to(port)).isPresent();
-  }
-
-  private OptionalLong roundTripNanos(Packet request) {
-    return hosts.premises().passes(from, to, request)
-        ? hosts.echoNanos(from, to)
-        : OptionalLong.empty();
+    return hosts.premises().connects(from, to, port) && hosts.echoNanos(from, to).isPresent();
   }
 
   /** Whether the sender's own firewall drops the request, which the sender notices. */

@@ -34,7 +34,8 @@ record RuleText(Firewall firewall) {
       String any = isNumeric ? "*" : "any";
       List<String> cells =
           List.of(
-              rule.hasPorts() && rule.target() == Firewall.Target.ACCEPT
+              (rule.hasPorts() || rule.chain() == Firewall.Chain.FORWARD)
+                      && rule.target() == Firewall.Target.ACCEPT
                   ? Text.UNKNOWN
                   : Long.toString(entry.packets()),
               Text.UNKNOWN,
@@ -145,6 +146,6 @@ record RuleText(Firewall firewall) {
   }
 
   private List<Firewall.Entry> entries(String chain) {
-    return chain.equals("FORWARD") ? List.of() : firewall.chain(Firewall.Chain.valueOf(chain));
+    return firewall.chain(Firewall.Chain.valueOf(chain));
   }
 }

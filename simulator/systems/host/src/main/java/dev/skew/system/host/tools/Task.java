@@ -91,7 +91,11 @@ record Task(
             os.unit(),
             os.unit(),
             node.ageNanos(os.server().startedNanos()),
-            Stream.concat(node.system().listenPorts().stream(), Stream.of(metrics))
+            Stream.of(
+                    node.system().listenPorts().stream(),
+                    node.hosts().premises().clientPort(node.id()).stream(),
+                    Stream.of(metrics))
+                .flatMap(ports -> ports)
                 .distinct()
                 .toList());
     return Map.of(os.unit(), os.server().isUp() ? List.of(server) : List.of());

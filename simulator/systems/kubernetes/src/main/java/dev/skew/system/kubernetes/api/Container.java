@@ -136,6 +136,21 @@ public record Container(
     return ports.getOrDefault(port, port);
   }
 
+  /** The same as a number; empty for a name that it does not declare. */
+  public Optional<Integer> findPort(String port) {
+    return Optional.of(portNumber(port))
+        .filter(each -> each.matches("[0-9]{1,5}"))
+        .map(Integer::valueOf);
+  }
+
+  /** The first port that it declares or probes, or else the usual one. */
+  public int mainPort() {
+    return Stream.concat(ports.values().stream(), probes().stream().map(Probe::port))
+        .flatMap(each -> findPort(each).stream())
+        .findFirst()
+        .orElse(8080);
+  }
+
   /**
    * The last part of the image's repository: {@code web} for {@code registry.example/shop/web:v1}.
    */

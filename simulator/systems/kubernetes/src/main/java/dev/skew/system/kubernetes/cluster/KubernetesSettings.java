@@ -123,4 +123,12 @@ public record KubernetesSettings(
         .filter(each -> each.selects(use.workload().key().namespace(), use.labels()))
         .findFirst();
   }
+
+  /** The port to which the service of a container sends its requests. */
+  public int portOf(Use use) {
+    return serviceOf(use, objects)
+        .flatMap(service -> service.spec().ports().stream().findFirst())
+        .flatMap(port -> use.container().findPort(port.target()))
+        .orElseGet(use.container()::mainPort);
+  }
 }

@@ -64,6 +64,7 @@ final class PlacedPrograms {
     service
         .flatMap(PlacedPrograms::targetPort)
         .ifPresent(port -> kubernetes.registry().learnPort(use.container(), port));
+    kubernetes.registry().serve(placed.program(), settings.portOf(use));
     programs.put(placed.program(), new Entry(use, provider, service.map(Service::key), closed));
   }
 

@@ -6,7 +6,6 @@ import dev.skew.system.kubernetes.api.Namespace;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.api.PodSpec;
-import dev.skew.system.kubernetes.api.Probe;
 import dev.skew.system.kubernetes.api.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -96,13 +95,7 @@ public final class Shorthand {
       if (KubernetesSettings.isServer(use.workload().key().kind())
           && KubernetesSettings.serviceOf(use, all).isEmpty()
           && keys.add(key)) {
-        String port =
-            Stream.concat(
-                    use.container().ports().values().stream(),
-                    use.container().probes().stream().map(Probe::port))
-                .filter(each -> each.matches("[0-9]{1,5}"))
-                .findFirst()
-                .orElse("8080");
+        String port = Integer.toString(use.container().mainPort());
         Object spec =
             Trees.map(
                 "selector",

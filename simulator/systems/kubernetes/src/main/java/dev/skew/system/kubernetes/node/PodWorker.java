@@ -63,6 +63,11 @@ public final class PodWorker {
             ip,
             nowNanos());
     services().cluster().guests().setIp(sandbox.address(), ip);
+    Container main = serverContainer == null ? pod.spec().containers().get(0) : serverContainer;
+    services()
+        .cluster()
+        .guests()
+        .forward(sandbox.address(), services().registry().servedPort(main));
     this.mountNanos = nowNanos() + (services().isBeforeRun() ? 0 : SimTime.SECOND);
   }
 

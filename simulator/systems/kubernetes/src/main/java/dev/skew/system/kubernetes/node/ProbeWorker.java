@@ -1,8 +1,12 @@
 package dev.skew.system.kubernetes.node;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Firewalls;
 import dev.skew.system.kubernetes.api.Event;
 import dev.skew.system.kubernetes.api.Probe;
+import dev.skew.world.host.Packet;
+import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one probe of one run of a container. */
@@ -65,7 +69,9 @@ final class ProbeWorker {
     Attempt sent = attempt;
     if (sent != null && (sent.status != 0 || nowNanos >= sent.deadlineNanos)) {
       attempt = null;
-      if (sent.status == 0) {
+      if (sent.status == 0 && probe.path().isEmpty()) {
+        record("dial tcp " + address() + ": i/o timeout");
+      } else if (sent.status == 0) {
         record(
             request()
                 + "context deadline exceeded (Client.Timeout exceeded while awaiting headers)");
@@ -78,7 +84,9 @@ final class ProbeWorker {
   private void send() {
     boolean isOpen =
         probe.port().isEmpty() || pod.services().registry().listens(process.spec(), probe.port());
-    if (!isOpen || !process.isListening()) {
+    if (isFirewalled()) {
+      await();
+    } else if (!isOpen || !process.isListening()) {
       record(
           probe.port().isEmpty()
               ? "the command exited with 1"
@@ -86,15 +94,31 @@ final class ProbeWorker {
     } else if (probe.path().isEmpty()) {
       record("");
     } else {
-      Attempt next = new Attempt();
-      next.deadlineNanos = pod.nowNanos() + probe.timeoutNanos();
-      attempt = next;
+      Attempt next = await();
       process.get(
           probe.path(),
           status ->
               next.status =
                   pod.services().cluster().queue().nowNanos() <= next.deadlineNanos ? status : 0);
     }
+  }
+
+  private Attempt await() {
+    Attempt next = new Attempt();
+    next.deadlineNanos = pod.nowNanos() + probe.timeoutNanos();
+    attempt = next;
+    return next;
+  }
+
+  /** The kubelet connects from its machine, whose own rules therefore apply. */
+  private boolean isFirewalled() {
+    Cluster cluster = pod.services().cluster();
+    NodeId machine = cluster.guests().machineOf(pod.address());
+    return process
+        .spec()
+        .findPort(probe.port())
+        .filter(port -> !new Firewalls(cluster).pass(machine, pod.address(), Packet.to(port)))
+        .isPresent();
   }
 
   private String address() {

@@ -17,6 +17,7 @@ public final class Registry {
       Set.of("/", "/health", "/healthz", "/livez", "/ready", "/readyz");
 
   private final Map<String, Program> programs = new HashMap<>(); // never iterated
+  private final Map<String, Integer> servedPorts = new HashMap<>(); // never iterated
 
   /** None of its collections is iterated. */
   private static final class Program {
@@ -52,6 +53,15 @@ public final class Registry {
     if (container.portNumber(port).matches("[0-9]+")) {
       program(container.program()).ports.add(container.portNumber(port));
     }
+  }
+
+  /** Sets the port on which a program receives its requests. */
+  public void serve(String program, int port) {
+    servedPorts.put(program, port);
+  }
+
+  int servedPort(Container container) {
+    return servedPorts.getOrDefault(container.program(), container.mainPort());
   }
 
   /** The image of a container, if it can be pulled. */

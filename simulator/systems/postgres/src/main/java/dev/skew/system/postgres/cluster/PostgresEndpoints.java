@@ -4,9 +4,12 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Firewalls;
 import dev.skew.system.postgres.engine.Errors;
 import dev.skew.system.postgres.engine.Postgres;
+import dev.skew.system.postgres.patroni.Patroni;
 import dev.skew.system.postgres.server.DatabaseHost;
+import dev.skew.world.host.Packet;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Endpoints;
 import java.util.ArrayList;
@@ -132,9 +135,14 @@ final class PostgresEndpoints implements Endpoints {
   private Optional<DatabaseHost> reachable(NodeId node) {
     return servers
         .host(node)
-        .filter(
-            any ->
-                cluster.isLinked(client.id(), node)
-                    && !Objects.requireNonNull(cluster.handle(node)).isPaused());
+        .filter(any -> isLinked(node) && !Objects.requireNonNull(cluster.handle(node)).isPaused());
+  }
+
+  /** A proxy judges a server by Patroni's port, even if a firewall blocks that of the queries. */
+  private boolean isLinked(NodeId node) {
+    Firewalls firewalls = new Firewalls(cluster);
+    return isProxied && firewalls.coverAllServers()
+        ? firewalls.pass(client.id(), node, Packet.to(Patroni.PORT))
+        : cluster.isLinked(client.id(), node);
   }
 }

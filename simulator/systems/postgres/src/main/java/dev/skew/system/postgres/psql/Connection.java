@@ -206,7 +206,7 @@ final class Connection {
   }
 
   private Turn await(Predicate<Duration> isDone, Supplier<Turn> then, Duration waited) {
-    if (connector.hosts().reach(connector.client(), node) != Hosts.Reach.SILENT
+    if (connector.hosts().reach(connector.client(), node, target.port()) != Hosts.Reach.SILENT
         && isDone.test(waited)) {
       return then.get();
     }

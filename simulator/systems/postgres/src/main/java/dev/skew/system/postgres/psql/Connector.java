@@ -97,7 +97,7 @@ record Connector(Hosts hosts, @Nullable NodeId client, ConnectionString paramete
     boolean isSilent =
         node.isPresent()
             && hosts.machine(node.get()).handle() != null
-            && hosts.reach(client, node.get()) == Hosts.Reach.SILENT;
+            && hosts.reach(client, node.get(), target.port()) == Hosts.Reach.SILENT;
     if (!isSilent) {
       return then.apply(node.map(each -> greet(target, each)).orElseGet(() -> refused(target)));
     }

@@ -52,7 +52,7 @@ record Site(Hosts hosts, PostgresDeployment deployment) {
 
   /** What a request to a member's REST API meets. A frozen Patroni is silent. */
   Hosts.Reach reach(@Nullable NodeId from, NodeId member) {
-    if (hosts.reach(from, member) == Hosts.Reach.SILENT
+    if (hosts.reach(from, member, Patroni.PORT) == Hosts.Reach.SILENT
         || patroni(member).filter(Patroni::isFrozen).isPresent()) {
       return Hosts.Reach.SILENT;
     }
