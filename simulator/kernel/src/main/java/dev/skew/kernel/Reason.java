@@ -8,11 +8,17 @@ import org.jspecify.annotations.Nullable;
  * @param code identifies the kind of message and never changes
  * @param text the text shown to users
  * @param releasedText the wording of the first release, which model 1 hashes
+ * @param isUnsupported whether it refuses a command that can never work on its target, as opposed
+ *     to one that came at the wrong time. No hash includes it.
  */
-public record Reason(String code, String text, String releasedText) {
+public record Reason(String code, String text, String releasedText, boolean isUnsupported) {
 
   /** No message. */
   public static final Reason NONE = new Reason("", "", "");
+
+  public Reason(String code, String text, String releasedText) {
+    this(code, text, releasedText, false);
+  }
 
   /**
    * Output of a simulated program, such as a database error. It is part of the model: only a new
@@ -20,6 +26,11 @@ public record Reason(String code, String text, String releasedText) {
    */
   public static Reason verbatim(String text) {
     return text.isEmpty() ? NONE : new Reason("verbatim", text, text);
+  }
+
+  /** The same message, for a command that can never work on its target. */
+  public Reason asUnsupported() {
+    return new Reason(code, text, releasedText, true);
   }
 
   public boolean is(ReasonCode kind) {

@@ -20,7 +20,8 @@ final class ReasonTemplates {
     return new Reason(
         code.name(),
         fill(code.template(), arguments, Reason::text),
-        fill(released, arguments, Reason::releasedText));
+        fill(released, arguments, Reason::releasedText),
+        code.isUnsupported());
   }
 
   /** Not {@code MessageFormat}, whose numbers depend on the locale. */

@@ -3,6 +3,9 @@ package dev.skew.rehearse.run;
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceEvent;
+import dev.skew.rehearse.measure.ExpectedRefusals;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.world.fault.Fault;
@@ -25,12 +28,16 @@ final class RefusalLog {
 
   private final RunCommands commands;
   private final FaultScope cluster;
+  private final ExpectedRefusals expected;
+  private final boolean isUnsupportedInvalid;
   private final List<RefusedCommand> refusals = new ArrayList<>();
 
   /** For each name in an accepted command, the entry that used it first. */
   private final Map<String, String> firstUses = new HashMap<>(); // never iterated
 
-  RefusalLog(RunCommands commands, FaultScope cluster) {
+  RefusalLog(RunCommands commands, FaultScope cluster, Scenario scenario) {
+    this.expected = new ExpectedRefusals(scenario);
+    this.isUnsupportedInvalid = ModelFeature.UNSUPPORTED_IS_INVALID.isIn(scenario.model());
     this.commands = commands;
     this.cluster = cluster;
   }
@@ -53,17 +60,22 @@ final class RefusalLog {
           .textValues(fault)
           .forEach(name -> firstUses.putIfAbsent(name, injected.entry()));
     } else if (event instanceof FaultEvent.Refused refused) {
-      add(atNanos, refused, refused.cause());
+      add(atNanos, refused, refused.cause(), isExpected(traced));
     } else if (event instanceof FaultEvent.Answered answered && !answered.done()) {
-      add(atNanos, answered, answered.reply());
+      add(atNanos, answered, answered.reply(), isExpected(traced));
     }
   }
 
-  private void add(long atNanos, FaultEvent event, Reason reason) {
+  /** A frozen model excuses no refusal for being expected. */
+  private boolean isExpected(TraceEvent refusal) {
+    return isUnsupportedInvalid && expected.unexpectedFailure((FaultEvent) refusal).isEmpty();
+  }
+
+  private void add(long atNanos, FaultEvent event, Reason reason, boolean isExpected) {
     if (event.command().fault().isTelemetryOnly()) {
       return;
     }
-    boolean isInvalid = isInvalid(event, reason);
+    boolean isInvalid = !isExpected && isInvalid(event, reason);
     if (refusals.stream().filter(each -> each.invalid() == isInvalid).count() < MAX_LISTED) {
       refusals.add(new RefusedCommand(atNanos, event.line(), reason.text(), isInvalid));
     }
@@ -74,7 +86,9 @@ final class RefusalLog {
     if (command.filter(TimedCommand::byResponder).isPresent()) {
       return false;
     }
-    if (reason.is(Refusal.UNKNOWN_NAME) || refersToNothing(event, reason)) {
+    boolean canNeverWork =
+        isUnsupportedInvalid ? reason.isUnsupported() : reason.is(Refusal.UNKNOWN_NAME);
+    if (canNeverWork || refersToNothing(event, reason)) {
       return true;
     }
     // The scenario's own commands passed these checks when it was read.

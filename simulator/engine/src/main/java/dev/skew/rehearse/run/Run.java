@@ -114,7 +114,7 @@ public final class Run implements AutoCloseable {
     this.endNanos = request.untilNanos().orElse(scenario.duration().toNanos());
     ClusterFaultTargets targets = new ClusterFaultTargets(cluster, seed);
     this.nemesis = new Nemesis(cluster.queue(), cluster.trace(), seed, targets);
-    this.refusals = new RefusalLog(commands, targets);
+    this.refusals = new RefusalLog(commands, targets, scenario);
     cluster.readInjectionsFrom(nemesis::active);
     TelemetryMeters telemetry = new TelemetryMeters(request, listener, timeline);
     this.invariants = new InvariantChecks(cluster, scenario, verdicts, timeline);

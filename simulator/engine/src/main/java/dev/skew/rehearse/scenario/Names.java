@@ -83,6 +83,11 @@ public record Names(
   }
 
   @Override
+  public boolean rejectsUnsupported() {
+    return ModelFeature.UNSUPPORTED_IS_INVALID.isIn(model);
+  }
+
+  @Override
   public boolean isTopologyValid() {
     return certain;
   }

@@ -35,6 +35,11 @@ public interface FaultScope {
     return false;
   }
 
+  /** Whether a command that its target can never support is rejected before the run. */
+  default boolean rejectsUnsupported() {
+    return false;
+  }
+
   /** False if errors in the topology may have hidden members. */
   default boolean isTopologyValid() {
     return true;

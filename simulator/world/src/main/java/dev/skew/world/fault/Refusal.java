@@ -72,6 +72,19 @@ public enum Refusal implements ReasonCode {
         : Optional.of(unknown(kind, name, known));
   }
 
+  /** All are, except those that depend on the state of the run. */
+  @Override
+  public boolean isUnsupported() {
+    return switch (this) {
+      case WRITES_ALREADY_FROZEN, WRITES_NOT_FROZEN, NOTHING_TO_END -> false;
+      case NO_LEADER, LEADER_DOES_NOT_MATCH, NO_FOLLOWERS -> false;
+      // Some commands select among the nodes in a certain state. For the topology alone, a
+      // selection is checked before the run.
+      case TOO_FEW_NODES, NO_ELIGIBLE_NODES, NO_MATCHING_NODES, CANNOT_FORM_SIDE -> false;
+      default -> true;
+    };
+  }
+
   @Override
   public String template() {
     return template;

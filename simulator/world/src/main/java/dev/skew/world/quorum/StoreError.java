@@ -48,6 +48,14 @@ enum StoreError implements ReasonCode {
   }
 
   @Override
+  public boolean isUnsupported() {
+    return switch (this) {
+      case INVALID_CONTEXT, NEEDS_CONSENSUS, COUNTER_DELETE -> true;
+      default -> false;
+    };
+  }
+
+  @Override
   public String template() {
     return template;
   }

@@ -50,6 +50,14 @@ enum EtcdReason implements ReasonCode {
   }
 
   @Override
+  public boolean isUnsupported() {
+    return switch (this) {
+      case RAFT_ONLY, NOT_IN_NEW_CLUSTER, WORKLOAD_KEY, NO_CONSENSUS_GROUP, NOT_A_VOTER -> true;
+      default -> false;
+    };
+  }
+
+  @Override
   public String template() {
     return template;
   }

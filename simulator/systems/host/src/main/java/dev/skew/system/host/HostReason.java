@@ -44,6 +44,18 @@ enum HostReason implements ReasonCode {
     this.template = template;
   }
 
+  /** All are, except those that depend on the state of the run. */
+  @Override
+  public boolean isUnsupported() {
+    return switch (this) {
+      case PROCESS_EXISTS, NO_SUCH_PROCESS, NO_SUCH_FILE, NO_SUCH_RULE -> false;
+      case MACHINE_DOWN, NOT_RUNNING, UNIT_MASKED, TIME_DAEMON_STOPPED -> false;
+      case TIME_SOURCE_NOT_USED, TIME_SOURCE_PRESENT, TIME_SOURCE_SILENT -> false;
+      case TOO_MANY_RULES, TOO_MANY_TICKETS, TOO_MANY_TIME_SOURCES -> false;
+      default -> true;
+    };
+  }
+
   @Override
   public String template() {
     return template;

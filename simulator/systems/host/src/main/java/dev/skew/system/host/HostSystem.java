@@ -75,22 +75,7 @@ public final class HostSystem
 
   @Override
   public List<FaultType<?>> faults() {
-    return Stream.<List<FaultType<?>>>of(
-            NetworkFaults.ALL,
-            NodeFaults.ALL,
-            List.of(ByzantineFault.TYPE),
-            HostFaults.ALL,
-            NicFaults.ALL,
-            HostRepairs.ALL,
-            NetworkActions.ALL,
-            UnitActions.ALL,
-            HostSettingActions.ALL,
-            List.of(FileWrites.TYPE, Escalations.TYPE, DamageReports.TYPE),
-            TimeFaults.ALL,
-            List.of(ScrapeFaults.DROP, ScrapeFaults.DUPLICATE, ScrapeFaults.LINGER),
-            MonitoringFaults.ALL)
-        .flatMap(List::stream)
-        .toList();
+    return Declared.FAULTS;
   }
 
   @Override
@@ -185,5 +170,34 @@ public final class HostSystem
     return List.of(
         PlannedSystem.ofCatalog(this, Subject.CLOCKS, ScrapeJob.NODE, "clock-faults.yaml"),
         PlannedSystem.ofCatalog(this, Subject.HOSTS, ScrapeJob.NODE, "faults.yaml"));
+  }
+
+  /** Completes the declarations once, on first use. */
+  private static final class Declared {
+    static final List<FaultType<?>> FAULTS =
+        Stream.<List<FaultType<?>>>of(
+                NetworkFaults.ALL,
+                onServers(NodeFaults.ALL),
+                List.of(ByzantineFault.TYPE),
+                onServers(HostFaults.ALL),
+                onServers(NicFaults.ALL),
+                onServers(HostRepairs.ALL),
+                onServers(NetworkActions.ALL),
+                onServers(UnitActions.ALL),
+                onServers(HostSettingActions.ALL),
+                onServers(List.of(FileWrites.TYPE)),
+                List.of(Escalations.TYPE, DamageReports.TYPE),
+                TimeFaults.ALL,
+                List.of(ScrapeFaults.DROP, ScrapeFaults.DUPLICATE, ScrapeFaults.LINGER),
+                MonitoringFaults.ALL)
+            .flatMap(List::stream)
+            .toList();
+
+    private static List<FaultType<?>> onServers(List<FaultType<?>> types) {
+      for (FaultType<?> each : types) {
+        each.requiring((fault, nodes, choices) -> NodeFaults.refuseClients(choices.scope(), nodes));
+      }
+      return types;
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.skew.system.host;
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.FaultTargets.DiskState;
 import dev.skew.world.fault.FaultTargets.Member;
@@ -114,9 +115,13 @@ final class NodeFaults {
   private NodeFaults() {}
 
   static Optional<Reason> refuseClients(ActiveFault<?> active) {
-    return active.targets().withRole(Member.CLIENT).stream()
+    return refuseClients(active.targets(), active.nodes());
+  }
+
+  static Optional<Reason> refuseClients(FaultScope scope, List<NodeId> nodes) {
+    return scope.withRole(Member.CLIENT).stream()
         .map(Member::id)
-        .filter(active.nodes()::contains)
+        .filter(nodes::contains)
         .findFirst()
         .map(Refusal.CLIENT_WITHOUT_HOST::with);
   }

@@ -4,7 +4,9 @@ import static dev.skew.world.fault.spi.FaultType.Layer.CLOCK;
 
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.cluster.ClusterClocks;
+import dev.skew.rehearse.scenario.ClockSettings;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.TimeAct;
 import dev.skew.world.fault.TimeFault;
@@ -102,6 +104,7 @@ final class TimeFaults {
           FaultType.on(CLOCK, "time", "restart", TimeAct.Restart.class)
               .atOnce()
               .make("restart a running time daemon", args -> new TimeAct.Restart())
+              .requiring((action, nodes, choices) -> lacksDaemon(choices.scope(), nodes, false))
               .refuse(active -> refuseDaemon(active, false))
               .apply(active -> forEachDaemon(active, TimeDaemon::restart)),
           FaultType.on(CLOCK, "time", "makestep", TimeAct.MakeStep.class)
@@ -109,6 +112,7 @@ final class TimeFaults {
               .make(
                   "make chronyd step by the offset that it is slewing",
                   args -> new TimeAct.MakeStep())
+              .requiring((action, nodes, choices) -> lacksDaemon(choices.scope(), nodes, true))
               .refuse(active -> refuseDaemon(active, true))
               .apply(active -> forEachDaemon(active, TimeDaemon::makeStep)));
 
@@ -162,6 +166,28 @@ final class TimeFaults {
             && active.nodes().stream()
                 .anyMatch(node -> TimeSourceFaults.clocks(active).query(node, source).isEmpty());
     return isSilent ? Optional.of(HostReason.TIME_SOURCE_SILENT.with(source)) : Optional.empty();
+  }
+
+  private static Optional<Reason> lacksDaemon(
+      FaultScope scope, List<NodeId> nodes, boolean needsChrony) {
+    return scope.find(ClockSettings.class).stream()
+        .flatMap(
+            clocks ->
+                nodes.stream()
+                    .flatMap(
+                        node ->
+                            lacksDaemon(node, clocks.of(node.name()).ntp(), needsChrony).stream()))
+        .findFirst();
+  }
+
+  private static Optional<Reason> lacksDaemon(
+      NodeId node, ClockSettings.Ntp ntp, boolean needsChrony) {
+    if (!ntp.enabled()) {
+      return Optional.of(HostReason.NO_TIME_DAEMON.with(node));
+    }
+    return needsChrony && ntp.daemon() != ClockSettings.Daemon.CHRONY
+        ? Optional.of(HostReason.NOT_CHRONY.with(node))
+        : Optional.empty();
   }
 
   private static Optional<Reason> refuseDaemon(ActiveFault<?> active, boolean needsChrony) {

@@ -44,12 +44,13 @@ final class ManualClient {
     ManualRequest request = command.fault();
     Optional<NodeId> source = machineNamed(request.from());
     if (source.isEmpty() && !request.from().isEmpty()) {
-      command.answer(false, Reason.verbatim(request.from() + " is not a node"));
+      command.answer(false, Reason.verbatim(request.from() + " is not a node").asUnsupported());
       return;
     }
     Instance instance = instanceNamed(request.to()).orElse(null);
     if (instance == null) {
-      command.answer(false, Reason.verbatim(request.to() + " runs no simulated HTTP server"));
+      command.answer(
+          false, Reason.verbatim(request.to() + " runs no simulated HTTP server").asUnsupported());
       return;
     }
     NodeId machine = source.orElse(cluster.guests().machineOf(instance.id()));

@@ -34,6 +34,15 @@ enum ServiceRefusal implements ReasonCode {
     this.template = template;
   }
 
+  /** All are, except those that depend on the state of the run. */
+  @Override
+  public boolean isUnsupported() {
+    return switch (this) {
+      case VERSION_OF_PODS, VALUE_OF_PODS -> false;
+      default -> true;
+    };
+  }
+
   @Override
   public String template() {
     return template;

@@ -53,7 +53,12 @@ sealed interface KeyAnswer {
     Reason error = response.reason();
     String prefix = response.outcome().label() + ": ";
     answer.onAnswer(
-        false, new Reason(error.code(), prefix + error.text(), prefix + error.releasedText()));
+        false,
+        new Reason(
+            error.code(),
+            prefix + error.text(),
+            prefix + error.releasedText(),
+            error.isUnsupported()));
   }
 
   private static String rowOf(ClientResponse response) {

@@ -1,16 +1,18 @@
 package dev.skew.system.store;
 
 import dev.skew.kernel.Reason;
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.RunbookAct;
 import dev.skew.world.fault.spi.ActiveFault;
-import dev.skew.world.quorum.KeyspaceSettings;
 import dev.skew.world.quorum.MergePolicy;
 import dev.skew.world.quorum.StoreOrder;
-import dev.skew.world.quorum.Versioning;
 import dev.skew.world.topology.NodeId;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** Executes {@code chaos store merge}. */
@@ -29,24 +31,35 @@ final class SiblingMerge {
     store.members().forEach(node -> active.get(Cluster.class).deliverLocally(node, order));
   }
 
-  static Optional<Reason> refusal(ActiveFault<RunbookAct.Merge> active) {
-    RunbookAct.Merge merge = active.fault();
-    StoreObservation store =
-        active.targets().find(StoreDeployment.class).map(StoreDeployment::store).orElse(null);
-    if (store == null) {
+  /** Why a scenario can never have siblings to merge in this way. */
+  static Optional<Reason> lack(RunbookAct.Merge merge, FaultScope scope) {
+    List<String> nodes =
+        scope.withRole(StoreSystem.ROLE).stream().map(each -> each.id().name()).toList();
+    if (nodes.isEmpty()) {
       return Optional.of(Refusal.NO_NODES_OF_ROLE.with(StoreSystem.ROLE));
     }
-    if (policy(merge.keep()).isEmpty() && writer(store, merge.keep()).isEmpty()) {
+    if (policy(merge.keep()).isEmpty() && !nodes.contains(merge.keep())) {
       return Optional.of(StoreReason.UNKNOWN_MERGE_POLICY.with(merge.keep()));
     }
-    for (KeyspaceSettings keyspace : store.keyspaces()) {
-      if (keyspace.name().equals(merge.keyspace())
-          && keyspace.versioning() != Versioning.VECTOR_CLOCK) {
-        return Optional.of(
-            StoreReason.KEYSPACE_WITHOUT_SIBLINGS.with(
-                keyspace.name(), keyspace.versioning().label()));
-      }
+    return scope.find(StoreSettings.class).stream()
+        .flatMap(store -> store.keyspaces().stream())
+        .filter(
+            each ->
+                each.name().equals(merge.keyspace())
+                    && each.versioning() != StoreSettings.Versioning.VECTOR_CLOCK)
+        .findFirst()
+        .map(
+            each ->
+                StoreReason.KEYSPACE_WITHOUT_SIBLINGS.with(each.name(), each.versioning().label()));
+  }
+
+  static Optional<Reason> refusal(ActiveFault<RunbookAct.Merge> active) {
+    RunbookAct.Merge merge = active.fault();
+    Optional<Reason> lack = lack(merge, Names.of(active.get(Cluster.class).scenario()));
+    if (lack.isPresent()) {
+      return lack;
     }
+    StoreObservation store = active.get(StoreDeployment.class).store();
     boolean isOpen =
         StoreMeters.openConflicts(store)
             .anyMatch(

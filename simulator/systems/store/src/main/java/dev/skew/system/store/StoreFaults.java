@@ -73,6 +73,7 @@ final class StoreFaults {
                   (merge, scope) ->
                       Refusal.ifUnknown(
                           "keyspace", merge.keyspace(), StoreSystem.keyspaceNames(scope)))
+              .requiring((merge, nodes, choices) -> SiblingMerge.lack(merge, choices.scope()))
               .refuse(SiblingMerge::refusal)
               .referringTo(Merge::keep, StoreReason.UNKNOWN_MERGE_POLICY)
               .apply(SiblingMerge::apply),

@@ -45,6 +45,17 @@ enum StoreReason implements ReasonCode {
   }
 
   @Override
+  public boolean isUnsupported() {
+    return switch (this) {
+      case NO_STORE, NO_STORES_TO_LIE, NO_STORES_TO_QUARANTINE, NO_STORES_TO_DEPLOY -> true;
+      case CANNOT_LIE, CANNOT_QUARANTINE, UNKNOWN_RELEASE, MIX_NEEDS_TWO, MIX_LEAVES_NONE -> true;
+      case UNKNOWN_MERGE_POLICY, KEYSPACE_WITHOUT_SIBLINGS, NO_STORAGE_ENGINE -> true;
+      case APPLICATION_KEY, TIMESTAMP_IGNORED -> true;
+      default -> false;
+    };
+  }
+
+  @Override
   public String template() {
     return template;
   }

@@ -37,6 +37,7 @@ public final class FaultType<F extends Fault> {
   private BiFunction<F, FaultScope, Optional<Reason>> validation =
       (fault, scope) -> Optional.empty();
   private Preflight<F> preflight = (fault, nodes, choices) -> Optional.empty();
+  private Preflight<F> support = (fault, nodes, choices) -> Optional.empty();
   private Function<ActiveFault<F>, Optional<Reason>> refusal = active -> Optional.empty();
   private Function<F, String> referredName = fault -> "";
   private AbsenceCheck<F> absence = (fault, reason, cluster) -> false;
@@ -147,6 +148,15 @@ public final class FaultType<F extends Fault> {
   /** Adds a check that runs only when a scenario file is read. */
   public FaultType<F> preflight(Preflight<F> handler) {
     preflight = handler;
+    return this;
+  }
+
+  /** Adds to the preflight what a frozen model leaves to the run: the target lacks something. */
+  public FaultType<F> requiring(Preflight<F> handler) {
+    Preflight<F> earlier = support;
+    support =
+        (fault, nodes, choices) ->
+            earlier.check(fault, nodes, choices).or(() -> handler.check(fault, nodes, choices));
     return this;
   }
 
@@ -374,7 +384,11 @@ public final class FaultType<F extends Fault> {
   }
 
   public Optional<Reason> runPreflight(F fault, List<NodeId> nodes, Choices choices) {
-    return preflight.check(fault, nodes, choices);
+    Optional<Reason> lack =
+        choices.scope().rejectsUnsupported()
+            ? support.check(fault, nodes, choices)
+            : Optional.empty();
+    return lack.or(() -> preflight.check(fault, nodes, choices));
   }
 
   public Optional<Reason> refusal(ActiveFault<F> active) {

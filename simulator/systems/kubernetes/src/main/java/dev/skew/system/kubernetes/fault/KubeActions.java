@@ -13,6 +13,7 @@ import dev.skew.system.kubernetes.api.Namespace;
 import dev.skew.system.kubernetes.api.Node;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
+import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.cluster.KubernetesCluster;
 import dev.skew.system.kubernetes.cluster.KubernetesSettings;
 import dev.skew.system.kubernetes.fault.KubeAction.Apply;
@@ -213,10 +214,16 @@ public final class KubeActions {
     } catch (SelectionRefusedException e) {
       return Optional.of(e.reason());
     } catch (ApiException e) {
-      return Optional.of(Reason.verbatim(e.getMessage()));
+      return Optional.of(reasonOf(e));
     } catch (InvalidDataException e) {
-      return Optional.of(Reason.verbatim(ApiException.invalid(object, e).getMessage()));
+      return Optional.of(reasonOf(ApiException.invalid(object, e)));
     }
+  }
+
+  /** The API server rejects an invalid object at any time. */
+  private static Reason reasonOf(ApiException error) {
+    Reason reason = Reason.verbatim(error.getMessage());
+    return error.reason() == StatusReason.Invalid ? reason.asUnsupported() : reason;
   }
 
   /** Rejects an object that no run can have, and a patch that its manifest cannot take. */

@@ -28,6 +28,20 @@ enum KubeRefusal implements ReasonCode {
     this.template = template;
   }
 
+  /** All are, except those that depend on the state of the run. */
+  @Override
+  public boolean isUnsupported() {
+    return switch (this) {
+      case KUBE_NO_PODS,
+          KUBE_VOLUME_FULL,
+          KUBE_ALREADY_BROKEN,
+          KUBE_NOT_RESTORED,
+          KUBE_DRAIN_BLOCKED ->
+          false;
+      default -> true;
+    };
+  }
+
   @Override
   public String template() {
     return template;

@@ -37,6 +37,14 @@ public enum MysqlReason implements ReasonCode {
   }
 
   @Override
+  public boolean isUnsupported() {
+    return switch (this) {
+      case NO_MYSQL, CANNOT_REPLICATE, OWN_SOURCE, NO_CONNECTION_LIMIT -> true;
+      default -> false;
+    };
+  }
+
+  @Override
   public String template() {
     return template;
   }

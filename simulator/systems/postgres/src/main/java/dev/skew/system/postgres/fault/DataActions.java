@@ -17,6 +17,7 @@ final class DataActions {
               "delete the data of stopped members, which take a base backup when they start",
               args -> new PostgresAction.Wipe())
           .select(PostgresCommands::select)
+          .requiring(PatroniActions::lacksPatroni)
           .refuse(DataActions::refuse)
           .apply(
               active ->

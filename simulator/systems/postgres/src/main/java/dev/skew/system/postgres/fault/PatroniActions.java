@@ -20,6 +20,7 @@ import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.Choices;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.Verb;
@@ -119,6 +120,7 @@ final class PatroniActions {
   private static <F extends Fault> FaultType<F> declare(
       FaultType<F> type, Function<ActiveFault<F>, List<NodeId>> members, Request<F> request) {
     return type.select(PostgresCommands::select)
+        .requiring(PatroniActions::lacksPatroni)
         .refuse(PatroniActions::refuse)
         .answered()
         .apply(
@@ -137,6 +139,14 @@ final class PatroniActions {
                                   request.send(active.fault(), patroni.operations(), response),
                               () -> response.send(false, "Read timed out")));
             });
+  }
+
+  static Optional<Reason> lacksPatroni(Fault fault, List<NodeId> nodes, Choices choices) {
+    return choices
+        .scope()
+        .find(PostgresSettings.class)
+        .filter(settings -> !settings.hasPatroni(choices.scope().members()))
+        .map(settings -> PostgresReason.PATRONI_NOT_INSTALLED.with());
   }
 
   static Optional<Reason> refuse(ActiveFault<?> active) {

@@ -21,6 +21,20 @@ enum PostgresReason implements ReasonCode {
     this.template = template;
   }
 
+  /** All are, except those that depend on the state of the run. */
+  @Override
+  public boolean isUnsupported() {
+    return switch (this) {
+      case POSTGRES_NOT_RUNNING,
+          POSTGRES_NOT_PRIMARY,
+          POSTGRES_ALREADY_PREPARED,
+          POSTGRES_NO_RESPONSE ->
+          false;
+      case PATRONI_STILL_RUNNING, PATRONI_NOT_RUNNING, PGBOUNCER_NOT_RUNNING -> false;
+      default -> true;
+    };
+  }
+
   @Override
   public String template() {
     return template;

@@ -26,6 +26,7 @@ public final class ProcessFaults {
                   "stop Patroni with SIGSTOP, while PostgreSQL keeps running",
                   args -> new FreezePatroni())
               .select(PostgresCommands::select)
+              .requiring(PatroniActions::lacksPatroni)
               .refuse(PatroniActions::refuse)
               .reconcile(ProcessFaults::updateFrozen)
               .search(searchOnPrimary("frozen Patroni", "")),

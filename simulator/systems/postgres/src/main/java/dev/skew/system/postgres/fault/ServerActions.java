@@ -23,6 +23,7 @@ final class ServerActions {
                   args -> new PostgresAction.Stop(args.get(IMMEDIATE)))
               .phrase("stop PostgreSQL[{immediate} at once], but not Patroni")
               .select(PostgresCommands::select)
+              .requiring(PatroniActions::lacksPatroni)
               .refuse(ServerActions::refuse)
               .answered()
               .apply(ServerActions::stop));

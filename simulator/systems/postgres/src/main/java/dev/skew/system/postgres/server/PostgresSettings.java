@@ -6,7 +6,9 @@ import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.system.postgres.engine.Parameter;
 import dev.skew.system.postgres.patroni.PatroniSettings;
 import dev.skew.system.postgres.pooler.PoolerSettings;
+import dev.skew.world.fault.FaultTargets.Member;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -36,14 +38,19 @@ public record PostgresSettings(
         patroni, Map.of(), PoolerSettings.DEFAULT, Routing.DRIVER, Duration.ofMinutes(30), 100_000);
   }
 
-  /** Patroni needs a store for its keys. */
   public static boolean hasPatroni(Scenario scenario) {
-    return scenario.machinery().section(PostgresSettings.class).patroni().enabled()
-        && SystemSchema.all().stream()
+    return scenario
+        .machinery()
+        .section(PostgresSettings.class)
+        .hasPatroni(scenario.topology().members());
+  }
+
+  /** Patroni needs a store for its keys. */
+  public boolean hasPatroni(List<Member> members) {
+    return patroni.enabled()
+        && members.stream()
             .anyMatch(
-                each ->
-                    each.isCoordinationStore()
-                        && !scenario.topology().withRole(each.name()).isEmpty());
+                each -> !each.isClient() && SystemSchema.of(each.role()).isCoordinationStore());
   }
 
   /** The role of the nodes that Patroni needs. */
