@@ -27,6 +27,7 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SampleWarnings;
 import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.rehearse.simulation.UnsimulatedSetting;
 import dev.skew.rehearse.timeline.TimelineWriter;
 import dev.skew.world.check.CheckReport;
 import dev.skew.world.check.CheckSuite;
@@ -375,14 +376,20 @@ public final class Run implements AutoCloseable {
         timeline.entries(atNanos),
         scenario.model(),
         scenario.assumptions(),
-        Stream.concat(leaderWarnings().stream(), SampleWarnings.of(cluster).stream()).toList(),
+        warnings(),
         refusals(),
         story.steps());
   }
 
-  private List<String> leaderWarnings() {
-    return LeaderWarnings.ofRun(
-        scenario, commands().stream().limit(performedCount()).map(TimedCommand::script).toList());
+  private List<String> warnings() {
+    List<FaultScript> performed =
+        commands().stream().limit(performedCount()).map(TimedCommand::script).toList();
+    return Stream.of(
+            LeaderWarnings.ofRun(scenario, performed),
+            SampleWarnings.of(cluster),
+            UnsimulatedSetting.warnings(cluster))
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** Why expectations do not apply, by their index in {@link Scenario#allExpectations}. */

@@ -19,6 +19,16 @@ public record Section<T>(String key, Shape<T> shape, T defaults, String doc) {
         .toList();
   }
 
+  /** Whether a scenario differs here from the defaults of its model. */
+  public boolean isSetIn(Scenario scenario) {
+    Object given = scenario.machinery().section(defaults.getClass());
+    Model model = scenario.model();
+    return Stream.concat(
+            Stream.<Object>of(defaults, model.machinery().section(defaults.getClass())),
+            SystemSchema.all().stream().flatMap(each -> each.formerDefaults(model).stream()))
+        .noneMatch(given::equals);
+  }
+
   @SuppressWarnings("unchecked") // the defaults have the type of the section
   Field<Scenario, T> field() {
     return Field.of(

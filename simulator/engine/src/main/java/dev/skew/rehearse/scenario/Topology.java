@@ -17,6 +17,9 @@ public record Topology(List<Region> regions, List<Node> nodes) {
   /** The role of the nodes on which clients run. */
   public static final String CLIENT = "client";
 
+  /** The version of a node for which the scenario gives none. */
+  public static final Version DEFAULT_VERSION = new Version(2, 1, 0);
+
   public Topology {
     regions = List.copyOf(regions);
     nodes = List.copyOf(nodes);

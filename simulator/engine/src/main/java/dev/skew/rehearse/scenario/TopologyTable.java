@@ -24,8 +24,6 @@ final class TopologyTable {
 
   static final int MAX_NODES = 2_000;
 
-  private static final Version DEFAULT_VERSION = new Version(2, 1, 0);
-
   /** A group of nodes of one role, assigned to regions round-robin. */
   private record Group(
       String role,
@@ -79,7 +77,7 @@ final class TopologyTable {
   private static final ObjectShape<Group> GROUP =
       ObjectShape.of(
               "node-group",
-              new Group("", Optional.empty(), 1, List.of(), DEFAULT_VERSION, false),
+              new Group("", Optional.empty(), 1, List.of(), Topology.DEFAULT_VERSION, false),
               "Nodes of one role.")
           .with(ROLE, SERVICE)
           .field("count", Scalars.count(1, MAX_NODES), Group::count, "Number of nodes.")
@@ -261,7 +259,8 @@ final class TopologyTable {
   }
 
   private static void append(List<Node> nodes, String name, String role, Region region) {
-    nodes.add(new Node(new NodeId(nodes.size(), name), role, region, DEFAULT_VERSION, false));
+    nodes.add(
+        new Node(new NodeId(nodes.size(), name), role, region, Topology.DEFAULT_VERSION, false));
   }
 
   private static int total(List<Group> groups) {

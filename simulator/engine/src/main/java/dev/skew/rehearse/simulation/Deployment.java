@@ -27,8 +27,10 @@ import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Endpoints;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,7 @@ public abstract class Deployment {
   protected final Cluster cluster;
   private final SystemSchema system;
   private final List<NodeId> members;
+  private final Set<UnsimulatedSetting> unsimulated = new LinkedHashSet<>();
 
   protected Deployment(SystemSchema system, Cluster cluster) {
     this.system = system;
@@ -57,6 +60,15 @@ public abstract class Deployment {
   /** Machines are created in ascending order of this, which is part of the trace hash. */
   public int installOrder() {
     return system.order();
+  }
+
+  /** Lists settings of the scenario or of a command in the report of the run. */
+  public final void noteUnsimulated(List<UnsimulatedSetting> settings) {
+    unsimulated.addAll(settings);
+  }
+
+  final List<UnsimulatedSetting> unsimulatedSettings() {
+    return List.copyOf(unsimulated);
   }
 
   /** The software for one of its nodes. */

@@ -170,7 +170,9 @@ public final class PostgresSystem
 
   @Override
   public Deployment deploy(Cluster cluster) {
-    return new PostgresDeployment(this, cluster);
+    Deployment deployment = new PostgresDeployment(this, cluster);
+    IgnoredSettings.watch(deployment, cluster);
+    return deployment;
   }
 
   @Override

@@ -99,6 +99,7 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
     logs =
         new ServiceLogLines(
             graph.application(), pods, cluster.scenario().model().hasApplicationLogs());
+    new IgnoredServiceSettings(graph).watch(this, cluster.trace());
   }
 
   /** Applies a change on top of earlier ones, and returns an action that reverts it. */

@@ -99,6 +99,11 @@ public record Manifest(ObjectKey key, Map<String, Object> tree) {
     return key.kind().create(this);
   }
 
+  /** The names of the fields that it sets, and that are accepted but not simulated. */
+  public List<String> ignoredFields() {
+    return Schema.of(key.kind()).ignored(fields()).distinct().toList();
+  }
+
   /** The value at a path of keys. */
   public @Nullable Object get(String... path) {
     return Trees.get(tree, path);

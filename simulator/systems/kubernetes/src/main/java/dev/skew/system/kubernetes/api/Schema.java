@@ -13,12 +13,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of one type in manifests, as {@code fields.txt} lists them. */
 final class Schema {
   private static final Pattern FIELD =
-      Pattern.compile("(!)?([\\w.-]+)(?::(\\[)?(\\w+)(?:@(\\w+))?]?)?(?:=(.+))?");
+      Pattern.compile("([!~])?([\\w.-]+)(?::(\\[)?(\\w+)(?:@(\\w+))?]?)?(?:=(.+))?");
   private static final Map<String, Schema> TYPES = load();
   private static final Schema ANY = new Schema();
   private static final String NOT_SIMULATED = "is not simulated; remove it";
@@ -26,7 +27,12 @@ final class Schema {
   private final Map<String, Field> fields = new LinkedHashMap<>();
 
   private record Field(
-      boolean isRefused, boolean isList, String type, String mergeKey, @Nullable Object standard) {}
+      boolean isRefused,
+      boolean isIgnored,
+      boolean isList,
+      String type,
+      String mergeKey,
+      @Nullable Object standard) {}
 
   private static Map<String, Schema> load() {
     Map<String, Schema> types = new HashMap<>(); // never iterated
@@ -52,7 +58,8 @@ final class Schema {
     fields.put(
         match.group(2),
         new Field(
-            match.group(1) != null,
+            "!".equals(match.group(1)),
+            "~".equals(match.group(1)),
             match.group(3) != null,
             Objects.requireNonNullElse(match.group(4), ""),
             Objects.requireNonNullElse(match.group(5), ""),
@@ -85,6 +92,22 @@ final class Schema {
         (field.isList() ? value.items() : List.of(value)).forEach(child(key)::requireListed);
       }
     }
+  }
+
+  /** The names of the fields in a normalized object that are set and not simulated. */
+  Stream<String> ignored(Fields object) {
+    return fields.entrySet().stream()
+        .filter(each -> object.at(each.getKey()).isPresent())
+        .flatMap(each -> ignored(each.getKey(), each.getValue(), object.at(each.getKey())));
+  }
+
+  private Stream<String> ignored(String key, Field field, Fields value) {
+    if (field.isIgnored()) {
+      boolean isUnset =
+          Objects.equals(value.value(), field.standard()) || Objects.equals(value.value(), false);
+      return isUnset ? Stream.empty() : Stream.of(key);
+    }
+    return (field.isList() ? value.items() : List.of(value)).stream().flatMap(child(key)::ignored);
   }
 
   /** Rejects unknown fields, drops nulls and adds defaults. */

@@ -11,7 +11,9 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.shell.Peer;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.UnsimulatedSetting;
 import dev.skew.system.kubernetes.api.ApiServer;
+import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Pod;
 import dev.skew.system.kubernetes.api.Resources;
@@ -57,6 +59,16 @@ public abstract class KubernetesCluster extends Deployment implements Placement 
     services =
         new NodeServices(
             cluster, store, new Registry(), new Volumes(), new Credentials(), providers);
+    noteUnsimulated(UnsimulatedSetting.versions(cluster.scenario(), system.name()));
+    settings.objects().forEach(this::noteIgnoredFields);
+  }
+
+  /** Lists what is not simulated of a manifest that a user has written. */
+  public final void noteIgnoredFields(Manifest manifest) {
+    noteUnsimulated(
+        manifest.ignoredFields().stream()
+            .map(name -> new UnsimulatedSetting(name, manifest.key().toString(), ""))
+            .toList());
   }
 
   public final KubernetesSettings settings() {

@@ -87,7 +87,10 @@ public sealed interface KubeAction extends Fault {
     default Runnable prepare(KubernetesCluster cluster) {
       Manifest result = result(cluster);
       cluster.api().checkPut(result);
-      return () -> cluster.api().put(result);
+      return () -> {
+        cluster.noteIgnoredFields(result);
+        cluster.api().put(result);
+      };
     }
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.system.postgres.engine.Parameter;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -115,6 +116,13 @@ public final class DynamicConfig {
     } else if (!List.of("", "true", "false", "on", "off").contains(value)) {
       throw new IllegalArgumentException(path + " must be true or false, got " + value);
     }
+  }
+
+  /** The {@code primary_start_timeout} that a valid change sets; empty for another setting. */
+  public static Optional<Duration> startTimeout(String path, String value) {
+    return path.equals(Amount.PRIMARY_START_TIMEOUT.key())
+        ? Optional.of(Duration.ofSeconds(scalar(value).asLong()))
+        : Optional.empty();
   }
 
   /** Sets values by their dotted paths. An empty value removes its setting. */
