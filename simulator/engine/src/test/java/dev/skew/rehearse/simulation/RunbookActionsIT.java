@@ -83,15 +83,27 @@ class RunbookActionsIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "chaos writes resume | writes are not frozen",
         "chaos writes freeze --of replicas | the topology has no nodes of role mysql",
         "chaos store merge --keyspace log | keyspace log uses hlc versioning, which"
             + " keeps no siblings to merge",
-        "chaos store merge --key carts:none | no open conflicts for carts:none",
         "chaos store merge --keep etcd-0 | --keep must be a merge policy or a store"
             + " node, got etcd-0",
       })
-  void impossibleActionIsRefusedWithAReason(String line, String reason) {
+  void impossibleActionIsRejectedBeforeTheRun(String line, String reason) {
+    assertThat(TestScenarios.problems(SCENARIO + "timeline:\n" + entry(25, line)))
+        .singleElement()
+        .asString()
+        .endsWith(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "chaos writes resume | writes are not frozen",
+        "chaos store merge --key carts:none | no open conflicts for carts:none",
+      })
+  void untimelyActionIsRefusedWithAReason(String line, String reason) {
     Report report = run(entry(25, line), expect("nodes-up", "equal", "6", 0, 30));
 
     assertThat(texts(report)).contains("refused: " + line + ": " + reason);

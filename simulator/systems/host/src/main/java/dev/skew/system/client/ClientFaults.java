@@ -92,6 +92,7 @@ final class ClientFaults {
                   args -> new FreezeWrites(args.get(OF), args.get(SCOPE)))
               .phrase("reject[ {scope}] client writes[ to the {of} tier]")
               .naming((freeze, scope) -> freeze.of().role())
+              .requiring((action, nodes, choices) -> lacksServers(choices.scope(), action.of()))
               .refuse(active -> refuse(active, active.fault().of(), active.fault().scope()))
               .apply(active -> setGate(active, active.fault().of(), active.fault().scope())),
           FaultType.of("writes", "resume", ResumeWrites.class)
@@ -100,6 +101,7 @@ final class ClientFaults {
               .with(OF, ResumeWrites::of)
               .make("accept client writes again", args -> new ResumeWrites(args.get(OF)))
               .phrase("accept client writes[ to the {of} tier] again")
+              .requiring((action, nodes, choices) -> lacksServers(choices.scope(), action.of()))
               .refuse(active -> refuse(active, active.fault().of(), null))
               .apply(active -> setGate(active, active.fault().of(), null)),
           FaultType.of("", "clear", Fault.Clear.class)
@@ -172,9 +174,9 @@ final class ClientFaults {
   /** Rejects a change that leaves the write gate as it is; a null scope opens the gate. */
   private static Optional<Reason> refuse(
       ActiveFault<?> active, Front front, @Nullable Scope scope) {
-    List<String> targets = targets(active, front);
+    List<String> targets = targets(active.targets(), front);
     if (targets.isEmpty()) {
-      return Optional.of(Refusal.NO_NODES_OF_ROLE.with(front.role()));
+      return lacksServers(active.targets(), front);
     }
     WriteGate gate = active.get(Cluster.class).writeGate();
     Reason targetName = front == Front.ALL ? Reason.NONE : Refusal.WRITE_TARGET.with(front.label());
@@ -184,16 +186,22 @@ final class ClientFaults {
         : Optional.empty();
   }
 
+  private static Optional<Reason> lacksServers(FaultScope scope, Front front) {
+    return targets(scope, front).isEmpty() && Placed.areKnown(scope)
+        ? Optional.of(Refusal.NO_NODES_OF_ROLE.with(front.role()))
+        : Optional.empty();
+  }
+
   private static void setGate(ActiveFault<?> active, Front front, @Nullable Scope scope) {
-    targets(active, front)
+    targets(active.targets(), front)
         .forEach(target -> active.get(Cluster.class).writeGate().set(target, scope));
   }
 
   /** The workload targets behind a front that have nodes. */
-  private static List<String> targets(ActiveFault<?> active, Front front) {
+  private static List<String> targets(FaultScope scope, Front front) {
     return WorkloadTarget.all().stream()
         .filter(target -> front == Front.ALL || front.label().equals(target.name()))
-        .filter(target -> Placed.hasServers(target.role(), active.targets()))
+        .filter(target -> Placed.hasServers(target.role(), scope))
         .map(WorkloadTarget::name)
         .toList();
   }
