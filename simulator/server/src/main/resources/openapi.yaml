@@ -8809,7 +8809,7 @@ components:
         wallSeconds: { type: number, description: Wall-clock duration of the run. }
         events: { type: integer }
         queueEvents: { type: integer }
-        warnings: { type: array, items: { type: string }, description: "Why the result may be wrong: sampled traffic, or a setting that is accepted but not simulated. Absent if there is no such reason." }
+        warnings: { type: array, items: { type: string }, description: "Why the result may be wrong: sampled traffic, an ambiguous selector, or a setting that is accepted but not simulated. Absent if there is no such reason." }
         assumptions: { type: array, items: { type: string }, description: The unconfirmed assumptions of the scenario; absent if there are none. }
         expectations:
           type: array
