@@ -184,6 +184,15 @@ public record Story(List<StoryStep> steps, List<StoryStep> traineeSteps) {
     return steps.stream().flatMap(each -> each.command().stream()).toList();
   }
 
+  /** The indexes of the steps that have a command, but no time that is known before the run. */
+  public List<Integer> positionsOfWaitingCommands() {
+    List<Optional<Duration>> times = fixedTimes();
+    return IntStream.range(0, steps.size())
+        .filter(i -> times.get(i).isEmpty() && steps.get(i).command().isPresent())
+        .boxed()
+        .toList();
+  }
+
   public List<StepCondition> conditions() {
     return steps.stream().flatMap(each -> each.timing().when().stream()).toList();
   }

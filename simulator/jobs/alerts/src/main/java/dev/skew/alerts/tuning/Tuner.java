@@ -18,6 +18,7 @@ import dev.skew.map.setting.BuiltInRuleAdvisor;
 import dev.skew.map.setting.Repairs;
 import dev.skew.map.trial.AimedEvent;
 import dev.skew.map.trial.Experiment;
+import dev.skew.map.trial.Note;
 import dev.skew.map.trial.RemoteRuns;
 import dev.skew.map.trial.RoutineRuns;
 import dev.skew.map.trial.RuleEvaluator;
@@ -28,6 +29,7 @@ import dev.skew.map.trial.TrialOrder;
 import dev.skew.map.trial.TrialOutcome;
 import dev.skew.map.trial.TrialRunner;
 import dev.skew.map.trial.TuningTrial;
+import dev.skew.map.trial.WaitingSteps;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.UnsentRules;
@@ -64,6 +66,7 @@ public final class Tuner {
   private final AddedHistory filled;
   private final List<RuleEvaluator> evaluators = new ArrayList<>();
   private final TrialRunner runner;
+  private final WaitingSteps waitingSteps;
 
   private final Optional<HistoryEvidence.Findings> history;
   private final List<SymptomRule> symptoms;
@@ -107,6 +110,7 @@ public final class Tuner {
         .old()
         .ifPresent(old -> evaluators.add(evaluator(old, false, setup.untested(), setup.adopted())));
     this.runner = new TrialRunner(sources, List.copyOf(evaluators), this::isLeftOut);
+    this.waitingSteps = new WaitingSteps(sources, filled.experiments(), setup.ruleSet().groups());
 
     List<TuningTrial> trials = faultTrials();
     this.map =
@@ -264,7 +268,9 @@ public final class Tuner {
               .filter(each -> own.isEmpty() || each.isEvaluated())
               .map(RuleRuns::candidates)
               .toList();
-      RoutineRuns routine = new RoutineRuns(experiment, setup.rates(), testable);
+      RoutineRuns routine =
+          new RoutineRuns(
+              waitingSteps.timedSoFar(experiment, seeds.first()), setup.rates(), testable);
       trials.addAll(routine.trials(seeds.first(), seeds.lastSelection(), false));
       trials.addAll(routine.trials(seeds.lastSelection() + 1, seeds.last(), true));
       events.stream()
@@ -280,7 +286,7 @@ public final class Tuner {
   }
 
   public TrialOutcome run(TuningTrial trial) {
-    return map.isPresent() ? map.get().run(trial) : runner.run(trial);
+    return map.isPresent() ? map.get().run(trial) : runner.run(waitingSteps.timed(trial));
   }
 
   /** Does a run for the same tuning in another process; see {@link RemoteRuns}. Thread-safe. */
@@ -341,12 +347,14 @@ public final class Tuner {
     boolean isPartial = done < batched;
     List<TrialOutcome> usable = isPartial ? map.orElseThrow().usableAmong(outcomes) : outcomes;
     Completion completion = isPartial ? map.orElseThrow().unfinished() : Completion.COMPLETE;
+    List<Note> notes = new ArrayList<>(filled.notesWithWarnings(usable, runner));
+    notes.addAll(waitingSteps.notes(setup.seeds()));
     return new TuningAnalysis(
             evaluators,
             new TuningAnalysis.Evidence(usable, history, completion),
             setup,
             symptoms,
             repairs)
-        .tuning(name, filled.notesWithWarnings(usable, runner));
+        .tuning(name, notes);
   }
 }

@@ -333,7 +333,7 @@ final class TuningAnalysis {
             fault ->
                 notes.add(
                     fault
-                        + " was never injected: its command was refused, or the run ended first"));
+                        + " was never injected: its command was refused, its step did not happen, or the run ended first"));
     return List.copyOf(notes);
   }
 

@@ -40,7 +40,7 @@ public record AddedHistory(List<Experiment> experiments, List<Note> notes) {
           unfilled.isEmpty()
               ? scenario
               : scenario.withHistory(Lookback.historyFor(unfilled.get(0).millis()));
-      experiments.add(new Experiment(filled, each.faults(), each.rotates()));
+      experiments.add(new Experiment(filled, each.faults(), each.rotates(), each.story()));
 
       if (!filled.history().isZero()) {
         String text =

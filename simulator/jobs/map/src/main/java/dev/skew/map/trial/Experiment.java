@@ -2,6 +2,7 @@ package dev.skew.map.trial;
 
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StepRole;
+import dev.skew.rehearse.scenario.Story;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.fault.EndFault;
 import dev.skew.world.fault.FaultCommand;
@@ -26,11 +27,13 @@ import java.util.stream.Stream;
 /**
  * A scenario whose faults are injected one at a time, so that each alert has a known cause.
  *
+ * @param scenario in which no command waits; one that does in the story has its earliest time
  * @param faults the timeline that injects each fault
  * @param rotates whether each seed runs one fault, in rotation, instead of all of them
+ * @param story the steps as written if any command waits, for {@link WaitingSteps}; otherwise empty
  */
 public record Experiment(
-    Scenario scenario, Map<NamedFault, List<TimelineEntry>> faults, boolean rotates) {
+    Scenario scenario, Map<NamedFault, List<TimelineEntry>> faults, boolean rotates, Story story) {
 
   public Experiment {
     faults = Collections.unmodifiableMap(new TreeMap<>(faults));
@@ -50,12 +53,28 @@ public record Experiment(
     return entry.id().isEmpty() ? NamedFault.of(kind) : new NamedFault(entry.id(), kind);
   }
 
+  private static Experiment of(
+      Scenario scenario, Function<TimelineEntry, Optional<NamedFault>> classify, boolean rotates) {
+    Story story = scenario.story();
+    if (story.positionsOfWaitingCommands().isEmpty()) {
+      return new Experiment(scenario, faultsOf(scenario, classify), rotates, Story.NONE);
+    }
+    Scenario earliest = scenario.withStory(StepTimes.earliest(story).applyTo(story));
+    return new Experiment(earliest, faultsOf(earliest, classify), rotates, story);
+  }
+
+  /** The same with other times for the commands that wait. */
+  Experiment at(StepTimes times) {
+    Scenario timed = scenario.withStory(times.applyTo(story));
+    return rotates ? byClass(timed) : byEntry(timed);
+  }
+
   /**
    * Operator actions accompany every fault, because they may be what ends it. So do the steps that
    * a story calls responses or weaknesses.
    */
-  private static Experiment of(
-      Scenario scenario, Function<TimelineEntry, Optional<NamedFault>> classify, boolean rotates) {
+  private static Map<NamedFault, List<TimelineEntry>> faultsOf(
+      Scenario scenario, Function<TimelineEntry, Optional<NamedFault>> classify) {
     List<TimelineEntry> entries =
         scenario.timeline().stream().filter(entry -> !entry.benign()).toList();
     List<TimelineEntry> others =
@@ -69,7 +88,7 @@ public record Experiment(
           entries.stream().filter(each -> faultOf.apply(each).orElse(fault).equals(fault)).toList();
       faults.put(fault, own.stream().filter(each -> !endsOtherFault(each, own)).toList());
     }
-    return new Experiment(scenario, faults, rotates);
+    return faults;
   }
 
   private static boolean endsOtherFault(TimelineEntry entry, List<TimelineEntry> timeline) {
@@ -108,17 +127,16 @@ public record Experiment(
   /** The runs of a seed range: for each seed, its faults and an idle run. Every fault occurs. */
   public List<TuningTrial> trials(long first, long last, boolean isHeldOut) {
     List<TuningTrial> trials = new ArrayList<>();
-    List<Map.Entry<NamedFault, List<TimelineEntry>>> all = List.copyOf(faults.entrySet());
+    List<NamedFault> all = List.copyOf(faults.keySet());
     long seeds = last - first + 1;
     for (long i = 0; i < seeds; i++) {
       long seed = first + i;
       long from = rotates ? i : 0;
       long until = rotates ? Math.max(seeds, all.size()) : all.size();
       for (long turn = from; turn < until; turn += rotates ? seeds : 1) {
-        var fault = all.get(Math.floorMod(first + turn, all.size()));
-        Optional<NamedFault> name = Optional.of(fault.getKey());
+        NamedFault fault = all.get(Math.floorMod(first + turn, all.size()));
         trials.add(
-            new TuningTrial(runOf(fault.getValue()), seed, isHeldOut, name, Optional.empty()));
+            new TuningTrial(runOf(fault), seed, isHeldOut, Optional.of(fault), Optional.empty()));
       }
       trials.add(idle(seed, isHeldOut));
     }
@@ -134,7 +152,8 @@ public record Experiment(
    * If all entries start together, as in a plan, a run ends as long after its fault as the scenario
    * does after its longest one.
    */
-  private Scenario runOf(List<TimelineEntry> timeline) {
+  Scenario runOf(NamedFault fault) {
+    List<TimelineEntry> timeline = faults.getOrDefault(fault, List.of());
     List<TimelineEntry> all = faults.values().stream().flatMap(List::stream).toList();
     boolean isPlan = !rotates && all.stream().map(TimelineEntry::window).distinct().count() == 1;
     Duration end = latestEnd(timeline);
