@@ -29,12 +29,28 @@ final class DrillRollouts {
             .map(entry -> entry.window().from())
             .min(Comparator.naturalOrder())
             .orElse(scenario.duration());
-    return Story.replaceCommands(
-        scenario,
-        scenario.timeline().stream()
-            .map(entry -> isResponse(entry, firstFault) ? entry : rolledOut(entry, names))
-            .map(Optional::of)
-            .toList());
+    Scenario fixed =
+        Story.replaceCommands(
+            scenario,
+            scenario.timeline().stream()
+                .map(entry -> isResponse(entry, firstFault) ? entry : rolledOut(entry, names))
+                .map(Optional::of)
+                .toList());
+    return ModelFeature.WAITING_FAULTS_SCORED.isIn(scenario.model()) && !fixed.story().isEmpty()
+        ? fixed.withStory(withWaitingFaultsRolledOut(fixed.story(), names))
+        : fixed;
+  }
+
+  /** A step that waits has no time that would tell a fault from a response, so its role does. */
+  private static Story withWaitingFaultsRolledOut(Story story, Names names) {
+    List<StoryStep> steps = new ArrayList<>(story.steps());
+    for (int index : story.positionsOfWaitingCommands()) {
+      StoryStep step = steps.get(index);
+      if (step.role() == StepRole.FAULT) {
+        steps.set(index, step.withCommand(step.command().map(each -> rolledOut(each, names))));
+      }
+    }
+    return new Story(steps, story.traineeSteps());
   }
 
   private static boolean isFault(TimelineEntry entry) {

@@ -58,7 +58,10 @@ public final class DrillReport {
   /** The drill's own account of the incident, in paragraphs. */
   public List<String> explanation() {
     return RecordedResponses.debrief(
-        request.scenario(), request.run().seed(), played.request().commands());
+        request.scenario(),
+        request.run().seed(),
+        played.request().commands(),
+        played.monitor().faults());
   }
 
   /** The commands of the reference responder in the same incident; empty if there is none. */

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The hidden faults of a drill: those of its timeline, and those that the trainer injects. */
 final class DrillIncidents {
@@ -36,7 +37,8 @@ final class DrillIncidents {
           FaultClass.DISK);
 
   private final FaultLocations locations;
-  private final List<PlannedEntry> planned;
+  private final List<PlannedEntry> planned = new ArrayList<>();
+  private final WaitingFaults waiting;
   private final Set<String> hidden = new HashSet<>(); // never iterated
   private final Map<String, DrillIncident> incidents = new LinkedHashMap<>();
   private final List<TimedCommand> trainerCommands = new ArrayList<>();
@@ -52,17 +54,21 @@ final class DrillIncidents {
     this.drill = request.scenario().drill();
     this.keepsSpecificClaims = Drills.scoresJudgment(request.scenario());
     this.locations = new FaultLocations(request.scenario());
-    this.planned =
-        PlannedEntry.of(request.scenario().timeline(), new Seed(request.seed())).stream()
-            .filter(each -> isHidden.test(each.entry()))
-            .toList();
-    planned.forEach(each -> hidden.add(each.name()));
+    this.waiting = new WaitingFaults(request);
+    PlannedEntry.of(request.scenario().timeline(), new Seed(request.seed())).stream()
+        .filter(each -> isHidden.test(each.entry()))
+        .forEach(this::hide);
     this.mayHeal =
         !request.scenario().remedies().isEmpty()
             || request.scenario().timeline().stream().anyMatch(TimelineEntry::benign)
-            || planned.stream()
-                .flatMap(each -> each.entry().script().steps().stream())
+            || Stream.concat(planned.stream().map(PlannedEntry::entry), waiting.pending().stream())
+                .flatMap(each -> each.script().steps().stream())
                 .anyMatch(step -> mayHeal(step.command()));
+  }
+
+  private void hide(PlannedEntry entry) {
+    planned.add(entry);
+    hidden.add(entry.name());
   }
 
   FaultLocations locations() {
@@ -88,6 +94,22 @@ final class DrillIncidents {
 
   boolean isHidden(String entry) {
     return hidden.contains(entry);
+  }
+
+  /** The same for an event that may be the first of a step that has waited. */
+  boolean isHidden(long atNanos, FaultEvent event) {
+    waiting.start(atNanos, event.entry()).ifPresent(this::hide);
+    return isHidden(event.entry());
+  }
+
+  /** Whether a step that can be a fault is still waiting. */
+  boolean awaitsFault() {
+    return !waiting.pending().isEmpty();
+  }
+
+  /** Whether the run has decided when an incident starts. */
+  boolean hasWaited(DrillIncident incident) {
+    return waiting.hasStarted(incident.entry());
   }
 
   boolean isByResponder(String entry) {
@@ -140,7 +162,7 @@ final class DrillIncidents {
   }
 
   void onEvent(long atNanos, FaultEvent event) {
-    if (!hidden.contains(event.entry())) {
+    if (!isHidden(atNanos, event)) {
       return;
     }
     if (event instanceof FaultEvent.Injected && Run.isCommandId(event.entry())) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 
 /**
  * Observes a drill's run and collects the data for its score. Faults caused by responders need not
@@ -32,6 +33,7 @@ public final class DrillMonitor implements RunListener {
   private LongFunction<Callouts> calloutsAt = nanos -> new Callouts();
   private Optional<Long> firstPageNanos = Optional.empty();
   private final Map<Integer, String> authors = new TreeMap<>();
+  private LongSupplier clock = () -> 0;
   private long openUntilNanos;
 
   /** Creates a monitor for a new drill. */
@@ -76,7 +78,7 @@ public final class DrillMonitor implements RunListener {
    */
   public void hideFaultsFrom(SiteRecorder site) {
     if (request.scenario().model().hidesCauses()) {
-      site.auditOnly(event -> !scoring.incidents().isHidden(event.entry()));
+      site.auditOnly(event -> !scoring.incidents().isHidden(clock.getAsLong(), event));
     }
     if (request.scenario().withholdsDashboards()) {
       site.withholdDashboards();
@@ -112,6 +114,7 @@ public final class DrillMonitor implements RunListener {
 
   @Override
   public List<Onlooker> onlookers(Cluster cluster) {
+    clock = cluster.queue()::nowNanos;
     return List.of(scoring.observe(cluster));
   }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
@@ -20,6 +21,7 @@ final class OutcomeScorer {
   private static final long MIN_GAIN_NANOS = 15 * SimTime.SECOND;
 
   private final List<DrillIncident> incidents;
+  private final Predicate<DrillIncident> hasWaited;
   private final RecoveryTracker recovery;
   private final Report report;
   private final List<FaultOutcome> unattended;
@@ -30,6 +32,7 @@ final class OutcomeScorer {
 
   OutcomeScorer(OutcomeScoring scoring, Report report) {
     this.incidents = scoring.incidents().all();
+    this.hasWaited = scoring.incidents()::hasWaited;
     this.recovery = scoring.recovery();
     this.report = report;
     this.unattended = scoring.unattended();
@@ -173,13 +176,15 @@ final class OutcomeScorer {
         : DrillOutcome.Exercise.RECOVERY;
   }
 
-  /** An action can decide whether a fault starts, so the two runs may have different faults. */
+  /** An action can decide whether and when a fault starts, so the two runs may differ in both. */
   private FaultOutcome baseline(int index) {
-    String line = incidents.get(index).line();
+    DrillIncident incident = incidents.get(index);
+    String line = incident.line();
     return unattended.stream()
         .filter(each -> each.line().equals(line))
         .skip(incidents.stream().limit(index).filter(each -> each.line().equals(line)).count())
         .findFirst()
+        .map(each -> hasWaited.test(incident) ? each.startingAt(incident.startNanos()) : each)
         .orElse(FaultOutcome.PERSISTENT);
   }
 

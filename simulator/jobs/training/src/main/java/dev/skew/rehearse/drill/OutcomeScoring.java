@@ -161,11 +161,11 @@ class OutcomeScoring implements Scoring {
 
   /**
    * A drill lasts until the last step of its timeline. A scenario without faults runs for its full
-   * duration, so that the trainer can inject some.
+   * duration, so that the trainer can inject some. So does one whose fault is still waiting.
    */
   private long earliestEndNanos() {
     Optional<Long> lastStepNanos = incidents.lastPlannedNanos();
-    if (lastStepNanos.isPresent() && !incidents.all().isEmpty()) {
+    if (lastStepNanos.isPresent() && !incidents.all().isEmpty() && !incidents.awaitsFault()) {
       return lastStepNanos.get();
     }
     return Math.max(lastStepNanos.orElse(0L), request.scenario().duration().toNanos());
@@ -220,6 +220,7 @@ class OutcomeScoring implements Scoring {
 
   /**
    * The unattended run gives each fault time to heal, and at least as long as the responders took.
+   * A fault that waits can start later in that run, until the end of the scenario.
    */
   private long unattendedEndNanos() {
     long latestNanos = 0;
@@ -230,7 +231,9 @@ class OutcomeScoring implements Scoring {
         latestNanos = Math.max(latestNanos, repairedNanos);
       }
     }
-    return latestNanos + CONFIRMATION_NANOS;
+    boolean anyHasWaited = incidents.all().stream().anyMatch(incidents::hasWaited);
+    long laterStartNanos = anyHasWaited ? request.scenario().duration().toNanos() : 0;
+    return latestNanos + laterStartNanos + CONFIRMATION_NANOS;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.drill;
 
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StepRole;
 import dev.skew.rehearse.scenario.Story;
@@ -26,21 +27,26 @@ public final class RecordedResponses {
    * The drill's own debrief, and then a paragraph for each recorded response.
    *
    * @param commands those of the trainee
+   * @param faults those that have started, in start order
    */
-  public static List<String> debrief(Scenario scenario, long seed, List<TimedCommand> commands) {
+  public static List<String> debrief(
+      Scenario scenario, long seed, List<TimedCommand> commands, List<HiddenFault> faults) {
     List<String> paragraphs = new ArrayList<>(scenario.debrief(seed));
     Story story = scenario.story().asDrill();
     List<Optional<Duration>> times = story.fixedTimes();
+    Optional<Duration> firstStart =
+        faults.stream()
+            .findFirst()
+            .filter(any -> ModelFeature.WAITING_FAULTS_SCORED.isIn(scenario.model()))
+            .map(first -> Duration.ofNanos(first.startNanos()));
     for (int i = 0; i < times.size(); i++) {
       StoryStep fault = story.steps().get(i);
-      if (fault.role() == StepRole.FAULT && times.get(i).isPresent()) {
-        Duration at = times.get(i).get();
-        story
-            .traineeSteps()
-            .forEach(
-                each ->
-                    paragraphs.add(
-                        recorded(each, fault, at, scenario) + played(each, at, commands)));
+      Optional<Duration> time = times.get(i).or(() -> firstStart);
+      if (fault.role() == StepRole.FAULT && time.isPresent()) {
+        Duration at = time.get();
+        for (StoryStep response : story.traineeSteps()) {
+          paragraphs.add(recorded(response, fault, at, scenario) + played(response, at, commands));
+        }
         break;
       }
     }

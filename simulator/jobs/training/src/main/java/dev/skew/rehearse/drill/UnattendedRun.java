@@ -7,6 +7,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The outcome of a drill's faults without any response.
@@ -23,14 +24,32 @@ record UnattendedRun(
 
   /**
    * @param line the command of the fault
+   * @param startNanos when it began
    * @param repairedNanos from when nothing was left to repair, or {@link RecoveryTracker#NEVER}
    * @param mitigatedNanos from when users were served without a relapse; 0 if that was not
    *     simulated
    * @param isSelfHealing whether it needs no repair, even if other faults do
    */
-  record FaultOutcome(String line, long repairedNanos, long mitigatedNanos, boolean isSelfHealing) {
+  record FaultOutcome(
+      String line,
+      long startNanos,
+      long repairedNanos,
+      long mitigatedNanos,
+      boolean isSelfHealing) {
 
-    static final FaultOutcome PERSISTENT = new FaultOutcome("", RecoveryTracker.NEVER, 0, false);
+    static final FaultOutcome PERSISTENT = new FaultOutcome("", 0, RecoveryTracker.NEVER, 0, false);
+
+    /** The same course for a fault that begins at another time. */
+    FaultOutcome startingAt(long nanos) {
+      LongUnaryOperator moved =
+          time -> time == 0 || time == RecoveryTracker.NEVER ? time : time - startNanos + nanos;
+      return new FaultOutcome(
+          line,
+          nanos,
+          moved.applyAsLong(repairedNanos),
+          moved.applyAsLong(mitigatedNanos),
+          isSelfHealing);
+    }
   }
 
   /** Simulates a drill without the responders' commands. */
@@ -67,6 +86,7 @@ record UnattendedRun(
     if (repairedNanos != RecoveryTracker.NEVER) {
       return new FaultOutcome(
           incident.line(),
+          incident.startNanos(),
           repairedNanos,
           recovery.mitigatedNanos(incident),
           repairedNanos - incident.lastStartNanos() <= HEALING_NANOS);
@@ -86,6 +106,7 @@ record UnattendedRun(
         incident.isActive() && DrillIncident.TOLERABLE.contains(incident.faultClass());
     return new FaultOutcome(
         incident.line(),
+        incident.startNanos(),
         RecoveryTracker.NEVER,
         recovery.mitigatedNanos(incident),
         !lasting.isEmpty() && !lasting.contains(incident) && !hasLeftDamage && !isTolerable);

@@ -89,7 +89,11 @@ public record Review(
 
   /** The drill's own account of the incident, in paragraphs with {@code `code`} spans. */
   public List<String> explanation() {
-    return RecordedResponses.debrief(request.scenario(), request.seed(), request.commands());
+    return RecordedResponses.debrief(
+        request.scenario(),
+        request.seed(),
+        request.commands(),
+        score.faults().stream().map(Score.FaultScore::fault).toList());
   }
 
   /** The source of a timeline entry. */

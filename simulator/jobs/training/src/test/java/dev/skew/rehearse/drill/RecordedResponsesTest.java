@@ -40,7 +40,7 @@ class RecordedResponsesTest {
   void theDebriefSetsTheTraineesTimeBesideTheRecordedOne() {
     Scenario drill = Drills.request(RunRequest.of(STORY, 1)).scenario();
 
-    assertThat(RecordedResponses.debrief(drill, 1, List.of(at(190, PROMOTE))))
+    assertThat(RecordedResponses.debrief(drill, 1, List.of(at(190, PROMOTE)), List.of()))
         .containsExactly(
             "Recorded response, 4m after the first fault: We fail over (`"
                 + PROMOTE
@@ -50,7 +50,7 @@ class RecordedResponsesTest {
 
   @Test
   void aCommandBeforeTheFaultIsNoResponse() {
-    assertThat(RecordedResponses.debrief(STORY, 1, List.of(at(10, PROMOTE))).get(0))
+    assertThat(RecordedResponses.debrief(STORY, 1, List.of(at(10, PROMOTE)), List.of()).get(0))
         .contains("You ran no such command");
   }
 

@@ -214,7 +214,7 @@ final class DrillChecks {
     if (!Drills.scoresJudgment(drill.scenario())) {
       return Optional.of("its model is frozen");
     }
-    return drill.scenario().timeline().isEmpty()
+    return drill.scenario().commands().isEmpty()
         ? Optional.of("its timeline is empty")
         : Optional.empty();
   }

@@ -73,7 +73,8 @@ final class DrillStatus {
   static List<String> debrief(SandboxRun run) {
     RunRequest played = run.plannedRequest();
     Scenario scenario = played.scenario();
-    List<String> own = RecordedResponses.debrief(scenario, played.seed(), played.commands());
+    List<String> own =
+        RecordedResponses.debrief(scenario, played.seed(), played.commands(), run.drill().faults());
     return own.isEmpty() ? scenario.description().strip().lines().toList() : own;
   }
 
