@@ -3764,7 +3764,7 @@ paths:
                 fault: { type: string, description: "Runs one fault of the coverage map, such as `app-outage-web`, instead of the timeline." }
                 history: { type: string, description: "Healthy monitoring data before each run, such as `3d`; at most `30d`. Overrides the scenario's `history`." }
                 ignoreAlerts:
-                  description: Alerts that do not count as pages in `longest-unpaged-outage`.
+                  description: Alerts that do not count as pages in `longest-unpaged-outage` and `alerts-paged`.
                   type: array
                   items: { type: string }
             examples:
@@ -5593,6 +5593,21 @@ components:
           type: array
           description: The steps of the scenario, and the rows of the timeline that none of them covers. Missing or empty in a result of an earlier release.
           items: { $ref: "#/components/schemas/StepResult" }
+        timing:
+          enum: [matches, differs, unchecked]
+          description: How the times of the steps compare with the record. Missing or `unchecked` in a result of an earlier release.
+        times:
+          type: array
+          description: The intervals between steps that include a wait for a condition, or that differ from the record.
+          items:
+            type: object
+            required: [aspect, recorded, replayed, tolerance, agrees]
+            properties:
+              aspect: { type: string, description: "The two steps, as in `page after disk`." }
+              recorded: { type: string }
+              replayed: { type: string }
+              tolerance: { type: string }
+              agrees: { type: boolean }
     IncidentFactBasis:
       type: object
       description: Whether the scenario takes a recorded fact from the record, or reproduces it by itself.

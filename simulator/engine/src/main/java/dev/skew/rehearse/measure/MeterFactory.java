@@ -197,6 +197,7 @@ record MeterFactory(
       case WRITE_P99 -> latency(kinds::isWrite, 0.99);
       case READ_P50 -> latency(kinds::isRead, 0.5);
       case READ_P99 -> latency(kinds::isRead, 0.99);
+      case ALERTS_PAGED -> new PagedAlertsMeter(telemetry.pages());
       case RETRANSMISSIONS -> new IncreaseMeter(this::retransmissions);
       case WRITES_FROZEN ->
           OperationMeters.completed(

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -130,11 +131,23 @@ public final class TelemetryMeters {
       Expr query = parse(request.scenario(), metric.expression());
       return audit(nowNanos).untested(query, fromNanos, toNanos).map(Caveat::notTested);
     }
+    if (probe instanceof Probe.OfMeasure measure && measure.type() == Measure.ALERTS_PAGED) {
+      return hasOwnRules()
+          ? gate.paging(measure.condition())
+          : Optional.of(Caveat.notTested("the run has none of your rules; give them with --rules"));
+    }
     return probe instanceof Probe.OfMeasure measure
             && measure.type() == Measure.LONGEST_UNPAGED_OUTAGE
             && !hasOwnPager()
         ? gate.paging(measure.condition())
         : Optional.empty();
+  }
+
+  /** A profile adapts the expressions of the built-in rules, so only names identify them. */
+  private boolean hasOwnRules() {
+    Function<RuleGroup, List<String>> names = group -> List.of(group.file(), group.name());
+    List<List<String>> builtIn = request.scenario().model().rules().stream().map(names).toList();
+    return !config().rules().stream().map(names).allMatch(builtIn::contains);
   }
 
   /** Frees the analysis behind the caveats, which a live run would otherwise retain. */

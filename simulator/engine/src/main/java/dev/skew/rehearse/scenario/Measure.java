@@ -75,6 +75,7 @@ public enum Measure implements MeasureType, Labelled.ByName {
       "longest period of failed or degraded seconds; five consecutive healthy seconds end it"
           + " (operations)"),
   LONGEST_UNPAGED_OUTAGE(Unit.DURATION, "longest time an outage lasted before a page (operations)"),
+  ALERTS_PAGED(Unit.COUNT, "alerts of your own rules, by name, that paged (cluster)"),
   LONGEST_WRITE_GAP(Unit.DURATION, "longest time without an acknowledged write (operations)"),
   WRITE_P50(Unit.DURATION, "median latency of acknowledged writes (operations)"),
   WRITE_P99(Unit.DURATION, "p99 latency of acknowledged writes (operations)"),

@@ -287,7 +287,7 @@ class StoryIncidentTest {
   }
 
   @Test
-  void theHeadlineSaysThatTheImpactDiffersAlthoughTheStepsMatch() {
+  void aReplayDiffersIfItsImpactDoesAlthoughTheStepsMatch() {
     String postmortem = "- 2025-03-05 10:00 UTC The server crashes";
     var answers = Map.of("affected", "api", "severity", "30%", "start", "row-1", "end", "90s");
 
@@ -296,10 +296,43 @@ class StoryIncidentTest {
             TestIncidents.onScenario(postmortem, answers, SYSTEM + ERRORS), Questions.NONE);
 
     assertThat(report.comparison().orElseThrow().check().orElseThrow().result())
-        .isEqualTo(Result.MATCHES);
+        .isEqualTo(Result.DIFFERS);
     assertThat(TestIncidents.text(report))
         .contains(
-            "Replay check: matches in its steps, but differs in its impact",
+            "Replay check: differs",
+            "2 of 2 steps reproduced",
             "The replay differs from the record");
+  }
+
+  private static ReplayCheck checkWithTimes(String seen, String repair) {
+    return check(
+        (SYSTEM + RESPONSE)
+            .replace("id: crash,", "id: crash, recorded: '10:00',")
+            .replace("id: seen,", "id: seen, " + seen)
+            .replace("id: repair,", "id: repair, " + repair));
+  }
+
+  @Test
+  void aTimeThatDiffersFromTheRecordShowsOnlyInItsOwnStep() {
+    ReplayCheck check = checkWithTimes("recorded: '10:20',", "recorded: '10:21',");
+
+    assertThat(check.timing()).isEqualTo(Result.DIFFERS);
+    assertThat(check.matchesThroughout()).isFalse();
+    assertThat(check.headline()).isEqualTo("matches in its steps, but differs in their times");
+    assertThat(check.times())
+        .extracting(ReplayCheck.Comparison::aspect, ReplayCheck.Comparison::recorded)
+        .containsExactly(tuple("seen after crash", "20m"));
+  }
+
+  @Test
+  void aShortenedDelayDiffersFromTheRecord() {
+    assertThat(checkWithTimes("recorded: '10:00',", "recorded: '12:00',").summary())
+        .endsWith("The times differ from the record: repair comes 40s after seen, not 2h.");
+  }
+
+  @Test
+  void timesMatchOnlyIfTheRunDecidesOneOfThem() {
+    assertThat(checkWithTimes("", "recorded: '10:01',").timing()).isEqualTo(Result.MATCHES);
+    assertThat(check(SYSTEM + ERRORS + RECOVERY).timing()).isEqualTo(Result.UNCHECKED);
   }
 }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param assumptions the unconfirmed ones on which the result rests
  * @param bases one for each row, and then those of the compared series
  * @param steps those of the scenario, and the rows that none of them covers
+ * @param timing the label of the result for the times of the steps
  */
 public record Check(
     String result,
@@ -28,11 +29,15 @@ public record Check(
     List<ReplayCheck.Comparison> rows,
     List<String> assumptions,
     List<FactBasis> bases,
-    List<StepJson> steps) {
+    List<StepJson> steps,
+    String timing,
+    List<ReplayCheck.Comparison> times) {
   /** Completes a result of an earlier release. */
   public Check {
     bases = bases == null ? List.of() : bases;
     steps = steps == null ? List.of() : steps;
+    timing = timing == null ? ReplayCheck.Result.UNCHECKED.label() : timing;
+    times = times == null ? List.of() : times;
   }
 
   static Check of(Incident incident, MonitoredRun run, SimulationRunner runner) {
@@ -57,7 +62,9 @@ public record Check(
         check.rows(),
         document.assumptions(),
         document.basisOrUnknown().explain(impact, run.impact()),
-        steps.json());
+        steps.json(),
+        check.timing().label(),
+        check.times());
   }
 
   public List<StepResult> stepResults() {
@@ -71,13 +78,15 @@ public record Check(
         rows,
         assumptions,
         Stream.concat(bases.stream(), series.stream()).toList(),
-        steps);
+        steps,
+        timing,
+        times);
   }
 
   /** Without the assumptions. */
   public ReplayCheck comparison() {
     var known = Stream.of(ReplayCheck.Result.values()).filter(each -> each.label().equals(result));
-    return new ReplayCheck(known.findFirst().orElseThrow(), summary, rows);
+    return new ReplayCheck(known.findFirst().orElseThrow(), summary, rows, times);
   }
 
   /** Whether the run is known to be unlike the incident. */

@@ -1,6 +1,7 @@
 package dev.skew.incidents.analysis;
 
 import dev.skew.incidents.change.ActionItem;
+import dev.skew.incidents.change.AlertingChange;
 import dev.skew.incidents.change.ItemFiles;
 import dev.skew.incidents.verdict.SeedDifference;
 import dev.skew.runs.input.BadInputException;
@@ -55,6 +56,11 @@ public record ItemQuestions(
   /** The most simulations that the answers take. */
   int runs() {
     int variants = compares() ? 1 + items.size() + (findsHelp ? SuggestedSetting.MAX : 0) : 0;
-    return variants * SeedDifference.MAX_SEEDS + (savesCheck ? 1 : 0);
+    return variants * SeedDifference.MAX_SEEDS + (savesCheck ? 1 + newAlerts() : 0);
+  }
+
+  /** How many alerts the items add. */
+  public int newAlerts() {
+    return ActionItem.joining(items).changes(AlertingChange.NewAlert.class).size();
   }
 }

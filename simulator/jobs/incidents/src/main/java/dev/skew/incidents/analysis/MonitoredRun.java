@@ -3,6 +3,7 @@ package dev.skew.incidents.analysis;
 import dev.skew.incidents.change.ReplayRouting;
 import dev.skew.incidents.document.Documents;
 import dev.skew.incidents.document.Incident;
+import dev.skew.incidents.document.TimelineChange;
 import dev.skew.map.replay.ReplayedFaults;
 import dev.skew.rehearse.incident.ImpactRecorder;
 import dev.skew.rehearse.incident.RecordedImpact;
@@ -12,6 +13,8 @@ import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RuleErrors;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.StepRole;
+import dev.skew.rehearse.scenario.Story;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Listeners;
@@ -97,11 +100,39 @@ record MonitoredRun(
     return Documents.seconds(nanosAt(page.notifiedMillis().orElseThrow()) - fromNanos);
   }
 
-  /** The faults of the run's scenario, as the judge of tunings sees them. */
+  /** When the first fault of the run's scenario began, which a step that waits leaves open. */
+  long faultNanos() {
+    Story story = request.scenario().story();
+    boolean anyWaits =
+        story.positionsOfWaitingCommands().stream()
+            .anyMatch(index -> story.steps().get(index).role() == StepRole.FAULT);
+    long earliestNanos = TimelineChange.requireFault(request.scenario());
+    return !anyWaits
+        ? earliestNanos
+        : report.steps().stream()
+            .filter(each -> each.role() == StepRole.FAULT && !each.command().isEmpty())
+            .flatMapToLong(each -> each.times().dueNanos().stream())
+            .filter(nanos -> nanos >= earliestNanos)
+            .min()
+            .orElse(earliestNanos);
+  }
+
+  /** The faults of the run's scenario that it has reached, as the judge of tunings sees them. */
   ReplayedFaults faults(Scenario scenario) {
     List<TimelineEntry> entries = new ArrayList<>(scenario.timeline());
+    Story story = scenario.story();
+    for (int index : story.positionsOfWaitingCommands()) {
+      if (hasHappened(story.nameAt(index))) {
+        entries.add(story.steps().get(index).command().orElseThrow());
+      }
+    }
     entries.removeAll(Draft.routineEntries(scenario));
     return ReplayedFaults.of(monitoring, scenario.withTimeline(entries));
+  }
+
+  private boolean hasHappened(String step) {
+    return report.steps().stream()
+        .anyMatch(each -> each.name().equals(step) && each.simulated().isPresent());
   }
 
   /** Describes failed commands and an early stop. */

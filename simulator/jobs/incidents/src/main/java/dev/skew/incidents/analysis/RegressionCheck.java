@@ -35,8 +35,6 @@ final class RegressionCheck {
   private static final List<Measure> AVAILABILITY =
       List.of(Measure.READ_AVAILABILITY, Measure.WRITE_AVAILABILITY, Measure.REQUEST_SUCCESS);
 
-  private static final int PAGE_TOLERANCE_SECONDS = 60;
-
   private static final String SILENT_ALERT =
       "'%s' does not page in the replay, so a check cannot expect it; correct the alert, or leave it out";
   private static final String PREVENTED_ALERT =
@@ -65,7 +63,7 @@ final class RegressionCheck {
       if (!items.isEmpty()) {
         requireNewAlertsToPage(run.requireTested(), runner);
       }
-      return new RegressionCheck(run).text();
+      return new RegressionCheck(run).text(new ExpectedPages(run, runner));
     } catch (UntestableItemException e) {
       throw new BadInputException(e.reason());
     }
@@ -94,10 +92,10 @@ final class RegressionCheck {
     return new RegressionCheck(run).firstPage(alert::equals).isPresent();
   }
 
-  private String text() {
+  private String text(ExpectedPages pages) {
     expectAvailability();
     expectLatency();
-    expectPages();
+    expectPages(pages);
     refuseIf(expectations.isEmpty(), "the replay has neither requests nor a page to check");
     expectWrites();
     return DrillScenarios.ofCheck(
@@ -171,24 +169,26 @@ final class RegressionCheck {
     }
   }
 
-  /** A scenario cannot contain a rule, so it expects the condition of a new alert. */
-  private void expectPages() {
-    firstPage(name -> !NewAlert.isNew(name))
-        .ifPresent(
-            alert ->
-                expectations.add(
-                    "alert: %s, %s"
-                        .formatted(
-                            YamlText.json(alert.alertName()),
-                            window(alert.firedAtMillis().orElseThrow()))));
-    List<NewAlert> added = tested.variant().item().changes(NewAlert.class);
-    for (int i = 0; i < added.size(); i++) {
-      String expression = added.get(i).expression();
-      AlertEpisode first = firstPage(NewAlert.name(i)::equals).orElseThrow();
-      String query = YamlText.json("count(%s) or vector(0)".formatted(expression));
+  /** A check with a new alert runs with the team's rules, and so without the built-in ones. */
+  private void expectPages(ExpectedPages pages) {
+    if (tested.replay().hasOwnRules() || !tested.variant().item().has(NewAlert.class)) {
+      firstPage(name -> !NewAlert.isNew(name))
+          .ifPresent(
+              alert ->
+                  expectations.add(
+                      "alert: %s, %s"
+                          .formatted(
+                              YamlText.json(alert.alertName()),
+                              window(alert.firedAtMillis().orElseThrow()))));
+    }
+    for (ExpectedPages.Bound each : pages.bounds()) {
       expectations.add(
-          "metric: %s, comparator: at-least, value: 1, edge: any, %s"
-              .formatted(query, window(first.activeAtMillis())));
+          "measure: %s, comparator: at-least, value: %d, start: %ds, end: %ds"
+              .formatted(
+                  Measure.ALERTS_PAGED.label(),
+                  each.alerts(),
+                  pages.startSeconds(),
+                  each.endSeconds()));
     }
   }
 
@@ -203,7 +203,7 @@ final class RegressionCheck {
   private String window(long millis) {
     long end =
         Math.min(
-            run.nanosAt(millis) / SimTime.SECOND + PAGE_TOLERANCE_SECONDS,
+            run.nanosAt(millis) / SimTime.SECOND + ExpectedPages.TOLERANCE_SECONDS,
             tested.variant().scenario().duration().toSeconds());
     return "start: %ss, end: %ss".formatted(faultNanos / SimTime.SECOND, end);
   }

@@ -69,7 +69,7 @@ public record RuleCheck(
     return new Work<>(
         RUNS,
         runner -> {
-          Double builtIn = firstPage(MonitoredRun.of(incident, request, runner), faultNanos);
+          Double builtIn = firstPage(MonitoredRun.of(incident, request, runner));
           MonitoredRun run =
               MonitoredRun.of(
                   incident.document().recorded(), request, monitoring.alerting(), runner);
@@ -78,7 +78,8 @@ public record RuleCheck(
         });
   }
 
-  private static @Nullable Double firstPage(MonitoredRun run, long faultNanos) {
+  private static @Nullable Double firstPage(MonitoredRun run) {
+    long faultNanos = run.faultNanos();
     return run.pagesFrom(faultNanos).stream()
         .findFirst()
         .map(page -> run.secondsTo(page, faultNanos))

@@ -100,7 +100,7 @@ record RuleObserver(RecordedAlerts record, MonitoredRun run, ReplayedFaults faul
     }
     if (caused.isEmpty()) {
       faults
-          .whyUntested(rule, record.faultNanos(), run.report().virtualNanos())
+          .whyUntested(rule, run.faultNanos(), run.report().virtualNanos())
           .map(Behavior.LACKS_DATA::seen)
           .ifPresent(seen::add);
     }
@@ -183,7 +183,7 @@ record RuleObserver(RecordedAlerts record, MonitoredRun run, ReplayedFaults faul
   }
 
   private long faultMillis() {
-    return run.monitoring().millisAt(record.faultNanos());
+    return run.monitoring().millisAt(run.faultNanos());
   }
 
   /** The seconds from the first fault to a timestamp of the monitoring system. */

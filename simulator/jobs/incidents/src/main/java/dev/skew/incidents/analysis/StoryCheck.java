@@ -37,8 +37,13 @@ import java.util.stream.IntStream;
  * @param steps also the rows of the record that no step covers
  * @param consequences the names of the steps that emerge, and are missed in a run without faults
  * @param isChecked whether any step says what the run must show
+ * @param intervals between the steps that have a recorded and a simulated time
  */
-public record StoryCheck(List<StepResult> steps, List<String> consequences, boolean isChecked) {
+public record StoryCheck(
+    List<StepResult> steps,
+    List<String> consequences,
+    boolean isChecked,
+    List<StepInterval> intervals) {
 
   private static final String REGARDLESS = "it also happens without the faults";
   private static final int MAX_LISTED = 3;
@@ -46,6 +51,7 @@ public record StoryCheck(List<StepResult> steps, List<String> consequences, bool
   public StoryCheck {
     steps = List.copyOf(steps);
     consequences = List.copyOf(consequences);
+    intervals = List.copyOf(intervals);
   }
 
   /** The most simulations that {@link #of} adds. */
@@ -75,13 +81,13 @@ public record StoryCheck(List<StepResult> steps, List<String> consequences, bool
       RunRequest request, Report report, List<RuleGroup> rules, SimulationRunner runner) {
     Story story = request.scenario().story();
     if (!story.isChecked()) {
-      return new StoryCheck(report.steps(), List.of(), false);
+      return new StoryCheck(report.steps(), List.of(), false, List.of());
     }
     Function<Predicate<StoryStep>, StoryCheck> checkWithPinned =
         isPinned -> {
           RunRequest control =
               withoutFaults(request, PinnedSteps.of(story, report.steps(), isPinned));
-          return compare(report, runner.run(control, AlertingConfig.of(rules)).steps());
+          return compare(story, report, runner.run(control, AlertingConfig.of(rules)).steps());
         };
     StoryCheck check = checkWithPinned.apply(any -> true);
     return check.consequences().isEmpty() && hasWaitingResponse(story)
@@ -103,7 +109,7 @@ public record StoryCheck(List<StepResult> steps, List<String> consequences, bool
     return RunRequest.of(control, request.seed());
   }
 
-  private static StoryCheck compare(Report report, List<StepResult> control) {
+  private static StoryCheck compare(Story story, Report report, List<StepResult> control) {
     Map<String, StepResult> withoutFaults =
         control.stream().collect(Collectors.toMap(StepResult::name, each -> each));
     List<StepResult> steps = new ArrayList<>();
@@ -119,7 +125,7 @@ public record StoryCheck(List<StepResult> steps, List<String> consequences, bool
               ? step.withDetail(step.detail() + "; " + REGARDLESS)
               : step);
     }
-    return new StoryCheck(steps, consequences, true);
+    return new StoryCheck(steps, consequences, true, StepInterval.of(story, steps));
   }
 
   /**
@@ -143,7 +149,7 @@ public record StoryCheck(List<StepResult> steps, List<String> consequences, bool
         all.add(position, uncovered(id, row, time));
       }
     }
-    return new StoryCheck(all, consequences, isChecked);
+    return new StoryCheck(all, consequences, isChecked, intervals);
   }
 
   /** A bare command at the time of a row need not be what the row describes. */
@@ -179,7 +185,8 @@ public record StoryCheck(List<StepResult> steps, List<String> consequences, bool
   }
 
   /**
-   * The check of the replay as a whole. Checked steps decide it, and otherwise the impact does.
+   * The check of the replay as a whole. It matches only if neither the steps nor the impact differ.
+   * The times have their own result, because a story may shorten them, and other rules move a page.
    *
    * @param mishap why the run is not what its scenario describes, if so
    */
@@ -197,14 +204,24 @@ public record StoryCheck(List<StepResult> steps, List<String> consequences, bool
     List<String> sentences =
         new ArrayList<>(List.of(StepResult.summary(steps) + ".", ofSteps.summary()));
     StepResult.noteOnOptional(steps).ifPresent(sentences::add);
-    if (impact.result() == Result.DIFFERS && mishap.isEmpty()) {
+    boolean hasMatchingSteps = ofSteps.result() == Result.MATCHES;
+    boolean impactDiffers =
+        impact.result() == Result.DIFFERS
+            || (impact.result() == Result.NOT_REPRODUCED && hasMatchingSteps);
+    if (impactDiffers && mishap.isEmpty()) {
       sentences.add(impact.summary());
-      if (ofSteps.result() == Result.MATCHES) {
-        sentences.add("The steps decide the check, but figures on the impact are off accordingly.");
-      }
+    }
+    List<String> otherTimes =
+        intervals.stream().filter(each -> !each.agrees()).map(StepInterval::difference).toList();
+    if (!otherTimes.isEmpty()) {
+      sentences.add("The times differ from the record: " + String.join("; ", otherTimes) + ".");
     }
     sentences.removeIf(String::isEmpty);
-    return new ReplayCheck(ofSteps.result(), String.join(" ", sentences), impact.rows());
+    return new ReplayCheck(
+        hasMatchingSteps && impactDiffers ? Result.DIFFERS : ofSteps.result(),
+        String.join(" ", sentences),
+        impact.rows(),
+        intervals.stream().filter(StepInterval::isEvidence).map(StepInterval::row).toList());
   }
 
   private ReplayCheck ofSteps(Optional<String> mishap) {

@@ -102,7 +102,8 @@ public final class IncidentOpening {
   private void checkVerdict(ReplayCheck check) {
     String verdict = "Replay check: " + check.headline();
     switch (check.result()) {
-      case MATCHES -> opening.result(Paint.GOOD, verdict);
+      case MATCHES ->
+          opening.result(check.matchesThroughout() ? Paint.GOOD : Paint.STRONG, verdict);
       case UNCHECKED -> opening.result(Paint.STRONG, verdict);
       case DIFFERS, NOT_REPRODUCED -> {
         opening.result(Paint.BAD, verdict);

@@ -84,12 +84,13 @@ public final class TimelineSections {
 
   /** The recorded impact beside the replayed one, and how much their agreement proves. */
   public static List<Block> check(ReplayCheck check, List<FactBasis> bases) {
-    Table table =
-        Table.of(
-            List.of("impact", "recorded", "replayed", "tolerance", "result"),
-            check.rows(),
-            TimelineSections::aspect);
-    return List.of(table.unwrapped(), bases(bases, check));
+    return List.of(
+        sideBySide("time", check.times()), sideBySide("impact", check.rows()), bases(bases, check));
+  }
+
+  private static Table sideBySide(String subject, List<ReplayCheck.Comparison> rows) {
+    List<String> columns = List.of(subject, "recorded", "replayed", "tolerance", "result");
+    return Table.of(columns, rows, TimelineSections::aspect).unwrapped();
   }
 
   private static Table.Row aspect(ReplayCheck.Comparison row) {

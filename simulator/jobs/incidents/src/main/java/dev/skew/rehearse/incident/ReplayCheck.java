@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param summary one sentence
  * @param rows for start, end and size; empty if neither the record nor the run has an impact
+ * @param times the intervals between steps that were compared
  */
-public record ReplayCheck(Result result, String summary, List<Comparison> rows) {
+public record ReplayCheck(
+    Result result, String summary, List<Comparison> rows, List<Comparison> times) {
 
   /** Records give whole minutes, and a rollout or a failover takes up to a minute. */
   private static final long MIN_TOLERANCE_NANOS = 60 * SimTime.SECOND;
@@ -54,9 +56,9 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
   }
 
   /**
-   * One aspect of the impact, as text.
+   * One aspect of the impact, or one interval between steps, as text.
    *
-   * @param aspect {@code start}, {@code end} or {@code size}
+   * @param aspect {@code start}, {@code end}, {@code size} or the names of the steps
    * @param tolerance the largest difference that agrees; empty if it was not compared
    * @param agrees null if it was not compared
    */
@@ -73,6 +75,12 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
 
   public ReplayCheck {
     rows = List.copyOf(rows);
+    times = List.copyOf(times);
+  }
+
+  /** A check of the impact alone. */
+  public ReplayCheck(Result result, String summary, List<Comparison> rows) {
+    this(result, summary, rows, List.of());
   }
 
   /**
@@ -197,17 +205,32 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
         .anyMatch(row -> row.aspect().equals(aspect) && Boolean.FALSE.equals(row.agrees()));
   }
 
-  /** The result in words. Steps can decide for a match although the impact differs. */
+  /** How the times of the steps compare with the record. */
+  public Result timing() {
+    if (times.isEmpty()) {
+      return Result.UNCHECKED;
+    }
+    return times.stream().allMatch(row -> Boolean.TRUE.equals(row.agrees()))
+        ? Result.MATCHES
+        : Result.DIFFERS;
+  }
+
+  /** Whether it matches, and no time differs either. */
+  public boolean matchesThroughout() {
+    return result == Result.MATCHES && timing() != Result.DIFFERS;
+  }
+
+  /** The result in words. */
   public String headline() {
-    boolean impactDiffers = rows.stream().anyMatch(row -> Boolean.FALSE.equals(row.agrees()));
-    return result == Result.MATCHES && impactDiffers
-        ? "matches in its steps, but differs in its impact"
+    return result == Result.MATCHES && !matchesThroughout()
+        ? "matches in its steps, but differs in their times"
         : result.label();
   }
 
   /** Writes the fields of one object. */
   public void write(JsonObject json) {
     json.put("result", result.label()).put("summary", summary).put("rows", rows);
+    json.put("timing", timing().label()).put("times", times);
   }
 
   private static double expectedAffected(RecordedImpact impact, UserRequests users, long runNanos) {

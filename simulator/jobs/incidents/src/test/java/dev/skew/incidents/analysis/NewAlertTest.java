@@ -1,5 +1,7 @@
 package dev.skew.incidents.analysis;
 
+import static dev.skew.rehearse.simulation.Report.Verdict.FAILED;
+import static dev.skew.rehearse.simulation.Report.Verdict.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +11,8 @@ import dev.skew.rehearse.scenario.AwaitedRules;
 import dev.skew.rehearse.scenario.Replayed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
@@ -44,8 +48,12 @@ class NewAlertTest {
   }
 
   private static ItemReplay replay() throws Exception {
+    return replay("");
+  }
+
+  private static ItemReplay replay(String added) throws Exception {
     Scenario read = TestScenarios.read(STORY);
-    var groups = RuleFile.read("rules.yml", rules(""), read.monitoring().dialect()).groups();
+    var groups = RuleFile.read("rules.yml", rules(added), read.monitoring().dialect()).groups();
     var monitoring =
         new TeamMonitoring(
             AwaitedRules.bind(read, groups),
@@ -83,6 +91,42 @@ class NewAlertTest {
                 .orElseThrow()
                 .awaitedAlerts())
         .containsExactly("Late");
+  }
+
+  private static Report.Verdict verdictOf(String check, String rules) throws Exception {
+    Scenario read = TestScenarios.read(check);
+    var groups = RuleFile.read("rules.yml", rules, read.monitoring().dialect()).groups();
+    RunRequest request = RunRequest.of(AwaitedRules.bind(read, groups), 1);
+    return new Simulation().run(request, AlertingConfig.of(groups)).verdict();
+  }
+
+  @Test
+  void aCheckPassesOnlyWithRulesThatPageForItsAlert() throws Exception {
+    String check = RegressionCheck.of(replay(), List.of(ALERT), 1, new Simulation());
+
+    assertThat(verdictOf(check, rules(rule("AnyName", "30s", "page")))).isEqualTo(PASSED);
+    assertThat(verdictOf(check, rules(rule("AnyName", "30s", "warning")))).isEqualTo(FAILED);
+    assertThat(verdictOf(check, rules(""))).isEqualTo(FAILED);
+    assertThat(TestScenarios.simulate(check).verdict()).isNotEqualTo(PASSED);
+  }
+
+  @Test
+  void anotherAlertThatPagesAsSoonDoesNotStandInForTheNewOne() throws Exception {
+    String other = rule("Other", "0s", "page");
+    String check = RegressionCheck.of(replay(other), List.of(ALERT), 1, new Simulation());
+
+    assertThat(verdictOf(check, rules(other + ", " + rule("New", "30s", "page"))))
+        .isEqualTo(PASSED);
+    assertThat(verdictOf(check, rules(other))).isEqualTo(FAILED);
+  }
+
+  @Test
+  void aCheckDoesNotExpectAnAlertTwiceIfTheRulesAlreadyHaveIt() throws Exception {
+    String own = rule("Soon", "30s", "page");
+    String check = RegressionCheck.of(replay(own), List.of(ALERT), 1, new Simulation());
+
+    assertThat(verdictOf(check, rules(own))).isEqualTo(PASSED);
+    assertThat(verdictOf(check, rules(""))).isNotEqualTo(PASSED);
   }
 
   @Test

@@ -171,6 +171,8 @@ class RuleObserverTest {
             Check.of(INCIDENT, RUN, new Simulation()).rows(),
             List.of(),
             List.of(),
+            List.of(),
+            "unchecked",
             List.of());
     return new RuleObserver(
         new RecordedAlerts(incident, 60 * SimTime.SECOND), RUN, RUN.faults(SCENARIO), check);

@@ -10,7 +10,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RuleVerdictTest {
 
   private static final Check MATCHES =
-      new Check("matches", "It matches.", List.of(), List.of(), List.of(), List.of());
+      new Check(
+          "matches",
+          "It matches.",
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          "unchecked",
+          List.of());
 
   @Test
   void theGainIsRoundedToTheMinute() {
@@ -22,7 +30,15 @@ class RuleVerdictTest {
   @ValueSource(strings = {"differs", "not-reproduced"})
   void aReplayThatIsUnlikeTheRecordIsSaidFirst(String result) {
     Check check =
-        new Check(result, "It ends too soon.", List.of(), List.of(), List.of(), List.of());
+        new Check(
+            result,
+            "It ends too soon.",
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            "unchecked",
+            List.of());
 
     assertThat(new RuleVerdict(check, false, 1, 0, null, 480.0, null).text())
         .startsWith("It ends too soon.")
@@ -32,7 +48,15 @@ class RuleVerdictTest {
   @Test
   void silenceInAnUncheckedReplayIsQualified() {
     Check check =
-        new Check("unchecked", "It is not checked.", List.of(), List.of(), List.of(), List.of());
+        new Check(
+            "unchecked",
+            "It is not checked.",
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            "unchecked",
+            List.of());
 
     assertThat(new RuleVerdict(check, false, 1, 0, null, null, null).text())
         .endsWith("It is not checked.");

@@ -41,7 +41,7 @@ public final class AlertAndExportOptions {
       names = "--ignore-alert",
       paramLabel = "NAME",
       description =
-          "Do not count this alert as a page in the expectation longest-unpaged-outage. "
+          "Do not count this alert as a page in longest-unpaged-outage and alerts-paged. "
               + "Repeatable.")
   private List<String> ignored = List.of();
 
@@ -166,7 +166,8 @@ public final class AlertAndExportOptions {
   private static boolean readsAlerts(Probe probe) {
     return probe instanceof Probe.OfAlert
         || (probe instanceof Probe.OfMeasure measure
-            && measure.type() == Measure.LONGEST_UNPAGED_OUTAGE);
+            && (measure.type() == Measure.LONGEST_UNPAGED_OUTAGE
+                || measure.type() == Measure.ALERTS_PAGED));
   }
 
   public List<String> ignored() {

@@ -12,10 +12,12 @@ import dev.skew.incidents.change.ReplayRouting;
 import dev.skew.incidents.document.Edits;
 import dev.skew.incidents.document.IncidentBuilder;
 import dev.skew.incidents.document.Revision;
+import dev.skew.incidents.report.ComparisonReport;
 import dev.skew.incidents.report.DraftSections;
 import dev.skew.incidents.report.TimelineSections;
 import dev.skew.incidents.source.IncidentContent;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.incident.ReplayCheck;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.TimelineJson;
 import dev.skew.rehearse.incident.draft.BuiltInIncident;
@@ -94,7 +96,7 @@ import picocli.CommandLine.Option;
     title = "Metrics of the incident",
     names = "--metrics --prometheus --from --to --match --fit-runs")
 @OptionGroup(title = "The drafted scenario", names = "--on --no-project --drill --command --sooner")
-@OptionGroup(title = "Simulation", names = "--recording --begins --seed --model")
+@OptionGroup(title = "Simulation", names = "--recording --begins --seed --model --require-match")
 @OptionGroup(
     title = "Monitoring of the simulated system",
     names = "--rules --routing --profile --history")
@@ -113,6 +115,12 @@ public final class ImportCommand extends CliCommand {
       description =
           "Virtual time at which the incident starts, such as 30s (default: 0s; a drafted or built-in incident is aligned with its scenario).")
   private @Nullable Until start;
+
+  @Option(
+      names = "--require-match",
+      description =
+          "Exit 1 unless the run of --scenario or --recording matches the record, also in the times of its steps.")
+  private boolean requiresMatch;
 
   @Mixin private DraftOptions output = new DraftOptions();
 
@@ -169,6 +177,10 @@ public final class ImportCommand extends CliCommand {
     if (((writes && !writesOwnDrill) || hasMetrics) && (source.isSpecified() || start != null)) {
       throw new BadInputException(
           "--scenario, --recording and --begins compare a timeline with an existing run, and cannot be combined with metrics, or with --write without --drill");
+    }
+    if (requiresMatch && (writes || !source.isSpecified())) {
+      throw new BadInputException(
+          "--require-match requires --scenario or --recording, and cannot be combined with --write");
     }
     if (!questions.isEmpty() && (output.isDrill() || !(writes || source.isSpecified()))) {
       throw new BadInputException(
@@ -231,7 +243,7 @@ public final class ImportCommand extends CliCommand {
     return edits;
   }
 
-  /** Prints the comparison, and returns whether the replay of a recording diverged. */
+  /** Prints the comparison, and returns whether a recording diverged or a required match failed. */
   private boolean compare(Questions questions) throws BadFileException {
     IncidentContent content = files.readOne(false, console);
     Optional<ScenarioFile> file = source.readScenario();
@@ -259,10 +271,11 @@ public final class ImportCommand extends CliCommand {
     }
     var request =
         new IncidentRequest(subject, questions, scenario -> monitoring(input), run.seed());
-    Optional<String> divergence =
-        run(request, this::simulate).comparison().orElseThrow().divergence();
+    ComparisonReport comparison = run(request, this::simulate).comparison().orElseThrow();
+    Optional<String> divergence = comparison.divergence();
     divergence.ifPresent(text -> console.err().println(input.name() + ": " + text));
-    return divergence.isPresent();
+    boolean matches = comparison.check().filter(ReplayCheck::matchesThroughout).isPresent();
+    return divergence.isPresent() || (requiresMatch && !matches);
   }
 
   private void writeDrill(String text) {
@@ -290,7 +303,8 @@ public final class ImportCommand extends CliCommand {
     }
 
     report.draft().ifPresent(output::write);
-    asked.write(report, " --seed " + request.seed() + options.arguments(), console);
+    String runOptions = " --seed " + request.seed() + options.arguments();
+    asked.write(report, runOptions, !options.rulePaths().isEmpty(), console);
     report.comparison().ifPresent(each -> each.caveats().forEach(console::warn));
     if (format.isJson()) {
       console.printJson(

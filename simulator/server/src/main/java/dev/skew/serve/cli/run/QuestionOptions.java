@@ -22,6 +22,11 @@ import picocli.CommandLine.Option;
 /** The options of {@code skew import} that analyze a drafted or a given scenario. */
 final class QuestionOptions {
 
+  private static final String NEEDS_ALERT =
+      "the check expects your rules to have each new alert, under a name of its own";
+  private static final String NEEDS_RULES =
+      "if they have other alerts, save it again with --rules, so that those cannot stand in for a new one";
+
   @Option(
       names = "--what-if",
       paramLabel = "ITEM",
@@ -116,13 +121,19 @@ final class QuestionOptions {
    * Writes the {@link #files}.
    *
    * @param runOptions those with which {@code skew run} repeats the replay, each after a space
+   * @param hasRules whether they name the team's rules
    */
-  void write(IncidentReport report, String runOptions, Console console) {
+  void write(IncidentReport report, String runOptions, boolean hasRules, Console console) {
     if (check != null) {
-      String command = "skew run " + DisplayText.quoted(check.toString()) + runOptions;
+      boolean addsAlerts = questions().items().newAlerts() > 0;
+      String rules = addsAlerts && !hasRules ? " --rules FILE" : "";
+      String command = "skew run " + DisplayText.quoted(check.toString()) + runOptions + rules;
       OutputFile.replace(
           check, YamlText.comment(command) + report.answers().regressionCheck().orElseThrow());
       console.note("wrote the check; in CI, run: " + command);
+      if (addsAlerts) {
+        console.note(hasRules ? NEEDS_ALERT : NEEDS_ALERT + "; " + NEEDS_RULES);
+      }
     }
     if (page != null) {
       OutputFile.replace(page, report.html());

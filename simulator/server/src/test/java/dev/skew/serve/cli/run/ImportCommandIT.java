@@ -260,6 +260,33 @@ class ImportCommandIT {
   }
 
   @Test
+  void aReplayThatDiffersFailsOnlyIfAMatchIsRequired() throws IOException {
+    String story =
+        """
+        name: outage
+        start: 2025-03-05T09:59:30Z
+        duration: 70s
+        topology: { nodes: [{ role: etcd }] }
+        timeline:
+          - { id: crash, at: 30s, recorded: "10:00", command: chaos node crash --nodes etcd-0 }
+          - { id: seen, after: crash, recorded: "10:00", when: { metric: up == 0 } }
+        """;
+    String same = Files.writeString(directory.resolve("same.yaml"), story).toString();
+    String late =
+        Files.writeString(directory.resolve("late.yaml"), story.replace("00\", when", "30\", when"))
+            .toString();
+
+    Answer unrequired = skew("import", "--scenario", late, "--format", "json");
+
+    assertThat(unrequired.exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(unrequired.out()).contains("\"timing\":\"differs\"");
+    assertThat(skew("import", "--scenario", late, "--require-match").exitCode())
+        .isEqualTo(ExitCode.FAILED);
+    assertThat(skew("import", "--scenario", same, "--require-match").exitCode())
+        .isEqualTo(ExitCode.MET);
+  }
+
+  @Test
   void aSavedCheckFailsWithoutItsItemOrItsAlert() throws IOException {
     String record =
         Files.writeString(directory.resolve("a.md"), "- 2024-03-05 14:30 UTC Oh").toString();
@@ -288,6 +315,11 @@ class ImportCommandIT {
             "json");
 
     assertThat(saved.out()).as(saved.err()).contains("\"effect\":\"prevents\"");
+    assertThat(skew("run", check, "--rules", rules).exitCode()).isEqualTo(ExitCode.FAILED);
+    String added =
+        "{ alert: New, for: 15s, labels: { severity: page }, expr: 'app_build_info{version=\"v2.2.0\"}' }";
+    rule = rule.replace("rules: [", "rules: [" + added + ", ");
+    Files.writeString(Path.of(rules), rule);
     Answer passed = skew("run", check, "--rules", rules);
     assertThat(passed.exitCode()).as(passed.out() + passed.err()).isEqualTo(ExitCode.MET);
     Files.writeString(Path.of(rules), rule.replace("for: 0s", "for: 90s"));
