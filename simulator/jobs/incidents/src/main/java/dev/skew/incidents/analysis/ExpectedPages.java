@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How many of a team's alerts a regression check expects to page, and by when. A new alert has no
@@ -95,10 +96,16 @@ record ExpectedPages(ItemRun tested, SimulationRunner runner) {
     return MonitoredRun.of(Optional.empty(), tested.run().request(), fewer, runner);
   }
 
-  /**
-   * In order. They are routed as when the check runs: not at all, unless the team has a routing.
-   */
+  /** Those of the team's alerts, in order. */
   private List<Alarm> pagesOf(MonitoredRun run) {
+    return pagesOfAllRules(run)
+        .filter(each -> isOfTeam(each.alert()))
+        .sorted(Comparator.comparingLong(Alarm::fromNanos))
+        .toList();
+  }
+
+  /** They are routed as when the check runs: not at all, unless the team has a routing. */
+  private Stream<Alarm> pagesOfAllRules(MonitoredRun run) {
     AlertingConfig given = tested.replay().monitoring().alerting();
     AlertingConfig config =
         new AlertingConfig(
@@ -110,10 +117,7 @@ record ExpectedPages(ItemRun tested, SimulationRunner runner) {
             new RuleErrors(run.monitoring()),
             run.report().virtualNanos());
     return audit.alarms().stream()
-        .filter(each -> each.fromNanos() >= startSeconds() * SimTime.SECOND)
-        .filter(each -> isOfTeam(each.alert()))
-        .sorted(Comparator.comparingLong(Alarm::fromNanos))
-        .toList();
+        .filter(each -> each.fromNanos() >= startSeconds() * SimTime.SECOND);
   }
 
   /** From when pages count. */
@@ -126,7 +130,7 @@ record ExpectedPages(ItemRun tested, SimulationRunner runner) {
     return NewAlert.isNew(alert) ? teamsNameOf(alert).isEmpty() : tested.replay().hasOwnRules();
   }
 
-  /** The name under which the team's rules already have a new alert, if they do. */
+  /** The name under which the team's rules already page for a new alert, if they do. */
   private Optional<String> teamsNameOf(String added) {
     if (!tested.replay().hasOwnRules()) {
       return Optional.empty();
@@ -136,7 +140,12 @@ record ExpectedPages(ItemRun tested, SimulationRunner runner) {
         .filter(rule -> rule.name().equals(added))
         .flatMap(rule -> own.stream().filter(each -> hasSameCondition(each, rule)))
         .map(Rule::name)
+        .filter(this::hasPaged)
         .findFirst();
+  }
+
+  private boolean hasPaged(String alert) {
+    return pagesOfAllRules(tested.run()).anyMatch(each -> each.alert().equals(alert));
   }
 
   private static boolean hasSameCondition(Rule.Alerting one, Rule.Alerting other) {

@@ -130,6 +130,15 @@ class NewAlertTest {
   }
 
   @Test
+  void aWarningWithTheSameConditionIsNotTheNewAlert() throws Exception {
+    String warning = rule("Soon", "30s", "warning");
+    String check = RegressionCheck.of(replay(warning), List.of(ALERT), 1, new Simulation());
+
+    assertThat(verdictOf(check, rules(warning))).isEqualTo(FAILED);
+    assertThat(verdictOf(check, rules(rule("Soon", "30s", "page")))).isEqualTo(PASSED);
+  }
+
+  @Test
   void aCheckSaysWhetherAnotherItemSilencesItsAlert() throws Exception {
     ItemReplay replay = replay();
     ActionItem repair = ActionItem.parse("at +5s chaos end --id crash");

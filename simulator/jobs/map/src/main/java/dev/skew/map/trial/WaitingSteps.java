@@ -89,8 +89,7 @@ public final class WaitingSteps {
     }
     StepTimes times =
         StepTimes.in(
-            sources.stoppableRunner().run(request, new RunListener() {}),
-            request.scenario().story());
+            sources.stoppableRunner().run(request, RunListener.NONE), request.scenario().story());
     key.ifPresent(each -> sources.cache().write(each, times.toBytes()));
     return times;
   }
