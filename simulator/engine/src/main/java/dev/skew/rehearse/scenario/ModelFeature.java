@@ -239,8 +239,8 @@ public enum ModelFeature {
   /** A machine without power does not retransmit the data that its peers have yet to receive. */
   POWER_LOSS_ENDS_RETRANSMISSION(Model.V7),
 
-  /** Of two writable MySQL servers in their region, clients use the one that was promoted last. */
-  CLIENTS_STAY_WITH_NEW_PRIMARY(Model.V7),
+  /** Of two writable MySQL servers in their region, clients stay with the one that they use. */
+  CLIENTS_STAY_WITH_WRITER(Model.V7),
 
   /** A run, a step or a wait is undecided unless something was observed that decides it. */
   EVIDENCE_FOR_RESULTS(Model.V7),

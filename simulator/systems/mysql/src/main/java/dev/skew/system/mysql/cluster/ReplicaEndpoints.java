@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client-side proxy that checks which reachable servers are read-only and sends writes to a
@@ -24,15 +25,17 @@ final class ReplicaEndpoints implements Endpoints {
   private final Topology.Node client;
   private final Cluster cluster;
   private final ReplicationObservation servers;
-  private final boolean staysWithPrimary;
+  private final boolean staysWithWriter;
   private final Map<NodeId, Region> regions = new HashMap<>(); // never iterated
+
+  /** The server to which the last write went. */
+  private @Nullable NodeId writer;
 
   ReplicaEndpoints(Topology.Node client, Cluster cluster, ReplicationObservation servers) {
     this.client = client;
     this.cluster = cluster;
     this.servers = servers;
-    this.staysWithPrimary =
-        ModelFeature.CLIENTS_STAY_WITH_NEW_PRIMARY.isIn(cluster.scenario().model());
+    this.staysWithWriter = ModelFeature.CLIENTS_STAY_WITH_WRITER.isIn(cluster.scenario().model());
     for (Topology.Node node : cluster.scenario().topology().nodes()) {
       regions.put(node.id(), node.region());
     }
@@ -50,20 +53,29 @@ final class ReplicaEndpoints implements Endpoints {
 
   @Override
   public Optional<NodeId> leader() {
-    List<NodeId> writable = reachable(servers.writable());
+    Optional<NodeId> chosen = chooseWriter(reachable(servers.writable()));
+    writer = chosen.orElse(null);
+    return chosen;
+  }
+
+  private Optional<NodeId> chooseWriter(List<NodeId> writable) {
     if (writable.size() == 1) {
       return Optional.of(writable.get(0));
     }
-    boolean isPreferred =
-        servers.isPromotedManually() || (staysWithPrimary && isNear(servers.primary()));
-    if (isPreferred && writable.contains(servers.primary())) {
+    if (servers.isPromotedManually() && writable.contains(servers.primary())) {
       return Optional.of(servers.primary());
     }
-    return writable.stream()
-        .filter(this::isNear)
-        .findFirst()
-        .or(() -> writable.stream().filter(servers.primary()::equals).findFirst())
-        .or(() -> writable.stream().findFirst());
+    List<NodeId> near = writable.stream().filter(this::isNear).toList();
+    if (!near.isEmpty() && !staysWithWriter) {
+      return Optional.of(near.get(0));
+    }
+    List<NodeId> candidates = near.isEmpty() ? writable : near;
+    if (staysWithWriter && writer != null && candidates.contains(writer)) {
+      return Optional.of(writer);
+    }
+    return Optional.of(servers.primary())
+        .filter(candidates::contains)
+        .or(() -> candidates.stream().findFirst());
   }
 
   @Override
