@@ -8,12 +8,9 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.PlannedEntry;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * A timeline entry or operator command of a run.
@@ -80,10 +77,8 @@ public record ScheduledAction(String name, String id, long atNanos, String line)
   /** The commands of the steps that wait, all with one time, because only a run tells theirs. */
   static List<ScheduledAction> waitingSteps(RunRequest request, long atNanos) {
     Story story = request.scenario().story();
-    List<Optional<Duration>> times = story.fixedTimes();
-    return IntStream.range(0, times.size())
-        .filter(i -> times.get(i).isEmpty() && story.steps().get(i).command().isPresent())
-        .mapToObj(i -> ofEntry(story.nameAt(i), atNanos, story.steps().get(i).commandLine()))
+    return story.positionsOfWaitingCommands().stream()
+        .map(i -> ofEntry(story.nameAt(i), atNanos, story.steps().get(i).commandLine()))
         .toList();
   }
 

@@ -12,6 +12,7 @@ import dev.skew.map.trial.NamedFault;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.rehearse.scenario.Story;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.whatif.ScheduledAction;
 import dev.skew.serve.http.alertmanager.AlertShape;
@@ -35,6 +36,7 @@ import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.SandboxStatus;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.training.course.Course;
+import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.nemesis.PlannedEntry;
@@ -48,6 +50,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
@@ -192,14 +195,19 @@ public record SandboxEndpoints(
         ScheduledAction.from(0, RunRequest.of(scenario, seed)).stream()
             .map(ScheduledAction::name)
             .collect(Collectors.toSet());
-    return new SandboxDefinition.Omission(
-        0,
+    Stream<String> timed =
         PlannedEntry.of(scenario.timeline(), new Seed(seed)).stream()
             .filter(each -> !kept.contains(each.entry()))
             .map(PlannedEntry::name)
-            .filter(scheduled::contains)
-            .toList(),
-        List.of());
+            .filter(scheduled::contains);
+    Story story = scenario.story();
+    List<FaultScript> keptScripts = kept.stream().map(TimelineEntry::script).toList();
+    Stream<String> waiting =
+        story.positionsOfWaitingCommands().stream()
+            .filter(
+                i -> !keptScripts.contains(story.steps().get(i).command().orElseThrow().script()))
+            .map(story::nameAt);
+    return new SandboxDefinition.Omission(0, Stream.concat(timed, waiting).toList(), List.of());
   }
 
   private static @Nullable MissedScrape validate(@Nullable MissedScrape missed, Scenario scenario) {
