@@ -1368,7 +1368,8 @@ paths:
       summary: Create a silence
       description: |
         By default, the silence starts now and lasts one hour of virtual time. As in Alertmanager, at least
-        one matcher must not match the empty string.
+        one matcher must not match the empty string. From model 7, a silence is a command of the run, so a run
+        that has ended refuses it.
       security: [{ trainer: [] }, { onCall: [] }]
       requestBody:
         required: true
@@ -1409,6 +1410,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
 
   /api/sandboxes/{id}/metrics:
     parameters: [{ $ref: "#/components/parameters/id" }]
@@ -1665,7 +1667,7 @@ paths:
         - { name: receiver_matchers, in: query, schema: { type: array, items: { type: string } } }
       responses: &alertmanager
         "200": { description: The result., content: *anyJson }
-        "400": { description: "The request is invalid, or a limit is reached.", content: *anyError }
+        "400": { description: "The request is invalid, the run has ended, or a limit is reached.", content: *anyError }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { description: "No such sandbox, route or silence.", content: *anyError }
@@ -1711,6 +1713,7 @@ paths:
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
         "200": { description: The silence has expired. The body is empty. }
+        "400": { description: "The run has ended, or a limit is reached.", content: *anyError }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { description: No such sandbox or silence., content: *anyError }
@@ -2798,7 +2801,7 @@ paths:
       summary: Get the run report
       description: |
         Replays the run up to the current time, which can take some time. The sandbox keeps running.
-        The sandbox's silences apply to `pages` and `pageCount`, but not to measures or expectations.
+        From model 7, the sandbox's silences apply to pages, measures and expectations alike.
       security: [{ trainer: [] }]
       parameters:
         - name: format
@@ -2827,8 +2830,8 @@ paths:
       operationId: downloadRecording
       summary: Download a recording
       description: |
-        A recording reproduces the run with `skew replay` or `POST /api/recordings`. It holds no silences or
-        acknowledgments, so a replay also lists the notifications that a silence prevented.
+        A recording reproduces the run with `skew replay` or `POST /api/recordings`. From model 7, its
+        commands include the silences. It holds no acknowledgments.
       security: [{ trainer: [] }]
       responses:
         "200":
@@ -2872,7 +2875,8 @@ paths:
       description: |
         Creates a branch: a sandbox with the same history up to the fork time, paused there by default. If
         the branch adds or omits commands, the server runs it and the baseline to the end and compares them,
-        unless `compare` is false. The branch inherits the silences and acknowledgments up to the fork time.
+        unless `compare` is false. The branch inherits the acknowledgments up to the fork time. From model 7,
+        silences are commands like any other.
       security: [{ trainer: [] }]
       requestBody:
         required: true

@@ -66,12 +66,16 @@ public final class AlertAudit {
     }
     this.intent = PagingIntent.of(config.alerts(), monitoring.scenario().model());
     this.routed = ownRouting().map(routing -> monitoring.deliveries(routing, nowNanos));
-    Stream<AlertDelivery> all =
-        routed.isPresent()
-            ? AlertDelivery.of(monitoring, routed.get(), Reach.NOTIFIED).stream()
-            : AlertDelivery.firedAmong(monitoring.episodes()).stream()
-                .map(AlertDelivery::immediate);
-    this.deliveries = all.map(this::afterDowntime).toList();
+    List<AlertDelivery> all =
+        routed
+            .map(each -> AlertDelivery.of(monitoring, each, Reach.NOTIFIED))
+            .orElseGet(this::withoutRouting);
+    this.deliveries = all.stream().map(this::afterDowntime).toList();
+  }
+
+  private List<AlertDelivery> withoutRouting() {
+    Routing byDefault = config.routingFor(monitoring.scenario());
+    return AlertDelivery.unrouted(monitoring, monitoring.deliveries(byDefault, nowNanos));
   }
 
   private AlertDelivery afterDowntime(AlertDelivery delivery) {

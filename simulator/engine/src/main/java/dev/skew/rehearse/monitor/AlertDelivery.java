@@ -29,6 +29,23 @@ public record AlertDelivery(
     return new AlertDelivery(episode, episode.firedAtMillis(), "", false);
   }
 
+  /**
+   * One for each episode of a run that has no routing of the user's. Only the pager knows whether
+   * and when an alert that meets a silence is sent.
+   *
+   * @param byDefault what the default routing delivers
+   */
+  static List<AlertDelivery> unrouted(Monitoring run, Deliveries byDefault) {
+    List<AlertDelivery> routed = of(run, byDefault, Reach.NOTIFIED);
+    List<Delivery> delivered = byDefault.list();
+    List<AlertDelivery> all = new ArrayList<>();
+    for (int i = 0; i < routed.size(); i++) {
+      AlertDelivery each = routed.get(i);
+      all.add(byDefault.wasSilenced(delivered.get(i).firing()) ? each : immediate(each.episode));
+    }
+    return all;
+  }
+
   static List<AlertEpisode> firedAmong(List<AlertEpisode> episodes) {
     return episodes.stream().filter(each -> each.firedAtMillis().isPresent()).toList();
   }

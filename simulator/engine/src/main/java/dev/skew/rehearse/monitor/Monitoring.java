@@ -82,7 +82,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
 
   private final long runSeed;
   private final List<Consumer<AlertTransition>> subscribers = new ArrayList<>();
-  private final AlertLog log = new AlertLog();
+  private final AlertLog log;
   private final Scenario scenario;
   private final ScrapeManager manager;
   private final ExternalScrapes external;
@@ -118,6 +118,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     this.groups = selection.apply(adapted);
     this.requestedGroups = this.groups.equals(adapted) ? List.copyOf(groups) : this.groups;
     this.dates = new RunDates(request.scenario().start().toEpochMilli());
+    this.log = new AlertLog(dates);
     Seed seed = phaseSeed(request);
     this.scrapes = profile().scrapeSettings().withOffsetSeed(seed.value());
     this.scraper = new Scraper(store, scrapes, dates.startMillis());
@@ -307,6 +308,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
   @Override
   public List<Onlooker> onlookers(Cluster cluster) {
     this.cluster = cluster;
+    log.muteBy(cluster.silences());
     history.endAtFirstCommand(cluster.trace());
     Discovery discovery = new Discovery(cluster, true, profile());
     LongSupplier clock = () -> millisAt(manager.nowNanos());
@@ -437,12 +439,18 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
 
   /** What a routing delivers until a time, for the {@link #episodes} that fired, in their order. */
   public Deliveries deliveries(Routing routing, long atNanos) {
-    return log.dispatch(routing, List.of(), downtime(), millisAt(atNanos));
+    return log.dispatch(routing, log.silencesWith(List.of()), downtime(), atNanos);
   }
 
-  /** The same with silences applied. */
+  /** The same with further silences, besides the run's own. */
   public AlertHistory alerts(Routing routing, List<Silence> silences, long atNanos) {
-    Deliveries deliveries = log.dispatch(routing, silences, downtime(), millisAt(atNanos));
+    Deliveries deliveries = log.dispatch(routing, log.silencesWith(silences), downtime(), atNanos);
+    return AlertHistory.of(dates, episodes(), deliveries);
+  }
+
+  /** The same with only the silences of the commands and timeline entries that are selected. */
+  public AlertHistory alertsSilencedBy(Predicate<String> entries, Routing routing, long atNanos) {
+    Deliveries deliveries = log.dispatch(routing, log.silencesOf(entries), downtime(), atNanos);
     return AlertHistory.of(dates, episodes(), deliveries);
   }
 
@@ -466,8 +474,6 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
 
   private final class Evaluations implements Onlooker {
 
-    private long transitionBytes;
-
     Monitoring owner() {
       return Monitoring.this;
     }
@@ -482,17 +488,12 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     public void look(long atNanos) {
       rules.setDowntime(downtime());
       List<AlertTransition> changed = log.evaluate(rules, millisAt(atNanos));
-      changed.forEach(each -> transitionBytes += bytesOf(each));
       subscribers.forEach(changed::forEach);
     }
 
     @Override
     public long estimatedBytes() {
-      return store.estimatedBytes() + history.estimatedBytes() + transitionBytes;
-    }
-
-    private static long bytesOf(AlertTransition transition) {
-      return 500 + transition.annotations().values().stream().mapToLong(String::length).sum();
+      return store.estimatedBytes() + history.estimatedBytes() + log.estimatedBytes();
     }
   }
 }

@@ -13,6 +13,7 @@ import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.observe.telemetry.Scraper;
 import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.time.Duration;
@@ -117,11 +118,16 @@ final class RunHistory {
         past ->
             trace.listen(
                 (atNanos, event) -> {
-                  if (!(event instanceof FaultEvent.Refused)) {
+                  if (event instanceof FaultEvent fault && changesCluster(fault)) {
                     past.joinBy(startMillis + atNanos / SimTime.MILLISECOND);
                   }
                 },
                 List.of(FaultEvent.class)));
+  }
+
+  private static boolean changesCluster(FaultEvent event) {
+    return !(event instanceof FaultEvent.Refused)
+        && !(event.command().fault() instanceof SilenceAction);
   }
 
   /** Adds the past of a target, and returns the target that continues it. */

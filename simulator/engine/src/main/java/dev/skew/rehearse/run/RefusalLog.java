@@ -6,6 +6,7 @@ import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.measure.ExpectedRefusals;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.world.fault.Fault;
@@ -72,7 +73,8 @@ final class RefusalLog {
   }
 
   private void add(long atNanos, FaultEvent event, Reason reason, boolean isExpected) {
-    if (event.command().fault().isTelemetryOnly()) {
+    Fault fault = event.command().fault();
+    if (fault.isTelemetryOnly() && !(fault instanceof SilenceAction)) {
       return;
     }
     boolean isInvalid = !isExpected && isInvalid(event, reason);

@@ -18,6 +18,7 @@ import dev.skew.rehearse.scenario.LeaderWarnings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSeeds;
 import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.silence.RunSilence;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
@@ -264,6 +265,11 @@ public final class Run implements AutoCloseable {
   /** The commands that were refused so far. */
   public List<RefusedCommand> refusals() {
     return refusals.list();
+  }
+
+  /** The silences so far, in the order of their creation. */
+  public List<RunSilence> silences() {
+    return cluster.silences().list();
   }
 
   private String executeNext() {

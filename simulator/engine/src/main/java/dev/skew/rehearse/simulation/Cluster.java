@@ -14,6 +14,7 @@ import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.meter.LieWatch;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSeeds;
+import dev.skew.rehearse.silence.Silences;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.nemesis.Injection;
 import dev.skew.world.host.OperatingSystem;
@@ -79,6 +80,7 @@ public final class Cluster {
   private final Ledgers ledgers = new Ledgers(this);
   private final LieWatch lies = new LieWatch();
   private final Tickets tickets = new Tickets();
+  private final Silences silences = new Silences();
   private final OperatorConsole console;
   private final Sampling sampling;
   private final StoreDiskLoads storeDisks = new StoreDiskLoads(this);
@@ -223,6 +225,10 @@ public final class Cluster {
 
   public Tickets tickets() {
     return tickets;
+  }
+
+  public Silences silences() {
+    return silences;
   }
 
   public OperatorConsole console() {

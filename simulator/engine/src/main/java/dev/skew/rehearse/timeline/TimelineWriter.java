@@ -3,6 +3,7 @@ package dev.skew.rehearse.timeline;
 import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.rehearse.simulation.Report.Level;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.rehearse.simulation.TimelineSink;
@@ -103,6 +104,10 @@ public final class TimelineWriter implements TimelineSink {
   }
 
   private void onFault(long atNanos, FaultEvent fault) {
+    if (fault.command().fault() instanceof SilenceAction) {
+      onSilence(atNanos, fault);
+      return;
+    }
     if (fault.command().fault().isTelemetryOnly()) {
       return;
     }
@@ -115,6 +120,14 @@ public final class TimelineWriter implements TimelineSink {
     } else if (fault instanceof FaultEvent.Answered answered) {
       String verdict = answered.done() ? "" : "Error: ";
       addResponse(atNanos, answered.line() + ": " + verdict + answered.answer());
+    }
+  }
+
+  private void onSilence(long atNanos, FaultEvent event) {
+    if (event instanceof FaultEvent.Injected) {
+      addResponse(atNanos, event.inWords());
+    } else if (event instanceof FaultEvent.Refused refused) {
+      addResponse(atNanos, "refused: " + refused.inWords() + ": " + refused.reason());
     }
   }
 

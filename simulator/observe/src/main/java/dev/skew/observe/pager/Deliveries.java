@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** The result of a {@link Dispatch}: the notifications, and what became of each firing. */
@@ -18,6 +19,7 @@ public final class Deliveries {
   private final NotificationLog log;
   private final List<Firing> firings;
   private final IdentityHashMap<Firing, String> unsent; // never iterated
+  private final List<Silence> silences;
   private final long endMillis;
 
   /** The firings that touch each hour, filled on demand. A long history has too many to search. */
@@ -28,11 +30,13 @@ public final class Deliveries {
       NotificationLog log,
       List<Firing> firings,
       IdentityHashMap<Firing, String> unsent,
+      List<Silence> silences,
       long endMillis) {
     this.routing = routing;
     this.log = log;
     this.firings = firings;
     this.unsent = unsent;
+    this.silences = silences;
     this.endMillis = endMillis;
   }
 
@@ -65,12 +69,35 @@ public final class Deliveries {
       return List.of(new Undelivered(Undelivered.Cause.NOT_SENT, "", whyUnsent));
     }
     long first = firing.fromMillis();
-    long last = Math.min(firing.untilMillis() - 1, endMillis);
+    long last = lastMillisOf(firing);
     return LongStream.of(last, (first + last) / 2, first)
         .mapToObj(at -> routing.undelivered(firing.labels(), at, possibleInhibitorsAt(at)))
         .filter(obstacles -> !obstacles.isEmpty())
         .findFirst()
-        .orElse(List.of());
+        .orElseGet(() -> silenceBefore(firing, last).map(Deliveries::obstacleOf).stream().toList());
+  }
+
+  /** Whether a silence muted a firing at some time up to its first notification. */
+  public boolean wasSilenced(Firing firing) {
+    long lastMillis = of(firing).millisOf(Reach.NOTIFIED).orElse(lastMillisOf(firing));
+    return silenceBefore(firing, lastMillis).isPresent();
+  }
+
+  private long lastMillisOf(Firing firing) {
+    return Math.min(firing.untilMillis() - 1, endMillis);
+  }
+
+  private Optional<Silence> silenceBefore(Firing firing, long lastMillis) {
+    return silences.stream()
+        .filter(
+            each ->
+                each.mutesDuring(routing.asSent(firing.labels()), firing.firedMillis(), lastMillis))
+        .findFirst();
+  }
+
+  private static Undelivered obstacleOf(Silence silence) {
+    String message = "it was silenced by {" + Silence.formatMatchers(silence.matchers()) + "}";
+    return new Undelivered(Undelivered.Cause.SILENCED, "", message);
   }
 
   private List<Labels> possibleInhibitorsAt(long atMillis) {

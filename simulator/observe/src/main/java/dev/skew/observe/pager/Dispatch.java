@@ -92,7 +92,12 @@ public final class Dispatch {
     }
     pager.advance(endMillis);
     return new Deliveries(
-        routing, log, List.copyOf(firings), new IdentityHashMap<>(unsent), endMillis);
+        routing,
+        log,
+        List.copyOf(firings),
+        new IdentityHashMap<>(unsent),
+        List.copyOf(silences),
+        endMillis);
   }
 
   /** An alert that a gap cuts off is never resolved. It expires, unless it fires again in time. */

@@ -16,6 +16,8 @@ public record Undelivered(Cause cause, String receiver, String message) {
     INACTIVE,
     INHIBITED,
     /** Prometheus does not load or send the alert, so it has no receiver. */
-    NOT_SENT
+    NOT_SENT,
+    /** A silence mutes the alert for all receivers. */
+    SILENCED
   }
 }

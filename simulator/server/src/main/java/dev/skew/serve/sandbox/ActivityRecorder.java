@@ -192,6 +192,13 @@ record ActivityRecorder(RunLoader loader, SandboxEffects effects, ActorSystem<?>
     }
     return effects
         .store(new SandboxEvent.Replaced(anonymized), request.replyTo())
+        .thenRun(
+            (SandboxState stored) -> {
+              if (records.firstSilenceNanos().isPresent()) { // The loaded run still has the name.
+                loader.unload();
+                loader.loadIfAdvancing(stored);
+              }
+            })
         .thenReply(request.replyTo(), stored -> StatusReply.success(true));
   }
 }

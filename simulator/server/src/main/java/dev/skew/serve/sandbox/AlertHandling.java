@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The silences and acknowledgments of a sandbox. They do not affect its run, so a replay of its
- * commands does not restore them.
+ * The acknowledgments of a sandbox, and the silences of one with a frozen model. They are not part
+ * of its run, so a replay of its commands does not restore them.
  *
  * @param silences in order of creation
  * @param acknowledged by alert fingerprint

@@ -2,19 +2,27 @@ package dev.skew.serve.sandbox;
 
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.drill.Remark;
+import dev.skew.rehearse.silence.SilenceAction;
+import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.sandbox.ResponderActivity.Acknowledgement;
 import dev.skew.serve.sandbox.ResponderActivity.Line;
 import dev.skew.serve.sandbox.ResponderActivity.StoredSilence;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.room.Message;
+import dev.skew.world.fault.FaultScript;
+import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** What one sandbox stores under the name of a person. */
 record PersonalRecords(String name, SandboxState state) {
+
+  /** Other lines are not parsed, so that a sandbox with an invalid one can still be erased. */
+  private static final String ADD_SILENCE = ChaosLine.chaos(SilenceAction.Add.class).toString();
 
   private record Action(long atNanos, String kind, String text, String by) {}
 
@@ -76,7 +84,10 @@ record PersonalRecords(String name, SandboxState state) {
       all.add(new Action(each.atNanos(), "line", each.text(), each.who()));
     }
     for (StoredCommand each : state.commands()) {
-      all.add(new Action(each.command().atNanos(), "command", each.command().line(), each.by()));
+      TimedCommand command = each.command();
+      all.add(new Action(command.atNanos(), "command", command.line(), each.by()));
+      ownSilenceIn(command)
+          .ifPresent(it -> all.add(new Action(command.atNanos(), "silence", it.comment(), name)));
     }
     for (ClaimOrHint each : activity.sayings()) {
       String kind = each.claim().isEmpty() ? "hint" : "claim";
@@ -113,16 +124,52 @@ record PersonalRecords(String name, SandboxState state) {
         state.canceled(),
         state.reachedNanos(),
         anonymized(state.handling()),
-        state.checkpoints(),
+        firstSilenceNanos()
+            .map(at -> Checkpoints.until(state.checkpoints(), at))
+            .orElse(state.checkpoints()),
         score == null ? null : anonymized(score),
         state.damage());
   }
 
+  /**
+   * When a command first names the person as the author of a silence. Without that name, the run is
+   * the same, but its trace hash differs from then on.
+   */
+  Optional<Long> firstSilenceNanos() {
+    return state.commands().stream()
+        .map(StoredCommand::command)
+        .filter(each -> ownSilenceIn(each).isPresent())
+        .map(TimedCommand::atNanos)
+        .findFirst();
+  }
+
+  /** The silence that the server has made into this command on behalf of the person. */
+  private Optional<SilenceAction.Add> ownSilenceIn(TimedCommand command) {
+    if (!command.line().startsWith(ADD_SILENCE)) {
+      return Optional.empty();
+    }
+    List<FaultScript.Step> steps = command.script().steps();
+    return steps.size() == 1 && steps.get(0).command().fault() instanceof SilenceAction.Add add
+        ? Optional.of(add).filter(it -> it.author().equals(name))
+        : Optional.empty();
+  }
+
   /** The typed line can contain a message, so it is erased too. */
-  private StoredCommand anonymized(StoredCommand command) {
-    return command.by().equals(name)
-        ? new StoredCommand(command.id(), command.command(), command.byTrainer(), Attempt.DELETED)
-        : command;
+  private StoredCommand anonymized(StoredCommand stored) {
+    boolean isOwn = stored.by().equals(name);
+    return new StoredCommand(
+        stored.id(),
+        anonymized(stored.command()),
+        stored.byTrainer(),
+        hide(stored.by()),
+        isOwn ? "" : stored.typed());
+  }
+
+  private TimedCommand anonymized(TimedCommand command) {
+    return ownSilenceIn(command)
+        .map(it -> ChaosLine.chaos(it.withAuthor(Attempt.DELETED)).toString())
+        .map(line -> new TimedCommand(command.atNanos(), line, command.id(), command.byResponder()))
+        .orElse(command);
   }
 
   private ResponderActivity anonymized(ResponderActivity activity) {

@@ -9,6 +9,7 @@ import dev.skew.rehearse.drill.DrillSyntaxException;
 import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.runbook.Tick;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.silence.RunSilence;
 import dev.skew.training.lesson.LessonState;
 import dev.skew.training.room.Message;
 import dev.skew.training.room.Room;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stored activity of a sandbox's responders.
  *
- * @param silences in order of creation
+ * @param silences those of a frozen model, in order of creation; other runs have commands for them
  * @param acknowledged the acknowledgments by alert fingerprint
  * @param sayings claims and hint requests, in time order
  * @param ticks runbook steps completed manually, in time order
@@ -76,6 +77,10 @@ public record ResponderActivity(
 
   public Room room() {
     return team.room();
+  }
+
+  List<RunSilence> runSilences() {
+    return silences.stream().map(StoredSilence::toRunSilence).toList();
   }
 
   /** A command line, kept for the debrief. */
@@ -138,7 +143,7 @@ public record ResponderActivity(
   }
 
   /**
-   * A silence in virtual time.
+   * A {@link RunSilence} as the journal of a frozen model stores it.
    *
    * @param untilNanos when it expires or was ended
    * @param by the author
@@ -165,6 +170,22 @@ public record ResponderActivity(
       this(id, matchers, fromNanos, untilNanos, by, why, Map.of());
     }
 
+    static StoredSilence of(RunSilence silence) {
+      return new StoredSilence(
+          silence.id(),
+          silence.matchers().stream().map(Matcher::of).toList(),
+          silence.fromNanos(),
+          silence.untilNanos(),
+          silence.author(),
+          silence.comment(),
+          silence.annotations());
+    }
+
+    RunSilence toRunSilence() {
+      List<LabelMatcher> compiled = matchers.stream().map(Matcher::toLabelMatcher).toList();
+      return new RunSilence(id, compiled, fromNanos, untilNanos, by, why, annotations);
+    }
+
     /** Converts it to Unix time, given the start of the run. */
     public Silence toSilence(long startMillis) {
       return new Silence(
@@ -176,6 +197,12 @@ public record ResponderActivity(
 
   /** A label matcher in the form of the Alertmanager API. */
   public record Matcher(String name, String value, boolean isRegex, boolean isEqual) {
+
+    public static Matcher of(LabelMatcher matcher) {
+      LabelMatcher.Kind kind = matcher.kind();
+      boolean isRegex = kind == LabelMatcher.Kind.MATCH || kind == LabelMatcher.Kind.NO_MATCH;
+      return new Matcher(matcher.name(), matcher.value(), isRegex, !matcher.isNegated());
+    }
 
     /**
      * Compiles this matcher.

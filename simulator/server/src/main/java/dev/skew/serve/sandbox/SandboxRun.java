@@ -23,15 +23,19 @@ import dev.skew.rehearse.scene.FaultHistory;
 import dev.skew.rehearse.scene.LinkRecorder;
 import dev.skew.rehearse.scene.MessageTap;
 import dev.skew.rehearse.scene.SceneRecorder;
+import dev.skew.rehearse.shell.Alertmanager;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.RemoteApi;
 import dev.skew.rehearse.shell.interpreter.Shell;
+import dev.skew.rehearse.shell.monitoring.RunAlertmanager;
+import dev.skew.rehearse.silence.RunSilence;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunDates;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
@@ -257,6 +261,17 @@ public final class SandboxRun implements AutoCloseable {
         routing, AlertHandling.of(activity).toSilences(monitoring.millisAt(0)), untilNanos);
   }
 
+  /** The silences of the run's commands, or those that a frozen model has stored beside them. */
+  public List<RunSilence> silences(ResponderActivity activity) {
+    return activity.silences().isEmpty() ? run.silences() : activity.runSilences();
+  }
+
+  public Alertmanager alertmanager(ResponderActivity activity) {
+    RunDates dates = new RunDates(monitoring.millisAt(0));
+    return new RunAlertmanager(
+        routing, silences(activity), dates, nowNanos(), SandboxSilences::request);
+  }
+
   public long nowNanos() {
     return run.nowNanos();
   }
@@ -328,7 +343,7 @@ public final class SandboxRun implements AutoCloseable {
 
   private Shell newShell(Supplier<ResponderActivity> activity) {
     Shell shell = new Shell(site, monitoring, checklists, at -> alerts(activity.get(), at));
-    shell.connect(() -> new SandboxAlertmanager(routing, activity.get(), monitoring.millisAt(0)));
+    shell.connect(() -> alertmanager(activity.get()));
     return shell;
   }
 

@@ -198,12 +198,15 @@ class PeopleIT {
     String silence = "{'matchers': [{'name': 'job', 'value': 'x'}], 'comment': '%s'}";
     String command = "{'command': 'chaos writes resume', 'id': '%s'}";
     String amtool = "{'line': 'amtool silence add job=x --comment " + "x".repeat(200) + "'}";
-    server.call(token, post + "/silences", silence.replace("%s", "x".repeat(999_900)));
+    for (int length : List.of(32_000, 2_000, 200)) {
+      String body = silence.replace("%s", "x".repeat(length));
+      Poll.until(() -> server.status(token, post + "/silences", body) == 409);
+    }
 
     assertThat(server.status(token, post + "/silences", silence.replace("%s", "x".repeat(200))))
         .isEqualTo(409);
     assertThat(server.send(token, post + "/shell", amtool).body())
-        .contains("limit of 1000000 characters");
+        .contains("limit of 2000000 characters");
     for (String id : List.of("x".repeat(1_001), "past-0")) {
       assertThat(server.status(token, post + "/commands", command.replace("%s", id)))
           .isEqualTo(400);

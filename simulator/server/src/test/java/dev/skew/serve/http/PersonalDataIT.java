@@ -80,6 +80,8 @@ class PersonalDataIT {
     assertThat(stored(journal)).doesNotContain(LEAVER, AccessTokens.hash(leaver));
     assertThat(used.get(TOKEN, shared + "/commands").findValuesAsText("by"))
         .containsExactly("deleted person");
+    assertThat(used.get(TOKEN, shared + "/silences").findValuesAsText("createdBy"))
+        .containsExactly("deleted person");
     assertThat(used.get(stayer, "/api/course/trainees/stayer").get("results")).hasSize(1);
     Poll.until(() -> used.status(leaver, "GET /api/me", "") == 401);
     return shared;

@@ -4,11 +4,13 @@ import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.rehearse.measure.ExpectedRefusals;
 import dev.skew.rehearse.meter.OperationMeters;
+import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RequestTracker;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.runs.result.DisplayText;
+import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.nemesis.FaultEvent;
@@ -120,8 +122,9 @@ public final class ImpactRecorder implements RunListener {
   }
 
   private void onCommand(long atNanos, FaultEvent event, ExpectedRefusals refusals) {
-    if (isFaultInjected
-        && (event instanceof FaultEvent.Cleared || event.command().fault().isOperatorAct())) {
+    Fault fault = event.command().fault();
+    boolean isRepair = fault.isOperatorAct() && !(fault instanceof SilenceAction);
+    if (isFaultInjected && (event instanceof FaultEvent.Cleared || isRepair)) {
       firstRepairNanos = Math.min(firstRepairNanos, atNanos);
     }
     if (event instanceof FaultEvent.Injected) {

@@ -4,13 +4,15 @@ import dev.skew.kernel.SimTime;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.drill.ResponseClock.Start;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.run.Run;
+import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
-/** Finds when the responders were called to each incident. Silences do not delay that. */
-final class Callouts {
+/** Finds when the responders were called to each incident. */
+public final class Callouts {
 
   /** With little traffic, the last failed request can be this much earlier than the mitigation. */
   private static final long REQUEST_GAP_NANOS = 10 * SimTime.SECOND;
@@ -25,7 +27,15 @@ final class Callouts {
   Callouts(Monitoring monitoring, AlertingConfig alerting, LongSupplier nowNanos) {
     Routing routing = alerting.routingFor(monitoring.scenario());
     this.pagesSince =
-        since -> Callout.pages(monitoring.alerts(routing, nowNanos.getAsLong()), routing, since);
+        since -> Callout.pages(alerts(monitoring, routing, nowNanos.getAsLong()), routing, since);
+  }
+
+  /**
+   * The alerts that call responders. Only the silences of the timeline apply, so that a responder
+   * cannot delay the start of the clock.
+   */
+  public static AlertHistory alerts(Monitoring monitoring, Routing routing, long atNanos) {
+    return monitoring.alertsSilencedBy(entry -> !Run.isCommandId(entry), routing, atNanos);
   }
 
   /** The first page of an incident, or else the call from support, which may lie in the future. */

@@ -6,11 +6,13 @@ import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.scenario.DrillPart;
+import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,9 +121,13 @@ public final class DrillMonitor implements RunListener {
   }
 
   private void onTraceEvent(long atNanos, TraceEvent event) {
-    if (event instanceof FaultEvent fault && !fault.command().fault().isRead()) {
+    if (event instanceof FaultEvent fault && isScored(fault.command().fault())) {
       scoring.onEvent(atNanos, fault);
     }
+  }
+
+  private static boolean isScored(Fault fault) {
+    return !fault.isRead() && !(fault instanceof SilenceAction);
   }
 
   /** Whether the drill has ended: resolved and stable, or unresolved past the bronze threshold. */

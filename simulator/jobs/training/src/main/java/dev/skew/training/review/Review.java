@@ -7,6 +7,7 @@ import dev.skew.observe.pager.Page;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.drill.Callout;
+import dev.skew.rehearse.drill.Callouts;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.drill.DrillMonitor;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
@@ -159,7 +160,9 @@ public record Review(
     AlertHistory alerts = monitoring.alerts(alerting, report.virtualNanos());
     Score score = Score.of(monitor, report, log);
     Routing routing = alerting.routingFor(request.scenario());
-    List<Callout> pages = Callout.pages(alerts, routing, Long.MIN_VALUE);
+    List<Callout> pages =
+        Callout.pages(
+            Callouts.alerts(monitoring, routing, report.virtualNanos()), routing, Long.MIN_VALUE);
     return new Review(
         request,
         report,

@@ -6,14 +6,14 @@ import dev.skew.rehearse.drill.DrillSession;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.interpreter.Shell;
+import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.serve.http.routing.Call;
-import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Identity;
 import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.ResponderActivity;
-import dev.skew.serve.sandbox.SandboxAlertmanager;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.SandboxSilences;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.ShellWait;
 import dev.skew.training.progress.DrillTool;
@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /**
  * The shell commands that concern the drill instead of the cluster.
@@ -208,16 +207,18 @@ record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String w
         .thenApply(sandbox -> sandbox.activity());
   }
 
-  /** Stores a change of amtool. */
-  CompletionStage<ResponderActivity> changeSilences(Turn.Request request) {
-    UnaryOperator<String> author =
-        given -> call.author().nameOr(() -> Identity.unreserved("the author", given));
-    try {
-      return sandboxes.ask(
-          call.id(), replyTo -> SandboxAlertmanager.command(request, author, replyTo));
-    } catch (HttpProblem invalidAuthor) {
-      return CompletableFuture.failedStage(invalidAuthor);
-    }
+  /** Makes a change of amtool, and completes with the ID of a silence that it has added. */
+  CompletionStage<String> changeSilences(Turn.Request request) {
+    return CompletableFuture.completedStage(SandboxSilences.changeIn(request))
+        .thenApply(this::withAuthor)
+        .thenCompose(new SandboxSilences(sandboxes, call.id(), call.sandbox())::perform);
+  }
+
+  private SilenceAction withAuthor(SilenceAction action) {
+    return action instanceof SilenceAction.Add add
+        ? add.withAuthor(
+            call.author().nameOr(() -> Identity.unreserved("the author", add.author())))
+        : action;
   }
 
   private ShellAnswer briefing(SandboxRun run) {

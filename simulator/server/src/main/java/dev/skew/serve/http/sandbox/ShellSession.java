@@ -14,10 +14,10 @@ import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.telemetry.SqlQueue;
 import dev.skew.serve.sandbox.CommandResult;
 import dev.skew.serve.sandbox.ResponderActivity;
-import dev.skew.serve.sandbox.SandboxAlertmanager;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.SandboxSilences;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.ShellSessionId;
 import dev.skew.serve.sandbox.ShellSessionState;
@@ -266,7 +266,7 @@ final class ShellSession {
     if (turn instanceof Turn.Offload offload) {
       return sql.submit(call.id(), offload.work()).thenCompose(then -> step(run -> then.get()));
     }
-    if (turn instanceof Turn.Request request && SandboxAlertmanager.isChange(request)) {
+    if (turn instanceof Turn.Request request && SandboxSilences.isChange(request)) {
       return changeSilences(request);
     }
     if (turn instanceof Turn.Request request) {
@@ -308,11 +308,8 @@ final class ShellSession {
   private CompletionStage<ShellReply> changeSilences(Turn.Request request) {
     return tools
         .changeSilences(request)
-        .thenApply(
-            current -> {
-              activity = current;
-              return ShellAnswer.NOTHING;
-            })
+        .thenCompose(id -> tools.activity().thenAccept(now -> activity = now).thenApply(any -> id))
+        .thenApply(ShellAnswer::of)
         .exceptionally(failure -> ShellAnswer.failure(1, "amtool: error: " + reason(failure)))
         .thenCompose(answer -> step(run -> request.then().apply(answer)));
   }

@@ -7,6 +7,7 @@ import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.drill.HiddenFault;
 import dev.skew.rehearse.drill.UserImpact;
 import dev.skew.rehearse.run.Run;
+import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.serve.sandbox.Presence;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxProtocol;
@@ -136,7 +137,7 @@ record TrainerDesk(SandboxRun run, SandboxProtocol.Description sandbox) {
   }
 
   private static boolean isChange(Fault fault) {
-    return !fault.isRead() && !(fault instanceof DamageReport);
+    return !fault.isRead() && !(fault instanceof DamageReport || fault instanceof SilenceAction);
   }
 
   private static Activity ofCommand(StoredCommand command, long atNanos, String words) {

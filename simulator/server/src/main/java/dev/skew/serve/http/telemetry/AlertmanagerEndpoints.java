@@ -4,20 +4,20 @@ import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.shell.HttpService.Response;
 import dev.skew.rehearse.shell.monitoring.AlertView;
 import dev.skew.rehearse.shell.monitoring.AlertmanagerPages;
+import dev.skew.rehearse.silence.RunSilence;
+import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.sandbox.ResponderActivity;
-import dev.skew.serve.sandbox.ResponderActivity.StoredSilence;
-import dev.skew.serve.sandbox.SandboxAlertmanager;
 import dev.skew.serve.sandbox.SandboxException;
-import dev.skew.serve.sandbox.SandboxProtocol;
+import dev.skew.serve.sandbox.SandboxException.Kind;
 import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.SandboxSilences;
 import dev.skew.serve.sandbox.Sandboxes;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -66,8 +66,8 @@ public record AlertmanagerEndpoints(Sandboxes sandboxes) {
           : AlertmanagerPages.error(problem.status().intValue(), message);
     }
     return SandboxException.findIn(failure)
-        .filter(each -> each.kind() == SandboxException.Kind.CONFLICT)
-        .map(limit -> AlertmanagerPages.error(400, String.valueOf(limit.getMessage())))
+        .filter(each -> each.kind() == Kind.CONFLICT || each.kind() == Kind.MALFORMED)
+        .map(refused -> AlertmanagerPages.error(400, String.valueOf(refused.getMessage())))
         .orElseThrow(() -> new CompletionException(failure.getCause()));
   }
 
@@ -90,7 +90,7 @@ public record AlertmanagerEndpoints(Sandboxes sandboxes) {
           long nowMillis = run.monitoring().millisAt(run.nowNanos());
           AlertView view =
               new AlertView(
-                  new SandboxAlertmanager(run.routing(), activity, startMillis),
+                  run.alertmanager(activity),
                   () -> run.alerts(activity, run.nowNanos()),
                   nowMillis,
                   run::wallMillisOf,
@@ -103,11 +103,8 @@ public record AlertmanagerEndpoints(Sandboxes sandboxes) {
   private CompletionStage<Response> post(Call call) {
     if (call.variable("path").equals("silences")) {
       return call.json(PostedSilence.class)
-          .thenCompose(
-              posted ->
-                  sandboxes
-                      .query(call.id(), SandboxRun::nowNanos)
-                      .thenCompose(now -> store(call, posted, now)));
+          .thenCompose(posted -> store(call, posted))
+          .thenApply(id -> Response.json(200, JsonText.of(Map.of("silenceID", id))));
     }
     return call.body()
         .thenApply(
@@ -118,66 +115,59 @@ public record AlertmanagerEndpoints(Sandboxes sandboxes) {
                     : unknownPath(call));
   }
 
+  private CompletionStage<String> store(Call call, PostedSilence posted) {
+    return posted
+        .updatedId()
+        .map(
+            id ->
+                silences(call)
+                    .find(id)
+                    .thenApply(found -> found.orElseThrow(AlertmanagerEndpoints::notFound))
+                    .thenCompose(old -> update(call, posted, old)))
+        .orElseGet(() -> silences(call).perform(posted.toAction(call, 0)));
+  }
+
+  private static HttpProblem notFound() {
+    return HttpProblem.notFound("silence not found");
+  }
+
+  private CompletionStage<String> update(Call call, PostedSilence posted, RunSilence old) {
+    return sandboxes
+        .query(call.id(), SandboxRun::nowNanos)
+        .thenCompose(now -> update(call, posted, old, now));
+  }
+
   /** As in Alertmanager, an update that would rewrite the past ends a silence and adds another. */
-  private CompletionStage<Response> store(Call call, PostedSilence posted, long now) {
-    StoredSilence old = posted.updatedId().map(id -> require(call, id)).orElse(null);
-    if (old == null || old.untilNanos() <= now) {
-      return save(call, posted.toStored(call, now, now));
+  private CompletionStage<String> update(
+      Call call, PostedSilence posted, RunSilence old, long now) {
+    SandboxSilences silences = silences(call);
+    if (old.untilNanos() <= now) {
+      return silences.perform(posted.toAction(call, 0));
     }
-    StoredSilence wanted = posted.toStored(call, old.fromNanos(), now);
-    if (keepsThePast(old, wanted, now)) {
-      return save(call, updated(old, wanted, now));
+    SilenceAction.Add wanted = posted.toAction(call, now - old.fromNanos());
+    if (old.canBecome(wanted, now)) {
+      return silences.perform(wanted.withId(old.id()));
     }
-    return save(call, wanted)
-        .thenCompose(reply -> expire(call, old.id(), now).thenApply(activity -> reply));
-  }
-
-  /** Whether an update has the same matchers, and does not interrupt a silence that has started. */
-  private static boolean keepsThePast(StoredSilence old, StoredSilence wanted, long now) {
-    boolean isPending = old.fromNanos() > now;
-    return old.matchers().equals(wanted.matchers()) && (isPending || wanted.fromNanos() == now);
-  }
-
-  private static StoredSilence updated(StoredSilence old, StoredSilence wanted, long now) {
-    boolean isPending = old.fromNanos() > now;
-    return new StoredSilence(
-        old.id(),
-        old.matchers(),
-        isPending ? wanted.fromNanos() : old.fromNanos(),
-        wanted.untilNanos(),
-        wanted.by(),
-        wanted.why(),
-        wanted.annotations());
-  }
-
-  private CompletionStage<Response> save(Call call, StoredSilence silence) {
-    CompletionStage<ResponderActivity> stored =
-        sandboxes.ask(call.id(), replyTo -> new SandboxProtocol.Silence(silence, replyTo));
-    return stored.thenApply(
-        activity -> Response.json(200, JsonText.of(Map.of("silenceID", silence.id()))));
+    return silences
+        .perform(wanted)
+        .thenCompose(
+            id -> silences.perform(new SilenceAction.Expire(old.id())).thenApply(any -> id));
   }
 
   private CompletionStage<Response> delete(Call call) {
     String id = call.variable("silence");
-    return find(call, id).isEmpty()
-        ? CompletableFuture.completedFuture(Response.json(404, ""))
-        : sandboxes
-            .query(call.id(), SandboxRun::nowNanos)
-            .thenCompose(now -> expire(call, id, now))
-            .thenApply(activity -> Response.json(200, ""));
+    return silences(call)
+        .find(id)
+        .thenCompose(
+            found ->
+                found.isEmpty()
+                    ? CompletableFuture.completedStage(Response.json(404, ""))
+                    : silences(call)
+                        .perform(new SilenceAction.Expire(id))
+                        .thenApply(any -> Response.json(200, "")));
   }
 
-  private CompletionStage<ResponderActivity> expire(Call call, String id, long now) {
-    return sandboxes.ask(call.id(), replyTo -> new SandboxProtocol.ExpireSilence(id, now, replyTo));
-  }
-
-  private static StoredSilence require(Call call, String id) {
-    return find(call, id).orElseThrow(() -> HttpProblem.notFound("silence not found"));
-  }
-
-  private static Optional<StoredSilence> find(Call call, String id) {
-    return call.sandbox().activity().silences().stream()
-        .filter(each -> each.id().equals(id))
-        .findFirst();
+  private SandboxSilences silences(Call call) {
+    return new SandboxSilences(sandboxes, call.id(), call.sandbox());
   }
 }

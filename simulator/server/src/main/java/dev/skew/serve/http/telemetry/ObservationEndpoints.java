@@ -8,9 +8,12 @@ import dev.skew.observe.sql.SqlDatabase;
 import dev.skew.observe.sql.SqlLimits;
 import dev.skew.observe.sql.SqlQueryException;
 import dev.skew.observe.table.Table;
+import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.drill.Callout;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.silence.RunSilence;
+import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.runs.result.AlertJson;
 import dev.skew.runs.result.DashboardJson;
@@ -21,14 +24,13 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Identity;
-import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.ResponderActivity.Acknowledgement;
 import dev.skew.serve.sandbox.ResponderActivity.Matcher;
-import dev.skew.serve.sandbox.ResponderActivity.StoredSilence;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.SandboxSilences;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
@@ -36,13 +38,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
-import java.util.function.Function;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for the dashboards, alerts, silences and SQL tables of a sandbox. */
@@ -58,7 +55,7 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
             sandbox + "/alerts/{fingerprint}/acknowledge",
             AcknowledgeRequest.class,
             this::acknowledge),
-        Access.ON_CALL.get(sandbox + "/silences", this::silences),
+        Access.ON_CALL.get(sandbox + "/silences", this::listSilences),
         Access.ON_CALL.post(sandbox + "/silences", SilenceRequest.class, this::silence),
         Access.ON_CALL.delete(sandbox + "/silences/{silence}", this::expireSilence),
         Access.ON_CALL.post(sandbox + "/sql", SqlRequest.class, this::query));
@@ -131,7 +128,7 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
                     .with(call.mayKnowCause(run) ? run.monitoring().historyWarnings() : List.of())
                     .writeTo(json);
                 writeAcknowledgements(json, activity);
-                silences(json, activity);
+                writeSilences(json, run.silences(activity));
               });
         });
   }
@@ -150,11 +147,13 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
   private CompletionStage<HttpResponse> acknowledge(Call call, AcknowledgeRequest request) {
     String fingerprint = call.variable("fingerprint");
     String by = author(call, request.by());
-    return handle(
-            call,
-            run -> firing(run, fingerprint),
-            (now, replyTo) ->
-                new SandboxProtocol.Acknowledge(fingerprint, new Acknowledgement(now, by), replyTo))
+    return sandboxes
+        .query(call.id(), run -> new Acknowledgement(firing(run, fingerprint), by))
+        .thenCompose(
+            given ->
+                sandboxes.<ResponderActivity>ask(
+                    call.id(),
+                    replyTo -> new SandboxProtocol.Acknowledge(fingerprint, given, replyTo)))
         .thenApply(activity -> Bodies.json(json -> writeAcknowledgements(json, activity)));
   }
 
@@ -175,23 +174,23 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
             () -> by == null || by.isBlank() ? "anonymous" : Identity.unreserved("the author", by));
   }
 
-  private CompletionStage<HttpResponse> silences(Call call) {
-    return Responses.completed(silences(call.sandbox().activity()));
+  private SandboxSilences silences(Call call) {
+    return new SandboxSilences(sandboxes, call.id(), call.sandbox());
   }
 
-  private static HttpResponse silences(ResponderActivity activity) {
-    return Bodies.json(json -> silences(json, activity));
+  private CompletionStage<HttpResponse> listSilences(Call call) {
+    return silences(call).list().thenApply(all -> Bodies.json(json -> writeSilences(json, all)));
   }
 
-  private static void silences(JsonObject json, ResponderActivity activity) {
+  private static void writeSilences(JsonObject json, List<RunSilence> silences) {
     json.putObjects(
         "silences",
-        activity.silences(),
+        silences,
         (entry, each) -> {
           entry.put("id", each.id());
           entry.putObjects(
               "matchers",
-              each.matchers(),
+              each.matchers().stream().map(Matcher::of).toList(),
               (out, matcher) ->
                   out.put("name", matcher.name())
                       .put("value", matcher.value())
@@ -199,8 +198,8 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
                       .put("isEqual", matcher.isEqual()));
           entry.putSeconds("from", each.fromNanos());
           entry.putSeconds("until", each.untilNanos());
-          entry.put("createdBy", each.by());
-          entry.put("comment", each.why());
+          entry.put("createdBy", each.author());
+          entry.put("comment", each.comment());
         });
   }
 
@@ -221,43 +220,35 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
   record MatcherRequest(
       @Nullable String name, @Nullable String value, boolean isRegex, @Nullable Boolean isEqual) {
 
-    Matcher matcher() {
+    LabelMatcher matcher() {
       if (name == null || name.isEmpty() || value == null) {
         throw HttpProblem.badRequest("each matcher requires a name and a value");
       }
       Matcher matcher = new Matcher(name, value, isRegex, isEqual == null || isEqual);
-      HttpProblem.parse(name, matcher::toLabelMatcher);
-      return matcher;
+      return HttpProblem.parse(name, matcher::toLabelMatcher);
     }
   }
 
   private CompletionStage<HttpResponse> silence(Call call, SilenceRequest request) {
-    List<Matcher> matchers = matchers(request.matchers());
-    long delay = nanos("delay", request.delay(), "0s");
-    long durationNanos = nanos("duration", request.duration(), "1h");
-    if (durationNanos == 0) {
+    List<LabelMatcher> matchers = matchers(request.matchers());
+    Duration delay = duration("delay", request.delay(), "0s");
+    Duration length = duration("duration", request.duration(), "1h");
+    if (length.isZero()) {
       throw HttpProblem.badRequest("duration: must be greater than zero");
     }
-    String id = UUID.randomUUID().toString();
     String by = author(call, request.createdBy());
     String comment = request.comment() == null ? "" : request.comment();
-    return handle(
-            call,
-            SandboxRun::nowNanos,
-            (now, replyTo) ->
-                new SandboxProtocol.Silence(
-                    new StoredSilence(
-                        id, matchers, now + delay, now + delay + durationNanos, by, comment),
-                    replyTo))
-        .thenApply(ObservationEndpoints::silences);
+    return silences(call)
+        .perform(new SilenceAction.Add("", matchers, delay, length, by, comment, Map.of()))
+        .thenCompose(id -> listSilences(call));
   }
 
-  static List<Matcher> matchers(@Nullable List<MatcherRequest> requested) {
+  static List<LabelMatcher> matchers(@Nullable List<MatcherRequest> requested) {
     if (requested == null || requested.isEmpty() || requested.contains(null)) {
       throw HttpProblem.badRequest("matchers is required: a non-empty list without null entries");
     }
-    List<Matcher> matchers = requested.stream().map(MatcherRequest::matcher).toList();
-    if (matchers.stream().allMatch(each -> each.toLabelMatcher().matches(Labels.EMPTY))) {
+    List<LabelMatcher> matchers = requested.stream().map(MatcherRequest::matcher).toList();
+    if (matchers.stream().allMatch(each -> each.matches(Labels.EMPTY))) {
       throw HttpProblem.badRequest(
           "at least one matcher must not match the empty string; to silence all"
               + " alerts, use alertname=~\".+\"");
@@ -265,31 +256,18 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
     return matchers;
   }
 
-  private static long nanos(String name, @Nullable String duration, String defaultValue) {
+  private static Duration duration(String name, @Nullable String duration, String defaultValue) {
     return HttpProblem.parse(
-        name, () -> Quantities.duration(duration == null ? defaultValue : duration).toNanos());
+        name, () -> Quantities.duration(duration == null ? defaultValue : duration));
   }
 
   private CompletionStage<HttpResponse> expireSilence(Call call) {
     String id = call.variable("silence");
-    if (call.sandbox().activity().silences().stream().noneMatch(each -> each.id().equals(id))) {
-      throw HttpProblem.notFound("unknown silence " + id);
-    }
-    return handle(
-            call,
-            SandboxRun::nowNanos,
-            (now, replyTo) -> new SandboxProtocol.ExpireSilence(id, now, replyTo))
-        .thenApply(ObservationEndpoints::silences);
-  }
-
-  /** Sends the sandbox a command stamped with its current virtual time. */
-  private CompletionStage<ResponderActivity> handle(
-      Call call,
-      Function<SandboxRun, Long> clock,
-      BiFunction<Long, ActorRef<StatusReply<ResponderActivity>>, SandboxProtocol.Command> command) {
-    return sandboxes
-        .query(call.id(), clock)
-        .thenCompose(now -> sandboxes.ask(call.id(), replyTo -> command.apply(now, replyTo)));
+    return silences(call)
+        .find(id)
+        .thenApply(found -> found.orElseThrow(() -> HttpProblem.notFound("unknown silence " + id)))
+        .thenCompose(silence -> silences(call).perform(new SilenceAction.Expire(id)))
+        .thenCompose(expired -> listSilences(call));
   }
 
   /**

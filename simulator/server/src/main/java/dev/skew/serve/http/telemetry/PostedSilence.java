@@ -1,12 +1,11 @@
 package dev.skew.serve.http.telemetry;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import dev.skew.kernel.SimTime;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.telemetry.ObservationEndpoints.MatcherRequest;
-import dev.skew.serve.sandbox.ResponderActivity.Matcher;
-import dev.skew.serve.sandbox.ResponderActivity.StoredSilence;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
@@ -46,22 +44,23 @@ record PostedSilence(
   }
 
   /**
-   * Validates the silence, and converts it to virtual time under a new ID.
+   * Validates the silence, and converts it to an action that adds a new one.
    *
-   * @param likelyStartNanos the virtual time that the client means if its start is close to it
+   * @param likelyAgeNanos how long ago the client means it to start, if its start is close to that
    */
-  StoredSilence toStored(Call call, long likelyStartNanos, long nowNanos) {
-    List<Matcher> parsedMatchers = ObservationEndpoints.matchers(required("matchers", matchers));
+  SilenceAction.Add toAction(Call call, long likelyAgeNanos) {
+    List<LabelMatcher> parsedMatchers =
+        ObservationEndpoints.matchers(required("matchers", matchers));
     Instant start = time("startsAt", startsAt);
     Instant end = time("endsAt", endsAt);
-    Instant present = presentOfClient(start.plusNanos(nowNanos - likelyStartNanos));
+    Instant present = presentOfClient(start.plusNanos(likelyAgeNanos));
     checkPeriod(start, end, present);
-    long delayMillis = Math.max(0, Duration.between(present, start).toMillis());
-    return new StoredSilence(
-        UUID.randomUUID().toString(),
+    Duration delay = Duration.ofMillis(Math.max(0, Duration.between(present, start).toMillis()));
+    return new SilenceAction.Add(
+        "",
         parsedMatchers,
-        nowNanos + delayMillis * SimTime.MILLISECOND,
-        nowNanos + Duration.between(present, end).toNanos(),
+        delay,
+        Duration.between(present, end).minus(delay),
         ObservationEndpoints.author(call, required("createdBy", createdBy)),
         required("comment", comment),
         annotationTexts());

@@ -10,6 +10,7 @@ import dev.skew.rehearse.scene.Chronicle;
 import dev.skew.rehearse.scene.Chronicle.Landmark;
 import dev.skew.rehearse.scene.Chronicle.Phase;
 import dev.skew.rehearse.scene.FaultHistory.FaultPeriod;
+import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
@@ -63,8 +64,15 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
     json.putObjects("phases", phases(run, call), TimelineEndpoints::phase)
         .putObjects(
             "landmarks", run.chronicle().landmarks(), (out, each) -> landmark(out, each, actions))
-        .putObjects("acts", sandbox.actions(), (out, each) -> writeAction(out, each, actions))
+        .putObjects("acts", acts(sandbox), (out, each) -> writeAction(out, each, actions))
         .putObjects("said", sandbox.activity().sayings(), TimelineEndpoints::writeClaimOrHint);
+  }
+
+  /** Silences have their own lane, and may be the trainer's. */
+  private static List<TimedCommand> acts(Description sandbox) {
+    return sandbox.actions().stream()
+        .filter(each -> !(each.script().steps().get(0).command().fault() instanceof SilenceAction))
+        .toList();
   }
 
   private static List<Phase> phases(SandboxRun run, Call call) {

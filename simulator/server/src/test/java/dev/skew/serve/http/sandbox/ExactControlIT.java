@@ -441,15 +441,14 @@ class ExactControlIT {
     assertThat(response.get("reason").asText()).contains("Peer URLs already exists");
   }
 
-  @Test
-  void aReportHasNoPageForASilencedAlert() {
-    ControlledSandbox box = silencedAt50Seconds(SYSTEM);
+  @ParameterizedTest
+  @CsvSource({"6, 1", "7, 0"})
+  void aReportHasNoPageForASilencedAlert(int model, int replayedPages) {
+    ControlledSandbox box = silencedAt50Seconds(SYSTEM + "model: " + model);
 
     assertThat(box.get("/alerts").get("pageCount").asInt()).isZero();
     assertThat(box.get("/report").get("pages")).isEmpty();
-    assertThat(box.replayed().get("/report").get("pages"))
-        .as("a recording holds no silences")
-        .isNotEmpty();
+    assertThat(box.replayed().get("/report").get("pages")).hasSize(replayedPages);
   }
 
   @Test
@@ -462,10 +461,10 @@ class ExactControlIT {
 
   @ParameterizedTest
   @CsvSource({"49s, 0, 1", "50s, 1, 0"})
-  void aForkInheritsTheSilencesAndAcknowledgmentsUpToItsTime(
+  void aForkOfAFrozenModelInheritsTheSilencesAndAcknowledgmentsUpToItsTime(
       String at, int inherited, int notifications) {
     JsonNode created =
-        silencedAt50Seconds(SYSTEM)
+        silencedAt50Seconds(SYSTEM + "model: 6")
             .post("/forks", "{'at': '%s', 'with': [{'command': '%s'}]}".formatted(at, FAIL));
     ControlledSandbox fork = ControlledSandbox.of(server, created);
     fork.runUntil("3m");

@@ -263,10 +263,20 @@ time_intervals:
 
   @Test
   void theStorageLimitOfSilencesApplies() {
-    ObjectNode large = silence(0, 60).put("comment", "x".repeat(600_000));
-    post(large);
+    ObjectNode large = silence(0, 60).put("comment", "x".repeat(32_000));
+    for (int i = 0; i < 62; i++) {
+      post(large);
+    }
 
     assertThat(refusal("silences", large)).startsWith("400").contains("exceed their limit");
+  }
+
+  @Test
+  void aSilenceMustFitIntoACommand() {
+    ObjectNode large = silence(0, 60).put("comment", "x".repeat(40_000));
+
+    assertThat(refusal("silences", large)).startsWith("400").contains("at most 32768 characters");
+    assertThat(get("silences")).isEmpty();
   }
 
   @Test

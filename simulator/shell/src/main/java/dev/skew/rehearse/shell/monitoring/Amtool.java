@@ -81,7 +81,7 @@ final class Amtool {
         });
   }
 
-  private static Turn error(String message) {
+  static Turn error(String message) {
     return Turn.fail(1, "amtool: error: " + message);
   }
 

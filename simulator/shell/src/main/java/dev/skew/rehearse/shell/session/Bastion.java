@@ -52,7 +52,7 @@ public final class Bastion implements AutoCloseable {
   private final Map<String, Session> sessions = new HashMap<>(); // never iterated
   private final SiteRecorder site;
   private final Monitoring monitoring;
-  private final LocalAlertmanager alertmanager;
+  private final LocalSilences silences;
   private final Run run;
   private final Checklists checklists;
   private long sequence;
@@ -79,7 +79,6 @@ public final class Bastion implements AutoCloseable {
    */
   public Bastion(
       RunRequest request, List<Runbook> runbooks, AlertingConfig alerting, RunListener listener) {
-    this.alertmanager = new LocalAlertmanager(alerting.routingFor(request.scenario()));
     this.site = new SiteRecorder(request.scenario());
     this.monitoring = new Monitoring(request, alerting.rules());
     this.run =
@@ -87,6 +86,7 @@ public final class Bastion implements AutoCloseable {
             request,
             new Listeners(
                 List.of(site, monitoring, alerting, new FaultEventCollector(events), listener)));
+    this.silences = new LocalSilences(run, monitoring, alerting.routingFor(request.scenario()));
     this.checklists = new Checklists(runbooks, site, monitoring);
   }
 
@@ -110,7 +110,7 @@ public final class Bastion implements AutoCloseable {
 
   /** The alerts and notifications up to the given time, with this run's silences. */
   public AlertHistory alerts(long atNanos) {
-    return monitoring.alerts(alertmanager.routing(), alertmanager.pagerSilences(), atNanos);
+    return silences.alerts(atNanos);
   }
 
   public Monitoring monitoring() {
@@ -136,7 +136,7 @@ public final class Bastion implements AutoCloseable {
         user,
         name -> {
           Shell shell = new Shell(site, monitoring, checklists, this::alerts);
-          shell.connect(() -> alertmanager);
+          shell.connect(silences::alertmanager);
           return new Session(shell);
         });
   }

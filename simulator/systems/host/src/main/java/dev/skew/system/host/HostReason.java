@@ -26,6 +26,7 @@ enum HostReason implements ReasonCode {
   NO_SUCH_UNIT("{0} has no unit {1} that can be changed; list its units with systemctl"),
   UNIT_MASKED("the unit of {0} is masked; run systemctl unmask first"),
   NOT_RUNNING("the server of {0} is not running"),
+  NO_SILENCE_COMMANDS("silences are commands from model 7; raise the model of the scenario"),
   TOO_MANY_TICKETS("a run is limited to {0} tickets"),
   NO_CONFIG_FILE("{0} has no configuration file {1}"),
   UNSUPPORTED_SETTING("not supported: {0}"),

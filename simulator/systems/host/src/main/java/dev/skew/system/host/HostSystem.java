@@ -189,7 +189,8 @@ public final class HostSystem
                 List.of(Escalations.TYPE, DamageReports.TYPE),
                 TimeFaults.ALL,
                 List.of(ScrapeFaults.DROP, ScrapeFaults.DUPLICATE, ScrapeFaults.LINGER),
-                MonitoringFaults.ALL)
+                MonitoringFaults.ALL,
+                SilenceCommands.ALL)
             .flatMap(List::stream)
             .toList();
 

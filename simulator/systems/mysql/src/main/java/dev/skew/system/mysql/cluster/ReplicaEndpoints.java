@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A client-side proxy that checks which reachable servers are read-only and sends writes to a
  * writable one (like ProxySQL's {@code mysql_replication_hostgroups}). Among several writable
  * servers, it prefers a manually promoted primary, then those in its own region, and among these
- * the last one promoted.
+ * the one that it uses already, or else the last one promoted.
  */
 final class ReplicaEndpoints implements Endpoints {
 
