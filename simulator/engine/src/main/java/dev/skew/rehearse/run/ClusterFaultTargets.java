@@ -4,6 +4,7 @@ import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.scenario.HostSettings;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
@@ -129,7 +130,10 @@ final class ClusterFaultTargets implements FaultTargets {
       return () -> network.heal(id);
     }
     OverlayId id =
-        network.addOverlay("fault", selector, fault.acceptNetwork(new OverlayProfiles()));
+        network.addOverlay(
+            "fault",
+            selector,
+            fault.acceptNetwork(new OverlayProfiles(cluster.scenario().model())));
     return () -> network.removeOverlay(id);
   }
 
@@ -253,7 +257,10 @@ final class ClusterFaultTargets implements FaultTargets {
   }
 
   /** Converts each kind of network fault to a link profile overlay. */
-  private static final class OverlayProfiles implements NetworkFault.Handler<LinkProfile> {
+  private record OverlayProfiles(Model model) implements NetworkFault.Handler<LinkProfile> {
+
+    /** netem reorders by letting some packets skip its delay. This is the example of its manual. */
+    private static final Duration REORDERING_DELAY = Duration.ofMillis(10);
 
     @Override
     public LinkProfile onPartition(NetworkFault.Partition fault) {
@@ -290,7 +297,11 @@ final class ClusterFaultTargets implements FaultTargets {
 
     @Override
     public LinkProfile onReorder(NetworkFault.Reorder fault) {
-      return LinkProfile.CLEAN.withReordering(
+      LinkProfile delayed =
+          ModelFeature.FAULTS_NEED_EFFECT.isIn(model)
+              ? LinkProfile.of(Latency.uniform(REORDERING_DELAY, Duration.ZERO))
+              : LinkProfile.CLEAN;
+      return delayed.withReordering(
           new Reordering(new Chance(fault.probability(), fault.correlation()), fault.gap()));
     }
 
