@@ -196,6 +196,11 @@ public final class WalDisk<R> {
     addedSyncNanos = addedNanos;
   }
 
+  /** The latency that {@link #slowSyncs} has added. */
+  public long addedNanos() {
+    return addedSyncNanos;
+  }
+
   /** While stalled, nothing completes, nothing fails and nothing is written back. */
   public void stall(boolean stalledNow) {
     writeBack(queue.nowNanos());

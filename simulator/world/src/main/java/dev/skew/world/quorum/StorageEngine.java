@@ -35,6 +35,7 @@ final class StorageEngine {
   private long flushingBytes;
   private long unwrittenBytes;
   private boolean isFlushRequested;
+  private long diskDelayNanos;
 
   private record BlockedWrite(int keyspace, long sinceNanos) {}
 
@@ -112,6 +113,10 @@ final class StorageEngine {
     return true;
   }
 
+  void setDiskDelay(long nanos) {
+    diskDelayNanos = nanos;
+  }
+
   /** Accounts for a read, and returns how long it takes. A key cache miss adds an index lookup. */
   long read(String key) {
     if (!settings.isEnabled()) {
@@ -129,7 +134,8 @@ final class StorageEngine {
     int sstables = partition.sstables;
     context.counters.add(Counter.KEY_CACHE_REQUESTS, sstables);
     context.counters.add(Counter.KEY_CACHE_HITS, partition.cachedPositions);
-    nanos += (2L * sstables - partition.cachedPositions) * settings.sstableReadNanos();
+    long lookupNanos = settings.sstableReadNanos() + diskDelayNanos;
+    nanos += (2L * sstables - partition.cachedPositions) * lookupNanos;
     partition.cachedPositions = sstables;
     int tombstones =
         partition.tombstones + (partition.isInMemtable && partition.isTombstone ? 1 : 0);

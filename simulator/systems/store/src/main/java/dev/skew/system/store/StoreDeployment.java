@@ -186,7 +186,8 @@ final class StoreDeployment extends Deployment implements DeployTargets, WriteSo
                 isLikeCassandra(),
                 address,
                 hasOptions ? StoreInstallation.optionsOf(id, address) : null,
-                this::timestampOf));
+                this::timestampOf,
+                ModelFeature.FAULTS_NEED_EFFECT.isIn(cluster.scenario().model())));
     cluster
         .clocks()
         .onSynchronized(

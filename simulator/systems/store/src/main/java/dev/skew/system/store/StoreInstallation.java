@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param address its own, as it logs it
  * @param options its JVM options; null in a model without that file
  * @param timestamps gives the timestamp of a client's next write, or 0 if clients send none
+ * @param readsWaitForDisk whether a slow disk also delays reads of SSTables
  */
 record StoreInstallation(
     boolean isLikeCassandra,
     String address,
     @Nullable ConfigFile options,
-    ToLongFunction<NodeId> timestamps) {
+    ToLongFunction<NodeId> timestamps,
+    boolean readsWaitForDisk) {
 
   private static final String OPTIONS_PATH = "/etc/cassandra/jvm-server.options";
   private static final String REPLACE = "-Dcassandra.replace_address_first_boot=";

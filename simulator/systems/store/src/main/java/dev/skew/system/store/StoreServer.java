@@ -205,6 +205,9 @@ final class StoreServer implements NodeProcess {
   public void onUnreachable(NodeId peer, Channel channel) {}
 
   void step(StoreInput input) {
+    if (software.installation().readsWaitForDisk()) {
+      node.setDiskDelay(disk.addedNanos());
+    }
     List<StoreEffect> effects = node.on(context.nowNanos(), input);
     for (int i = 0; i < effects.size(); i++) {
       perform(effects.get(i));
