@@ -49,6 +49,7 @@ import dev.skew.world.fault.RaftAct;
 import dev.skew.world.fault.Untruth;
 import dev.skew.world.fault.spi.ByzantineSystem;
 import dev.skew.world.fault.spi.Choices;
+import dev.skew.world.fault.spi.FaultLimits;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.network.Channel;
 import dev.skew.world.raft.Role;
@@ -62,7 +63,13 @@ import java.util.stream.Stream;
 
 /** An etcd cluster. */
 public final class EtcdSystem
-    implements SimulatedSystem, CauseSource, ByzantineSystem, EtcdScene, EtcdTuning, LeverProvider {
+    implements SimulatedSystem,
+        CauseSource,
+        FaultLimits,
+        ByzantineSystem,
+        EtcdScene,
+        EtcdTuning,
+        LeverProvider {
 
   static final String ROLE = "etcd";
   static final String TARGET = "consensus";

@@ -146,6 +146,7 @@ final class HostFaults {
     return builder
         .with(process, F::process)
         .make(summary, args -> make.apply(args.get(process), args))
+        .select(NeededEffect::machines)
         .refuse(HostFaults::refuseDuplicateProcess)
         .apply(active -> start(active, !active.fault().process().equals(process.fallback())));
   }

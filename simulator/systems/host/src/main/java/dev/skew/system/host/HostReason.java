@@ -6,6 +6,12 @@ import dev.skew.kernel.ReasonCode;
 enum HostReason implements ReasonCode {
   PROCESS_EXISTS("{0} already has a process {1}; choose another name with --process"),
   NO_SUCH_PROCESS("{0} runs no process {1}; list its processes with ps"),
+  DISK_WITHOUT_LATENCY("--fault slow requires a latency, as in --latency 200ms"),
+  NTP_WITHOUT_ERROR("--state wrong requires an error, as in --error +30s"),
+  CLIENT_CLOCK_UNUSED(
+      "{0} is a client, and nothing in this scenario reads its clock; select a server"),
+  NO_OWN_TIMESTAMPS(
+      "only the series of containers have their own timestamps, and this scenario has no node that runs pods; add one, or remove the fault"),
   NO_SCRAPE_TARGETS("the scenario has no such scrape target; query up for its jobs and nodes"),
   NOT_A_FIREWALL_FAULT(
       "a firewall can only drop packets, without correlation or bursts; use --cause qdisc or switch"),

@@ -81,6 +81,7 @@ final class NodeFaults {
               .with(SLOWDOWN, Slow::factor)
               .make("slow down CPUs", args -> new Slow(args.get(SLOWDOWN)))
               .phrase("make the CPUs {factor} times slower")
+              .select(NeededEffect::machines)
               .refuse(NodeFaults::refuseClients)
               .reconcile(NodeFaults::slow)
               .search(
@@ -99,6 +100,8 @@ final class NodeFaults {
               .phrase("make the disk {fault}")
               .phraseIf("--fault slow", "slow down each sync of the disk by {latency}")
               .phraseIf("--fault full", "fill the disk")
+              .select(NeededEffect::machines)
+              .validate(NeededEffect::checkLatency)
               .refuse(active -> refuseClients(active).or(() -> refuseDiskless(active)))
               .reconcile(active -> disk(active, active.nodes()))
               .causeIf(disk -> disk.trouble() == NodeFault.DiskTrouble.FULL, List.of("disk-full"))

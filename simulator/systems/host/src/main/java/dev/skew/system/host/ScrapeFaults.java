@@ -57,7 +57,8 @@ final class ScrapeFaults {
           .withoutNodes()
           .make(
               "keep ended series that have their own timestamps visible for five minutes",
-              args -> new ScrapeQuirk.Linger());
+              args -> new ScrapeQuirk.Linger())
+          .validate((fault, scope) -> NeededEffect.checkOwnTimestamps(scope));
 
   private ScrapeFaults() {}
 

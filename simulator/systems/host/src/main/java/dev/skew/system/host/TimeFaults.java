@@ -55,6 +55,7 @@ final class TimeFaults {
               .with(DRIFT, Drift::ppm)
               .make("make clocks run fast or slow", args -> new Drift(args.get(DRIFT)))
               .phrase("make the clock drift by {rate}")
+              .select(NeededEffect::clocks)
               .reconcile(TimeFaults::drift)
               .search(
                   SearchEntry.perRole(
@@ -70,6 +71,7 @@ final class TimeFaults {
                   "step clocks; with --duration, step them back afterward",
                   args -> new Jump(args.get(STEP)))
               .phrase("step the clock by {by}")
+              .select(NeededEffect::clocks)
               .apply(active -> jump(active, active.fault().by()))
               .undo(active -> jump(active, active.fault().by().negated()))
               .search(SearchEntry.perRole("clock jump", "--by +1s", "--by +5m", "--by -5m")),
@@ -78,6 +80,7 @@ final class TimeFaults {
               .with(LEAP_MODE, Leap::mode)
               .make("insert a leap second", args -> new Leap(args.get(LEAP_MODE)))
               .phrase("insert a leap second[, in {mode} mode]")
+              .select(NeededEffect::clocks)
               .apply(TimeFaults::leap),
           FaultType.on(CLOCK, "time", "ntp", Ntp.class)
               .with(NTP_STATE, Ntp::state)
@@ -91,6 +94,8 @@ final class TimeFaults {
               .phraseIf("--state sync", "step the clock to the time of its NTP server[ {source}]")
               .phraseIf("--state wrong", "follow a time server that is off by {error}")
               .atOnceIf(fault -> fault.state() == NtpState.SYNC)
+              .select(NeededEffect::clocks)
+              .validate(NeededEffect::checkError)
               .refuse(TimeFaults::refuseSilentSource)
               .apply(TimeFaults::ntp)
               .undo(TimeFaults::reconcileNtp)

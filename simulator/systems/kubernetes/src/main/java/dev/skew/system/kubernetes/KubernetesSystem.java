@@ -39,6 +39,7 @@ import dev.skew.system.kubernetes.cluster.KubernetesTable;
 import dev.skew.system.kubernetes.fault.ActionEquivalents;
 import dev.skew.system.kubernetes.fault.KubeActions;
 import dev.skew.system.kubernetes.fault.KubeFaults;
+import dev.skew.system.kubernetes.fault.NodeLimits;
 import dev.skew.system.kubernetes.init.ManifestPlatform;
 import dev.skew.system.kubernetes.metrics.ClusterFootprint;
 import dev.skew.system.kubernetes.metrics.ExampleSeries;
@@ -53,7 +54,7 @@ import java.util.stream.Stream;
 
 /** Kubernetes. Its machines are nodes, on which workloads run as pods. */
 public final class KubernetesSystem
-    implements SimulatedSystem, CauseSource, LeverProvider, Placed.Host, TargetSource {
+    implements SimulatedSystem, CauseSource, LeverProvider, NodeLimits, Placed.Host, TargetSource {
   @Override
   public String name() {
     return KubernetesSettings.ROLE;

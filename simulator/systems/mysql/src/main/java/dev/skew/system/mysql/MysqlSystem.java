@@ -51,6 +51,7 @@ import dev.skew.system.mysql.status.ReplicaColumns;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.ReplicationFault;
 import dev.skew.world.fault.grammar.ChaosLine;
+import dev.skew.world.fault.spi.FaultLimits;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.network.Channel;
 import dev.skew.world.node.NodeProcess;
@@ -66,7 +67,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A MySQL primary with asynchronous or semisynchronous replicas. */
-public final class MysqlSystem implements SimulatedSystem, CauseSource, MysqlTuning, LeverProvider {
+public final class MysqlSystem
+    implements SimulatedSystem, CauseSource, FaultLimits, MysqlTuning, LeverProvider {
 
   private static final int SERIES_PER_SERVER = 105;
 

@@ -39,6 +39,7 @@ import dev.skew.system.postgres.server.DatabaseHost;
 import dev.skew.system.postgres.server.PostgresSettings;
 import dev.skew.system.postgres.tools.PostgresTools;
 import dev.skew.world.fault.grammar.ChaosLine;
+import dev.skew.world.fault.spi.FaultLimits;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.network.Channel;
@@ -55,6 +56,7 @@ public final class PostgresSystem
     implements PostgresTools,
         SimulatedSystem,
         CauseSource,
+        FaultLimits,
         PostgresMonitoring,
         PostgresTuning,
         LeverProvider {

@@ -55,6 +55,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceSystem
     implements SimulatedSystem,
         CauseSource,
+        ServiceLimits,
         ServiceTuning,
         LeverProvider,
         WorkloadProvider,

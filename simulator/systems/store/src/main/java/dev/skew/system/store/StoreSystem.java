@@ -43,6 +43,7 @@ import dev.skew.world.fault.QuarantineAct;
 import dev.skew.world.fault.Untruth;
 import dev.skew.world.fault.spi.ByzantineSystem;
 import dev.skew.world.fault.spi.Choices;
+import dev.skew.world.fault.spi.FaultLimits;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
@@ -62,12 +63,18 @@ import java.util.stream.Stream;
 public final class StoreSystem
     implements SimulatedSystem,
         CauseSource,
+        FaultLimits,
         ByzantineSystem,
         StoreTuning,
         LeverProvider,
         WorkloadProvider {
 
   static final String ROLE = "store";
+
+  @Override
+  public boolean readsClientClocks(FaultScope scenario) {
+    return scenario.find(StoreSettings.class).map(StoreSettings::clientTimestamps).orElse(true);
+  }
 
   @Override
   public String name() {

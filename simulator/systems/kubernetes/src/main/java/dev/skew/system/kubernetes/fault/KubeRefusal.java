@@ -5,6 +5,8 @@ import dev.skew.world.fault.SelectionRefusedException;
 
 /** The reasons for rejecting a fault of a workload. */
 enum KubeRefusal implements ReasonCode {
+  PODS_WAIT_FOR_NO_DISK(
+      "the pods of {0} do not wait for its disk; use --fault full, or chaos service slow --waiting"),
   KUBE_NO_WORKLOADS(
       "the scenario has no workloads in namespace {0}; add one to kubernetes.objects"),
   KUBE_NOT_SELECTED("no service selects the pods of {0}"),
