@@ -22,7 +22,7 @@ services:
       endpoints:
         - { name: GET /, calls: [{ to: mysql, cachedIn: pages }] }
         - { name: POST /, calls: [ledger, payments, emails, mysql] }
-    - { name: ledger, stateful: true }
+    - { name: ledger, stateful: true, eventLoop: true, heap: 256MiB }
     - { name: pages, work: 10ms, maxMemory: 64MiB, cache: { hitRatio: 90%, keys: 200 } }
     - { name: emails, work: 10ms, maxMemory: 64MiB, messageQueue: { consumer: mailer } }
     - { name: mailer }

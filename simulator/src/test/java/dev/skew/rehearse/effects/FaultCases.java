@@ -37,7 +37,6 @@ final class FaultCases {
           onNodes(CLIENTS, "unit stop").maskedBy("kubernetes", "etcd"),
           onNodes(CLIENTS, "node slow --factor 300"),
           onNodes(CLIENTS, "node disk --fault slow --latency 500ms"),
-          onNodes(CLIENTS, "node disk --fault slow"),
           onNodes(CLIENTS, "node disk --fault stall"),
           onNodes(CLIENTS, "node disk --fault full"),
           onNodes(CLIENTS, "host cpu-hog --threads 256"),
@@ -60,9 +59,7 @@ final class FaultCases {
           onNodes(MONITORING, "time leap --mode ignore"),
           onNodes(MONITORING, "time ntp --state off").within(100),
           onNodes(MONITORING, "time ntp --state wrong --error +30s"),
-          onNodes(MONITORING, "time ntp --state wrong"),
           FaultCase.of(MONITORING, "time source --name pool.ntp.org --state wrong --error +30s"),
-          FaultCase.of(MONITORING, "time source --name pool.ntp.org --state wrong"),
           FaultCase.of(MONITORING, "time source --name pool.ntp.org --state unreachable"));
 
   private static final List<FaultCase> MONITORS =

@@ -96,7 +96,8 @@ class ExpectedLinearizabilityIT {
         simulate(
             WRONG_CLOCK.replace(
                     "like: cassandra, keyspaces: [{ name: users }]",
-                    "keyspaces: [{ name: users, versioning: " + versioning + " }]")
+                    "clientTimestamps: true, keyspaces: [{ name: users, versioning: %s }]"
+                        .formatted(versioning))
                 + EXPECTED);
 
     assertThat(report.verdict()).isEqualTo(Verdict.UNDECIDED);
