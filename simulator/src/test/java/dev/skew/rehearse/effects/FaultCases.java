@@ -24,6 +24,7 @@ final class FaultCases {
           onNodes(SERVERS, "network reorder --probability 10%"),
           onNodes(CLIENTS, "firewall add --chain input --target drop"),
           onNodes(CLIENTS, "firewall add --chain output"),
+          onNodes(CLIENTS, "firewall add --chain forward"),
           onNodes(CLIENTS, "firewall add --chain input --dport 80:9000"),
           onNodes(CLIENTS, "host nic-errors --probability 40%"));
 
