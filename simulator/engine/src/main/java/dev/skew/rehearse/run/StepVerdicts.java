@@ -2,6 +2,7 @@ package dev.skew.rehearse.run;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.ConditionWatch;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StepCondition;
 import dev.skew.rehearse.scenario.StepRole;
@@ -74,9 +75,12 @@ final class StepVerdicts {
     StoryStep step = progress.step;
     long atNanos = progress.happenedNanos();
     Optional<String> doubt =
-        progress.held.flatMap(held -> conditions.missingSeries(held, endNanos));
+        progress
+            .held
+            .flatMap(held -> conditions.missingSeries(held, endNanos))
+            .or(() -> problemOfAlternatives(step));
     if (doubt.isPresent()) {
-      return notTested(progress, progress.held.orElseThrow().describe(), doubt.get());
+      return notTested(progress, awaited(step), doubt.get());
     }
     progress.held.ifPresent(
         held ->
@@ -141,10 +145,7 @@ final class StepVerdicts {
       return result(progress, Status.NOT_CHECKED, OptionalLong.empty(), "");
     }
     String what = step.timing().when().isEmpty() ? "it happens" : awaited(step);
-    Optional<String> problem =
-        step.timing().when().stream()
-            .flatMap(each -> conditions.problem(each).stream())
-            .findFirst();
+    Optional<String> problem = problemOf(step);
     if (problem.isPresent()) {
       return notTested(progress, what, problem.get());
     }
@@ -160,6 +161,18 @@ final class StepVerdicts {
     String reason = whyAbsent(progress);
     expect(progress, what, CheckResult.fails(reason));
     return result(progress, Status.MISSED, OptionalLong.empty(), reason);
+  }
+
+  /** Why one of the conditions of a step could not be evaluated, such as an unknown alert. */
+  private Optional<String> problemOf(StoryStep step) {
+    return step.timing().when().stream()
+        .flatMap(each -> conditions.problem(each).stream())
+        .findFirst();
+  }
+
+  /** A misspelled alternative might have held sooner than the one that did. */
+  private Optional<String> problemOfAlternatives(StoryStep step) {
+    return problemOf(step).filter(any -> ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model()));
   }
 
   /** Why none of the conditions for which a required step has waited in vain could have held. */

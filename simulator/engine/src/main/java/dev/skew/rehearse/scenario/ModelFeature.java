@@ -242,7 +242,10 @@ public enum ModelFeature {
   /** Of two writable MySQL servers in their region, clients stay with the one that they use. */
   CLIENTS_STAY_WITH_WRITER(Model.V7),
 
-  /** A run, a step or a wait is undecided unless something was observed that decides it. */
+  /**
+   * A run or a step is undecided unless something was observed that decides it. Names in event
+   * filters and IDs are checked, and generated faults name the role of a leader.
+   */
   EVIDENCE_FOR_RESULTS(Model.V7),
 
   /** The work of a service on a machine competes for that machine's CPUs. */
@@ -257,7 +260,10 @@ public enum ModelFeature {
   /** A command that its target can never support is invalid. */
   UNSUPPORTED_IS_INVALID(Model.V7),
 
-  /** A fault is refused for a node on which it could have no effect. */
+  /**
+   * A fault is refused where it could have no effect. Packets are reordered without a delay fault,
+   * and a slow disk delays reads of SSTables.
+   */
   FAULTS_NEED_EFFECT(Model.V7),
 
   /** A silence is a command of the run, so reports, forks and recordings agree on it. */

@@ -64,6 +64,14 @@ class MissingEvidenceIT {
     assertThat(report.verdict()).isEqualTo(verdict);
   }
 
+  @Test
+  void aMisspelledAlternativeOfAStepIsNotHiddenByAnother() {
+    String timeline =
+        "timeline: [{ at: 20s, when: [{ metric: up == 1 }, { alert: NoSuchAlert }] }]";
+
+    assertThat(simulate(ORDERS + timeline).steps().get(0).detail()).contains("NoSuchAlert");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "message-dropped, to: order-0, orders-0",
