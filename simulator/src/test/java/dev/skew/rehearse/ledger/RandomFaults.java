@@ -10,11 +10,13 @@ final class RandomFaults {
   private final Store store;
   private final int servers;
   private final int runMillis;
+  private final boolean readsClientClocks;
   private final Dice dice;
   private final List<String> entries = new ArrayList<>();
   private int atMillis;
 
-  RandomFaults(Store store, int servers, int runSeconds, Dice dice) {
+  RandomFaults(Store store, int servers, int runSeconds, boolean readsClientClocks, Dice dice) {
+    this.readsClientClocks = readsClientClocks;
     this.store = store;
     this.servers = servers;
     this.runMillis = runSeconds * 1000;
@@ -39,7 +41,7 @@ final class RandomFaults {
       String what = fault();
       add(lasting(what, what.startsWith("node crash") ? several() : server()));
     }
-    if (dice.oneIn(3)) {
+    if (readsClientClocks) {
       atMillis = 3000 + dice.below(runMillis / 2);
       add(lasting(clockJump(), "client-0"));
     }

@@ -23,6 +23,7 @@ final class RandomScenario {
   private final int servers;
   private final int latencyMillis;
   private final int episodes;
+  private final boolean hasClientTimestamps;
 
   private RandomScenario(Store store, Kind kind, long seed) {
     this.store = store;
@@ -30,6 +31,7 @@ final class RandomScenario {
     this.isSafe = kind == Kind.SAFE;
     this.dice = new Dice(seed);
     this.servers = store.role.equals("store") || store == Store.ETCD ? dice.oneOf(3, 3, 5) : 3;
+    this.hasClientTimestamps = !isSafe && store == Store.LAST_WRITE_WINS && dice.oneIn(2);
     this.latencyMillis = dice.oneOf(1, 20, 80);
     this.episodes = kind == Kind.BRANCHING ? dice.oneOf(2, 3) : dice.oneOf(1, 1, 2, 3);
   }
@@ -52,7 +54,7 @@ final class RandomScenario {
   private String text() {
     boolean hasServices = dice.oneIn(5);
     int seconds = store == Store.PATRONI ? 70 : 30;
-    RandomFaults faults = new RandomFaults(store, servers, seconds, dice);
+    RandomFaults faults = new RandomFaults(store, servers, seconds, hasClientTimestamps, dice);
     return """
         name: random
         duration: %ds
@@ -106,7 +108,7 @@ final class RandomScenario {
             isSafe ? 2 : dice.oneOf(1, 1, 2),
             !isSafe && dice.oneIn(3),
             store == Store.VECTOR_CLOCK ? ", merge: " + mergePolicy() : "",
-            !isSafe && store == Store.LAST_WRITE_WINS && dice.oneIn(2),
+            hasClientTimestamps,
             !isSafe && dice.oneIn(2),
             !dice.oneIn(3),
             !dice.oneIn(3),
