@@ -35,9 +35,9 @@ import java.util.stream.Collectors;
  *
  * <ul>
  *   <li>{@code service}, {@code consumer}, {@code cache}, {@code queue}, {@code prober}: service,
- *       object, version, work in milliseconds, waiting (the flag that keeps a slowdown off the CPU
- *       of a pod), and requests unless it only consumes a queue. A cache or queue can have
- *       freezable and noEviction
+ *       object, version, work in milliseconds, waiting (the flag that keeps a slowdown off the
+ *       CPUs), and requests unless it only consumes a queue. A cache or queue can have freezable
+ *       and noEviction
  *   <li>{@code site}, {@code tls} (an ingress): the same, and host
  *   <li>{@code endpoint}, {@code job}: those of the service, and endpoint or job
  *   <li>{@code call}, {@code pool} (an edge): those of the caller, dependency and prefix

@@ -48,6 +48,11 @@ public record Application(
     return component == null ? List.of() : component.endpoints();
   }
 
+  /** Whether a check of a path reaches an endpoint of a service. */
+  public boolean hasGetEndpoint(String service, String path) {
+    return endpointsOf(service).stream().anyMatch(each -> each.name().equals("GET " + path));
+  }
+
   /** The tokens that a service requires from its callers. */
   public Optional<Tokens> tokensOf(String service) {
     Component component = components.get(service);

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param detailed whether failed requests name their exception, sampled traffic keeps within a pool
  *     and recovers at once from a stall, and an ingress pauses after a health check has timed out
  * @param logsPoolWait whether a pool that has timed out logs its state during the wait
+ * @param checksEndpoints whether the health check of an ingress calls the endpoint at its path
  * @param defects in the order of their rollout
  * @param lookupFailures by the name of the service or data store that cannot be resolved
  * @param certificateExpiries by ingress: the virtual time at which a replaced certificate expires
@@ -23,12 +24,13 @@ public record Conditions(
     boolean sampled,
     boolean detailed,
     boolean logsPoolWait,
+    boolean checksEndpoints,
     List<Defect> defects,
     Map<String, NameResolution.Failure> lookupFailures,
     Map<String, Long> certificateExpiries,
     Map<String, Double> rateLimits) {
 
-  public static final Conditions NONE = of(0, false, false, false);
+  public static final Conditions NONE = of(0, false, false, false, false);
 
   public Conditions {
     defects = List.copyOf(defects);
@@ -39,9 +41,21 @@ public record Conditions(
 
   /** The conditions without faults. */
   public static Conditions of(
-      long startMillis, boolean sampled, boolean detailed, boolean logsPoolWait) {
+      long startMillis,
+      boolean sampled,
+      boolean detailed,
+      boolean logsPoolWait,
+      boolean checksEndpoints) {
     return new Conditions(
-        startMillis, sampled, detailed, logsPoolWait, List.of(), Map.of(), Map.of(), Map.of());
+        startMillis,
+        sampled,
+        detailed,
+        logsPoolWait,
+        checksEndpoints,
+        List.of(),
+        Map.of(),
+        Map.of(),
+        Map.of());
   }
 
   public Conditions withDefect(Defect defect) {
@@ -51,6 +65,7 @@ public record Conditions(
         sampled,
         detailed,
         logsPoolWait,
+        checksEndpoints,
         more,
         lookupFailures,
         certificateExpiries,
@@ -64,6 +79,7 @@ public record Conditions(
         sampled,
         detailed,
         logsPoolWait,
+        checksEndpoints,
         defects,
         more,
         certificateExpiries,
@@ -73,7 +89,15 @@ public record Conditions(
   public Conditions withCertificateExpiry(String ingress, long atNanos) {
     Map<String, Long> more = with(certificateExpiries, ingress, atNanos);
     return new Conditions(
-        startMillis, sampled, detailed, logsPoolWait, defects, lookupFailures, more, rateLimits);
+        startMillis,
+        sampled,
+        detailed,
+        logsPoolWait,
+        checksEndpoints,
+        defects,
+        lookupFailures,
+        more,
+        rateLimits);
   }
 
   public Conditions withRateLimit(String service, double perSecond) {
@@ -83,6 +107,7 @@ public record Conditions(
         sampled,
         detailed,
         logsPoolWait,
+        checksEndpoints,
         defects,
         lookupFailures,
         certificateExpiries,

@@ -11,6 +11,11 @@ public interface Processor {
    */
   long elapsedNanos(long nowNanos, long workNanos, int count);
 
+  /** Frees the CPUs of all unfinished work if it can, and returns whether it did. */
+  default boolean withdrawWork(long nowNanos) {
+    return false;
+  }
+
   /** The number of CPUs that are currently left for such work. */
   default double cores() {
     return Double.POSITIVE_INFINITY;

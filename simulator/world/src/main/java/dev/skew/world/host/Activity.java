@@ -19,6 +19,16 @@ public final class Activity {
   /** The fractions of all CPU time that were not idle. */
   public record Modes(double user, double system, double iowait) {}
 
+  /**
+   * The threads of the server that work on requests.
+   *
+   * @param cpus the CPU time that they used in a second
+   * @param waiting those that wait for a CPU
+   */
+  record Workers(double cpus, long waiting) {
+    static final Workers NONE = new Workers(0, 0);
+  }
+
   private final int cores;
   private final double[] load = new double[DECAY.length];
   private double userSeconds;
@@ -34,6 +44,7 @@ public final class Activity {
   private double blocked;
   private double serverCpu;
   private double serverIoWait;
+  private double cpuPerThread = 1;
   private double lastUser;
   private double lastSystem;
   private double lastIowait;
@@ -45,20 +56,28 @@ public final class Activity {
   /**
    * Accounts for one second.
    *
-   * @param server the CPU time that the server used
+   * @param server the CPU time that the server used for its messages
    * @param serverIo the time for which the server waited for the disk
    * @param threads the mean number of other threads that were runnable
    * @param readers other processes that waited for the disk throughout
    * @param shortage see {@link Memory#shortage}
    */
-  void record(double server, double serverIo, double threads, int readers, double shortage) {
-    serverCpu = Math.min(1, server);
+  void record(
+      double server,
+      Workers workers,
+      double serverIo,
+      double threads,
+      int readers,
+      double shortage) {
+    serverCpu = Math.min(cores, Math.min(1, server) + workers.cpus());
     serverIoWait = serverIo;
     faultsPerSecond = MAX_FAULTS * shortage;
     double reclaim = faultsPerSecond * FAULT_SECONDS;
-    running = serverCpu + reclaim + threads;
+    double demand = serverCpu + reclaim + threads;
+    running = demand + workers.waiting();
+    cpuPerThread = Math.min(1, (cores - workers.cpus()) / Math.max(1, demand - workers.cpus()));
     blocked = serverIo + readers + shortage;
-    double busy = Math.min(cores, running);
+    double busy = Math.min(cores, demand);
     double system = Math.min(busy, serverCpu * SYSTEM_FRACTION + reclaim);
     double iowait = Math.min(cores - busy, blocked);
     lastUser = busy - system;
@@ -137,7 +156,12 @@ public final class Activity {
     return blocked;
   }
 
-  /** The fraction of one CPU that the server used in the last second. */
+  /** The fraction of a CPU that each busy thread of another process got in the last second. */
+  public double cpuPerThread() {
+    return cpuPerThread;
+  }
+
+  /** The CPUs that the server used in the last second. */
   public double serverCpu() {
     return serverCpu;
   }

@@ -4,6 +4,7 @@ import static dev.skew.kernel.Checks.check;
 
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.SimTime;
+import dev.skew.world.application.Processor;
 import dev.skew.world.node.DiskCounters;
 import dev.skew.world.node.DiskMeter;
 import dev.skew.world.node.NodeHandle;
@@ -48,6 +49,7 @@ public final class OperatingSystem {
   private HostSpec spec;
   private Tenants tenants = Tenants.NONE;
   private Activity activity;
+  private @Nullable ServerWork work;
   private DiskCounters diskOffset = DiskCounters.ZERO;
   private long countedCpuNanos;
   private long countedIoNanos;
@@ -144,6 +146,21 @@ public final class OperatingSystem {
 
   Tenants tenants() {
     return tenants;
+  }
+
+  /** The CPUs on which the threads of the server work. */
+  public Processor processor() {
+    if (work == null) {
+      work = new ServerWork(server(), spec.cores(), nowNanos());
+    }
+    return work;
+  }
+
+  /** The CPUs that the neighbors leave to the server or the containers. */
+  public double sharedCores() {
+    double cores = spec.cores();
+    double others = (double) sum(Neighbor::threads);
+    return Math.max(cores - others, cores * cores / (cores + others));
   }
 
   public Storage storage() {
@@ -313,8 +330,12 @@ public final class OperatingSystem {
     countedCpuNanos += cpuNanos;
     countedIoNanos += ioNanos;
     int readers = (int) sum(each -> Math.min(1, each.ioDepth()));
+    Activity.Workers workers =
+        work == null ? Activity.Workers.NONE : work.onSecond(nowNanos, sharedCores());
+    server().addWorkerCpu(Math.round(workers.cpus() * SimTime.SECOND));
     activity.record(
         cpuNanos / 1e9,
+        workers,
         ioNanos / 1e9,
         sum(Neighbor::threads) + tenants.cpuSeconds() + server().busyWorkers(),
         readers,
@@ -330,7 +351,10 @@ public final class OperatingSystem {
 
   /** Estimated heap of the counters and processes. */
   public long estimatedBytes() {
-    return 1000 + neighbors.size() * 200L + firewall.estimatedBytes();
+    return 1000
+        + neighbors.size() * 200L
+        + firewall.estimatedBytes()
+        + (work == null ? 0 : work.estimatedBytes());
   }
 
   /** Counts an OOM kill. The unit of a neighbor restarts it at once. */

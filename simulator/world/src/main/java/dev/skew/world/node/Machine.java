@@ -210,6 +210,10 @@ final class Machine implements NodeContext {
     slowdown = factor;
   }
 
+  double slowdown() {
+    return slowdown;
+  }
+
   void setPressure(NodeActor.Pressure current) {
     pressure = current;
   }

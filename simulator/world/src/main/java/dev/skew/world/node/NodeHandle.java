@@ -21,6 +21,7 @@ public final class NodeHandle {
   private long overloadDrops;
   private long cpuNanos;
   private long cpuAtStartNanos;
+  private long workerCpuNanos;
   private boolean restarting;
 
   /** Whether the process is running or paused. */
@@ -109,6 +110,16 @@ public final class NodeHandle {
     return cpuNanos;
   }
 
+  /** How many times longer than a healthy CPU those of the machine take. */
+  public double cpuSlowdown() {
+    return machine == null ? 1 : machine.slowdown();
+  }
+
+  /** Counts CPU time that the current process has used besides handling its messages. */
+  public void addWorkerCpu(long nanos) {
+    workerCpuNanos += nanos;
+  }
+
   /** See {@link NodeProcess#busyWorkers}. */
   public double busyWorkers() {
     return process == null || isPaused() ? 0 : process.busyWorkers();
@@ -116,7 +127,7 @@ public final class NodeHandle {
 
   /** The CPU time that the current process has used. */
   public long processCpuNanos() {
-    return cpuNanos - cpuAtStartNanos;
+    return cpuNanos - cpuAtStartNanos + workerCpuNanos;
   }
 
   /** The peers to which the process has a stream open. */
@@ -174,6 +185,7 @@ public final class NodeHandle {
     priorUptimeNanos = isFirst ? priorUptimeNanos : 0;
     startedNanos = monotonicNanos - priorUptimeNanos;
     cpuAtStartNanos = cpuNanos;
+    workerCpuNanos = 0;
   }
 
   void useCpu(long nanos) {

@@ -12,10 +12,10 @@
   sizes:
     - name: client-latency
       description: responses take 1.5s instead of 25ms
-      command: chaos service slow --service api-gw --factor 60
+      command: chaos service slow --service api-gw --factor 60 --waiting
     - name: client-timeouts
       description: all requests time out
-      command: chaos service slow --service api-gw --factor 400
+      command: chaos service slow --service api-gw --factor 400 --waiting
 - name: client-targets-vanished
   description: service discovery loses all targets of the job
   command: chaos scrape drop --job client

@@ -31,7 +31,6 @@ import dev.skew.rehearse.simulation.StorePorts;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.world.application.Component;
 import dev.skew.world.application.Kind;
-import dev.skew.world.application.Processor;
 import dev.skew.world.application.Span;
 import dev.skew.world.application.Surroundings;
 import dev.skew.world.fault.Mitigation;
@@ -288,7 +287,7 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
         new StorePorts(cluster, node),
         new Surroundings(
             pods,
-            Processor.UNLIMITED,
+            MachineProcessor.of(cluster, graph, id),
             pods.tracing(),
             cluster.sampling(),
             ServicePlan.machineBytes(cluster.scenario(), id)),

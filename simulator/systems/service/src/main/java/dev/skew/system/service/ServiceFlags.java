@@ -32,7 +32,7 @@ final class ServiceFlags {
           "HTTP status of the failed requests, from 400 to 599 (default: 500)");
 
   static final Flag<Boolean> WAITING =
-      Flag.toggle("waiting", "spend the added time waiting; without it, a pod spends CPU time");
+      Flag.toggle("waiting", "spend the added time waiting; without it, the time is CPU time");
 
   private ServiceFlags() {}
 

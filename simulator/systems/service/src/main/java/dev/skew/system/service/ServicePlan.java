@@ -108,7 +108,8 @@ final class ServicePlan {
         scenario.start().toEpochMilli(),
         scenario.workloads().stream().anyMatch(Workload::isSampled),
         ModelFeature.RUNTIME_DETAILS.isIn(scenario.model()),
-        ModelFeature.POOL_STATE_AT_TIMEOUT.isIn(scenario.model()));
+        ModelFeature.POOL_STATE_AT_TIMEOUT.isIn(scenario.model()),
+        ModelFeature.CHECKS_CALL_ENDPOINTS.isIn(scenario.model()));
   }
 
   /** The service of an instance, such as {@code web} for {@code web-0}. */

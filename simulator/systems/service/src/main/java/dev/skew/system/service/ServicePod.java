@@ -143,8 +143,7 @@ final class ServicePod implements Instance {
   }
 
   private boolean hasEndpoint(String path) {
-    return configured.application().endpointsOf(seat.program()).stream()
-        .anyMatch(each -> each.name().equals("GET " + path));
+    return configured.application().hasGetEndpoint(seat.program(), path);
   }
 
   @Override

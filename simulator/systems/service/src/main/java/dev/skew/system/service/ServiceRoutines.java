@@ -88,6 +88,7 @@ final class ServiceRoutines {
         chaos(ServiceFault.Slow.class)
             .with("service", "${service}")
             .with("factor", factor)
+            .with("waiting", true)
             .with("duration", "${duration}"));
   }
 

@@ -108,9 +108,7 @@ final class ServiceServer implements NodeProcess {
    */
   void probe(String endpoint, boolean isHealthCheck, IntConsumer answer) {
     probes.put(++lastProbeId, answer);
-    Envelope envelope =
-        new Envelope(
-            isHealthCheck ? Envelope.Purpose.HEALTH_CHECK : Envelope.Purpose.PROBE, endpoint, 1);
+    Envelope envelope = isHealthCheck ? Envelope.healthCheck(endpoint) : Envelope.probe(endpoint);
     context.setTimer(0, new ServiceMessage.Call(lastProbeId, PROBE, 1, 0, envelope));
   }
 

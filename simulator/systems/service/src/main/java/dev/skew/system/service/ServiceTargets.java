@@ -180,7 +180,7 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
             Map.of(
                 "service", service, "object", objectOf(service), "version", nextVersion(service)));
     values.put("work", millis(Math.min(MAX_WORK_MILLIS, workOf(service).sampleNanos(0.5) / 1e6)));
-    values.put("waiting", isPlaced(service) ? " --waiting" : "");
+    values.put("waiting", worksOnCpus(service) ? " --waiting" : "");
     if (!isOnlyConsumer(service)) {
       values.put("requests", service);
     }
@@ -254,7 +254,11 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
             .allMatch(edge -> feeds.test(services.kindOf(edge.name().from())));
   }
 
-  /** In a pod, the work of a request is CPU time, unless a slowdown says that it waits. */
+  /** Whether a slowdown adds CPU time, unless it says that it waits. */
+  private boolean worksOnCpus(String service) {
+    return isPlaced(service) || MachineProcessor.isUsed(services.model(), services.kindOf(service));
+  }
+
   private boolean isPlaced(String service) {
     return Placed.ofRole(ServiceSystem.ROLE, scope).stream()
         .anyMatch(each -> each.program().equals(service));

@@ -31,7 +31,7 @@ public record Envelope(Purpose purpose, String endpoint, int count, long tokenNa
   /** The reason for a call. */
   public enum Purpose {
     REQUEST,
-    /** A request from a prober, or a call on its behalf. */
+    /** A request that tests an endpoint, or a call on its behalf. */
     PROBE,
     HEALTH_CHECK,
     /** A request for a path that the callee does not have. */
@@ -49,6 +49,20 @@ public record Envelope(Purpose purpose, String endpoint, int count, long tokenNa
   /** A number of requests to any endpoint. */
   public static Envelope of(int count) {
     return count == 1 ? PLAIN : new Envelope(Purpose.REQUEST, "", count);
+  }
+
+  /** A request for an endpoint that tests it. */
+  public static Envelope probe(String endpoint) {
+    return new Envelope(Purpose.PROBE, endpoint, 1);
+  }
+
+  /**
+   * A check that does none of the work of a request.
+   *
+   * @param endpoint empty for a check that only needs a worker
+   */
+  public static Envelope healthCheck(String endpoint) {
+    return new Envelope(Purpose.HEALTH_CHECK, endpoint, 1);
   }
 
   Envelope withCount(int other) {

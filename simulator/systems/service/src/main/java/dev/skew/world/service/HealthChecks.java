@@ -2,6 +2,7 @@ package dev.skew.world.service;
 
 import dev.skew.world.application.Defect;
 import dev.skew.world.application.Kind;
+import dev.skew.world.application.Server;
 import dev.skew.world.topology.NodeId;
 import java.util.Map;
 import java.util.Objects;
@@ -9,7 +10,7 @@ import java.util.TreeMap;
 
 /**
  * Active health checks of the instances of one service. A check needs a worker, so an instance that
- * is saturated fails it, but it does no work.
+ * is saturated fails it. It does work only if its path is that of an endpoint.
  */
 final class HealthChecks {
 
@@ -42,11 +43,17 @@ final class HealthChecks {
     this.settings = settings;
     boolean isIngress = context.application().kindOf(edge.from()) instanceof Kind.Ingress;
     // The heartbeats of a queue are not requests.
-    String endpoint =
-        isIngress ? context.application().serverOf(edge.to()).health().endpoint() : "";
-    this.check = new Envelope(Envelope.Purpose.HEALTH_CHECK, endpoint, 1);
+    this.check = isIngress ? checkOfIngress(context, edge.to()) : Envelope.healthCheck("");
     this.pausesBetween = isIngress && context.conditions().detailed();
     context.graph().instancesOf(edge.to()).forEach(each -> targets.put(each, new Target()));
+  }
+
+  private static Envelope checkOfIngress(ServiceContext context, String backend) {
+    Server.Health health = context.application().serverOf(backend).health();
+    return context.conditions().checksEndpoints()
+            && context.application().hasGetEndpoint(backend, health.path())
+        ? Envelope.probe("GET " + health.path())
+        : Envelope.healthCheck(health.endpoint());
   }
 
   /** Spreads the first checks over one interval. */

@@ -319,6 +319,7 @@ public final class ServiceNode {
     }
     roles.values().forEach(role -> role.configure(graph));
     memory.onConfigured();
+    workbench.onConfigured();
     externalLoad.update();
   }
 

@@ -2,7 +2,6 @@ package dev.skew.world.service;
 
 import dev.skew.kernel.Counts;
 import dev.skew.world.network.Latency;
-import dev.skew.world.sampling.LoadGauge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -11,7 +10,7 @@ import java.util.function.IntConsumer;
 final class Workbench {
   private final ServiceContext context;
   private final double backgroundErrorShare;
-  private final LoadGauge cpuLoad;
+  private final CpuWork cpu;
 
   /** A handler for each single failure that is still to come. */
   private final List<String> failing = new ArrayList<>(0);
@@ -24,7 +23,7 @@ final class Workbench {
     this.memory = memory;
     this.loop = loop;
     this.context = context;
-    this.cpuLoad = context.sampling.gauge("the CPU of " + context.service().name());
+    this.cpu = new CpuWork(context);
     this.backgroundErrorShare = backgroundErrorShare;
   }
 
@@ -42,24 +41,24 @@ final class Workbench {
    * @param failed receives the others
    */
   void work(Job job, int count, Latency duration, IntConsumer passed, Continuation failed) {
-    double slowdown =
-        context.service().trouble().slowness() * context.defects().slowdown(job.handler);
+    double slowdown = cpu.slowdownOf(job.handler);
     long workNanos = Math.round(duration.sampleNanos(context.random.nextDouble()) * slowdown);
-    // A scheduled job spends its time waiting, and would otherwise hold up the requests.
-    long elapsedNanos = job.isInternal() ? workNanos : useCpu(workNanos, count);
     long blockNanos = context.defects().blockNanos(job.handler);
     if (blockNanos > 0) {
       loop.block(blockNanos, count);
     }
     long waitNanos = Math.round(workNanos * (context.defects().waiting(job.handler) - 1));
-    context.after(
-        blockNanos + elapsedNanos + waitNanos,
-        () -> onDone(job, count, workNanos + waitNanos, passed, failed));
+    Runnable done = () -> onDone(job, count, workNanos + waitNanos, passed, failed);
+    if (job.isInternal()) {
+      // A scheduled job spends its time waiting, and would otherwise hold up the requests.
+      context.after(blockNanos + workNanos + waitNanos, done);
+    } else {
+      cpu.start(new CpuWork.Piece(job.handler, count, done), workNanos, blockNanos + waitNanos);
+    }
   }
 
-  private long useCpu(long workNanos, int count) {
-    cpuLoad.addWork((double) workNanos * count / context.cpu.cores());
-    return context.cpu.elapsedNanos(context.nowNanos(), workNanos, count);
+  void onConfigured() {
+    cpu.onConfigured();
   }
 
   private void onDone(Job job, int count, long workNanos, IntConsumer passed, Continuation failed) {

@@ -16,10 +16,10 @@
   sizes:
     - name: service-slow
       description: a backend takes 1.5s instead of 25ms
-      command: chaos service slow --service database --factor 60
+      command: chaos service slow --service database --factor 60 --waiting
     - name: service-timeouts
       description: a backend takes 5s, and its callers time out
-      command: chaos service slow --service database --factor 200
+      command: chaos service slow --service database --factor 200 --waiting
 - name: service-partition
   description: one backend replica is unreachable
   command: chaos network partition --nodes database-0

@@ -51,7 +51,7 @@ record Task(
       tasks.add(daemon(node, Kind.TIME_DAEMON, 430, time.program().name(), 4, List.of()));
     }
     OperatingSystem os = node.os();
-    double cpuFraction = Math.min(1, os.spec().cores() / Math.max(1, os.activity().running()));
+    double cpuFraction = os.activity().cpuPerThread();
     List<UnitProcess> own = units(node).values().stream().flatMap(List::stream).toList();
     long workers = own.stream().filter(each -> each.state() == UnitProcess.State.BUSY).count();
     double workerCpus = cpuFraction * os.server().busyWorkers() / Math.max(1, workers);

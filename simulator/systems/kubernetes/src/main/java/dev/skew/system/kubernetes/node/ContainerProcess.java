@@ -4,9 +4,11 @@ import static dev.skew.kernel.Checks.check;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.log.LogLine;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.system.kubernetes.api.Container;
 import dev.skew.system.kubernetes.api.ContainerStatus;
 import dev.skew.system.kubernetes.api.PodSpec;
+import dev.skew.world.host.Cgroup;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
@@ -52,7 +54,11 @@ public final class ContainerProcess {
     this.startedNanos = pod.nowNanos();
     this.cgroup =
         new Cgroup(
-            Math.max(0, startedNanos), spec.limits().milliCpu(), image.milliCpu(), pod.nodeCores());
+            Math.max(0, startedNanos),
+            spec.limits().milliCpu(),
+            image.milliCpu(),
+            pod.nodeCores(),
+            ModelFeature.WORK_ON_HOST_CPUS.isIn(pod.services().cluster().scenario().model()));
     boolean isTask = !pod.pod().spec().restartPolicy().equals(PodSpec.ALWAYS);
     this.runNanos =
         image
@@ -107,6 +113,14 @@ public final class ContainerProcess {
     return server == null
         ? pod.nowNanos() - startedNanos >= image.startup().toNanos()
         : server.host.handle().isUp();
+  }
+
+  /** Sets how many times longer than a healthy CPU those of its node take. */
+  void slowDown(double factor) {
+    cgroup.slowDown(factor);
+    if (server != null) {
+      server.slowDown(factor);
+    }
   }
 
   /** Lets one second pass. */

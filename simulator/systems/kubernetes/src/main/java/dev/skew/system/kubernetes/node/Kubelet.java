@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes.node;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.system.kubernetes.api.ApiServer;
 import dev.skew.system.kubernetes.api.Condition;
@@ -10,7 +11,6 @@ import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Pod;
 import dev.skew.system.kubernetes.api.Resources;
-import dev.skew.world.host.Neighbor;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.host.Tenants;
 import dev.skew.world.node.NodeHandle;
@@ -114,9 +114,10 @@ public final class Kubelet implements Tenants {
       return;
     }
     processes().forEach(ContainerProcess::onSecond);
-    double cores = host.spec().cores();
-    double others = host.neighbors().stream().mapToInt(Neighbor::threads).sum();
-    CpuShares.divide(Math.max(cores - others, cores * cores / (cores + others)), processes());
+    if (ModelFeature.WORK_ON_HOST_CPUS.isIn(services.cluster().scenario().model())) {
+      processes().forEach(each -> each.slowDown(server.cpuSlowdown()));
+    }
+    CpuShares.divide(host.sharedCores(), processes());
     if (services.store().nowNanos() % MEASUREMENT_NANOS == 0) {
       workers.values().forEach(each -> each.measure(MEASUREMENT_NANOS));
     }

@@ -82,6 +82,10 @@ final class PodServer {
     machine.handle(new NodeActor.Start());
   }
 
+  void slowDown(double factor) {
+    machine.handle(new NodeActor.SlowDown(factor));
+  }
+
   void kill() {
     machine.handle(new NodeActor.Crash(false, false));
   }
@@ -102,6 +106,11 @@ final class PodServer {
     @Override
     public long elapsedNanos(long nowNanos, long workNanos, int count) {
       return cpu.elapsedNanos(nowNanos, workNanos, count);
+    }
+
+    @Override
+    public boolean withdrawWork(long nowNanos) {
+      return cpu.withdrawWork(nowNanos);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package dev.skew.system.kubernetes.node;
+package dev.skew.world.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -14,7 +14,7 @@ class CgroupTest {
 
   @Test
   void workWithinTheQuotaOfAPeriodIsNotDelayed() {
-    Cgroup cgroup = new Cgroup(0, 500, 0, 4);
+    Cgroup cgroup = new Cgroup(0, 500, 0, 4, true);
 
     assertThat(cgroup.elapsedNanos(0, 40 * MS, 1)).isEqualTo(40 * MS);
     cgroup.account(SimTime.SECOND);
@@ -24,7 +24,7 @@ class CgroupTest {
 
   @Test
   void workBeyondItWaitsForTheNextPeriods() {
-    Cgroup cgroup = new Cgroup(0, 400, 0, 4);
+    Cgroup cgroup = new Cgroup(0, 400, 0, 4, true);
 
     assertThat(cgroup.elapsedNanos(0, 200 * MS, 1)).isEqualTo(440 * MS);
     assertThat(cgroup.elapsedNanos(0, 10 * MS, 1)).isEqualTo(510 * MS);
@@ -34,7 +34,7 @@ class CgroupTest {
 
   @Test
   void longWorkLeavesTheOtherCoresFree() {
-    Cgroup cgroup = new Cgroup(0, 0, 0, 2);
+    Cgroup cgroup = new Cgroup(0, 0, 0, 2, true);
 
     assertThat(cgroup.elapsedNanos(0, 5_000 * MS, 1)).isEqualTo(5_000 * MS);
     assertThat(cgroup.elapsedNanos(0, 10 * MS, 1)).isEqualTo(10 * MS);
@@ -43,7 +43,7 @@ class CgroupTest {
   @ParameterizedTest
   @CsvSource({"80, false", "120, true"})
   void samplesAreDelayedOnlyIfTheirRateExceedsTheLimit(int perSecond, boolean isDelayed) {
-    Cgroup cgroup = new Cgroup(0, 1_000, 0, 4);
+    Cgroup cgroup = new Cgroup(0, 1_000, 0, 4, true);
     long elapsedNanos = 0;
     for (int half = 0; half < 40; half++) {
       cgroup.account(half / 2 * SimTime.SECOND);

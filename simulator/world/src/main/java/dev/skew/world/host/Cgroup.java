@@ -1,4 +1,4 @@
-package dev.skew.system.kubernetes.node;
+package dev.skew.world.host;
 
 import static dev.skew.kernel.Checks.check;
 
@@ -6,8 +6,9 @@ import dev.skew.kernel.SimTime;
 import dev.skew.world.application.Processor;
 
 /**
- * The CPU time of a container, in the periods of the kernel's scheduler. Work takes its time from
- * the current and the following periods, as far as the limit and the other containers leave any.
+ * The CPU time of a container or a server, in the periods of the kernel's scheduler. Work takes its
+ * time from the current and the following periods, as far as the limit and other processes leave
+ * any. Work is measured in the time that it takes on a healthy CPU.
  */
 public final class Cgroup implements Processor {
   public static final long PERIOD_NANOS = 100 * SimTime.MILLISECOND;
@@ -17,7 +18,9 @@ public final class Cgroup implements Processor {
   private static final int MAX_PERIODS = 1 << 13;
 
   private final double limitCores;
-  private final double baseCores;
+  private final double healthyBaseCores;
+  private final int nodeCores;
+  private final boolean isResponsive;
 
   /** A ring with the microseconds that work has taken in each period, from {@link #first} on. */
   private int[] taken = new int[16];
@@ -26,6 +29,7 @@ public final class Cgroup implements Processor {
   private long firstOpen;
   private long pendingNanos;
   private double allowedCores;
+  private double slowdown = 1;
   private double lastCores;
   private double cpuSeconds;
   private long periods;
@@ -35,18 +39,35 @@ public final class Cgroup implements Processor {
   /**
    * @param limit in thousandths of a CPU; 0 for none
    * @param base what the program uses without any request
+   * @param isResponsive whether a share that has grown serves new work at once, work can be
+   *     withdrawn, and a share of less than a CPU also delays the requests of a sample
    */
-  Cgroup(long nowNanos, long limit, long base, int nodeCores) {
+  public Cgroup(long nowNanos, long limit, long base, int nodeCores, boolean isResponsive) {
     this.limitCores = limit == 0 ? Double.POSITIVE_INFINITY : limit / 1000.0;
-    this.baseCores = base / 1000.0;
+    this.healthyBaseCores = base / 1000.0;
+    this.nodeCores = nodeCores;
+    this.isResponsive = isResponsive;
     this.first = nowNanos / PERIOD_NANOS;
     this.allowedCores = Math.min(limitCores, nodeCores);
   }
 
-  /** The time per period that is left for requests, which always get a tenth of the whole. */
+  private double baseCores() {
+    return healthyBaseCores * slowdown;
+  }
+
+  /** The CPUs that are left for requests, which always get a tenth of the whole. */
+  private double requestCores() {
+    return Math.max(allowedCores - baseCores(), allowedCores / 10);
+  }
+
+  /** The work that those CPUs do in a period. */
   private long budgetMicros() {
-    return Math.max(
-        1, (long) (Math.max(allowedCores - baseCores, allowedCores / 10) * PERIOD_NANOS / 1_000));
+    return Math.max(1, (long) (requestCores() * PERIOD_NANOS / 1_000 / slowdown));
+  }
+
+  /** How long a CPU takes for some work. */
+  long runningNanos(long workNanos) {
+    return slowdown == 1 ? workNanos : Math.round(workNanos * slowdown);
   }
 
   @Override
@@ -65,21 +86,43 @@ public final class Cgroup implements Processor {
         left > 0 && period < first + MAX_PERIODS;
         period++) {
       long startNanos = Math.max(nowNanos, period * PERIOD_NANOS);
-      long most = count > 1 ? share : ((period + 1) * PERIOD_NANOS - startNanos) / 1_000;
+      long restMicros = ((period + 1) * PERIOD_NANOS - startNanos) / 1_000;
+      long most = count > 1 ? share : (long) Math.ceil(restMicros / slowdown);
       int slot = slot(period);
       long part = Math.max(0, Math.min(Math.min(left, most), budget - taken[slot]));
       taken[slot] += (int) part;
       pendingNanos += part * 1_000;
       left -= part;
-      endNanos = count > 1 ? startNanos - SimTime.SECOND : startNanos + part * 1_000;
+      endNanos = count > 1 ? startNanos - SimTime.SECOND : startNanos + runningNanos(part * 1_000);
       firstOpen =
           taken[slot] >= budget && period <= Math.max(firstOpen, nowNanos / PERIOD_NANOS)
               ? period + 1
               : firstOpen;
     }
     return Math.max(
-        workNanos,
+        leastNanos(workNanos, count),
         left > 0 ? (first + MAX_PERIODS) * PERIOD_NANOS - nowNanos : endNanos - nowNanos);
+  }
+
+  /** Spreading a sample hides that each of its requests uses up the share of some periods. */
+  private long leastNanos(long workNanos, int count) {
+    long fullPeriods = isResponsive && count > 1 ? (workNanos / 1_000 - 1) / budgetMicros() : 0;
+    long restNanos = workNanos - fullPeriods * budgetMicros() * 1_000;
+    return Math.max(runningNanos(workNanos), fullPeriods * PERIOD_NANOS + runningNanos(restNanos));
+  }
+
+  @Override
+  public boolean withdrawWork(long nowNanos) {
+    if (!isResponsive) {
+      return false;
+    }
+    for (long period = nowNanos / PERIOD_NANOS + 1; period < first + taken.length; period++) {
+      int slot = slot(period);
+      pendingNanos -= taken[slot] * 1_000L;
+      taken[slot] = 0;
+    }
+    firstOpen = first;
+    return true;
   }
 
   private int slot(long period) {
@@ -94,13 +137,14 @@ public final class Cgroup implements Processor {
   }
 
   /** Counts the periods that have ended. */
-  void account(long nowNanos) {
+  public void account(long nowNanos) {
+    double baseCores = baseCores();
     long budget = budgetMicros();
     boolean isLimited = allowedCores >= limitCores;
     double seconds = 0;
     for (; first < nowNanos / PERIOD_NANOS; first++) {
       int slot = slot(first);
-      double workCores = taken[slot] * 1_000.0 / PERIOD_NANOS;
+      double workCores = Math.min(nodeCores, taken[slot] * 1_000.0 / PERIOD_NANOS * slowdown);
       seconds +=
           Math.max(workCores, Math.min(allowedCores, baseCores + workCores)) / PERIODS_PER_SECOND;
       periods += baseCores + workCores > 0 ? 1 : 0;
@@ -116,19 +160,37 @@ public final class Cgroup implements Processor {
   }
 
   /** What it would use in the next second if the node had no other containers. */
-  double demandCores() {
+  public double demandCores() {
     return Math.min(
-        limitCores, Math.max(baseCores, lastCores) + (double) pendingNanos / SimTime.SECOND);
+        limitCores, Math.max(baseCores(), lastCores) + pendingNanos * slowdown / SimTime.SECOND);
   }
 
   /** Sets what the node can give it. */
-  void allow(double cores) {
+  public void allow(double cores) {
+    long before = budgetMicros();
     allowedCores = Math.min(limitCores, cores);
+    reopenPeriodsIfAbove(before);
+  }
+
+  /** Sets how many times longer than a healthy CPU those of the node take. */
+  public void slowDown(double factor) {
+    if (factor != slowdown) {
+      long before = budgetMicros();
+      slowdown = factor;
+      reopenPeriodsIfAbove(before);
+    }
+  }
+
+  /** Periods that were full have room again, so new work does not wait for the old backlog. */
+  private void reopenPeriodsIfAbove(long formerBudgetMicros) {
+    if (isResponsive && budgetMicros() > formerBudgetMicros) {
+      firstOpen = first;
+    }
   }
 
   /** The fraction of its own speed at which the program gets on. */
-  double speed() {
-    return baseCores > allowedCores ? allowedCores / baseCores : 1;
+  public double speed() {
+    return baseCores() > allowedCores ? allowedCores / baseCores() : 1;
   }
 
   /** The CPU time that it used in the last second. */

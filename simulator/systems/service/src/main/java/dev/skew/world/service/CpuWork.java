@@ -1,0 +1,109 @@
+package dev.skew.world.service;
+
+import dev.skew.world.sampling.LoadGauge;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The work of an instance on its CPUs, from its start until its timer fires. */
+final class CpuWork {
+
+  /** The work of some requests of one handler. It is compared by identity. */
+  static final class Piece {
+    private final String handler;
+    private final int count;
+    private final Runnable done;
+
+    Piece(String handler, int count, Runnable done) {
+      this.handler = handler;
+      this.count = count;
+      this.done = done;
+    }
+  }
+
+  /**
+   * When a piece is going to end.
+   *
+   * @param slowdown the factor that {@code workNanos} includes
+   * @param isDelayed whether it takes longer than its work, for lack of a healthy CPU
+   * @param cpuEndNanos the end of its work, after which it only waits until {@code endNanos}
+   */
+  private record Plan(
+      double slowdown,
+      long workNanos,
+      boolean isDelayed,
+      long cpuEndNanos,
+      long endNanos,
+      ServiceTimer timer) {}
+
+  private final ServiceContext context;
+  private final LoadGauge load;
+
+  /** The pieces that are slowed or delayed, oldest first. Others end too soon to matter. */
+  private final Map<Piece, Plan> backlog = new LinkedHashMap<>();
+
+  CpuWork(ServiceContext context) {
+    this.context = context;
+    this.load = context.sampling.gauge("the CPU of " + context.service().name());
+  }
+
+  /** The factor by which faults and defects now multiply the work of a handler. */
+  double slowdownOf(String handler) {
+    return context.service().trouble().slowness() * context.defects().slowdown(handler);
+  }
+
+  /**
+   * Starts a piece.
+   *
+   * @param workNanos the CPU time of each request, including the current slowdown
+   * @param waitNanos further time, in which it uses no CPU
+   */
+  void start(Piece piece, long workNanos, long waitNanos) {
+    long nowNanos = context.nowNanos();
+    load.addWork((double) workNanos * piece.count / context.cpu.cores());
+    long elapsedNanos = context.cpu.elapsedNanos(nowNanos, workNanos, piece.count);
+    double slowdown = slowdownOf(piece.handler);
+    boolean isDelayed = elapsedNanos > workNanos;
+    if (slowdown <= 1 && !isDelayed) {
+      context.after(elapsedNanos + waitNanos, piece.done);
+      return;
+    }
+    ServiceTimer timer = context.after(elapsedNanos + waitNanos, () -> finish(piece));
+    long cpuEndNanos = nowNanos + elapsedNanos;
+    backlog.put(
+        piece,
+        new Plan(slowdown, workNanos, isDelayed, cpuEndNanos, cpuEndNanos + waitNanos, timer));
+  }
+
+  private void finish(Piece piece) {
+    backlog.remove(piece);
+    piece.done.run();
+  }
+
+  /**
+   * Lets a backlog run at the new speed once a slowdown has ended. Otherwise, requests that arrived
+   * before a repair could occupy the CPUs for many minutes after it.
+   */
+  void onConfigured() {
+    boolean isFaster =
+        backlog.entrySet().stream()
+            .anyMatch(each -> slowdownOf(each.getKey().handler) < each.getValue().slowdown());
+    if (isFaster
+        && backlog.values().stream().anyMatch(Plan::isDelayed)
+        && context.cpu.withdrawWork(context.nowNanos())) {
+      Map<Piece, Plan> withdrawn = new LinkedHashMap<>(backlog);
+      backlog.clear();
+      withdrawn.forEach(this::resume);
+    }
+  }
+
+  private void resume(Piece piece, Plan plan) {
+    plan.timer().cancel();
+    long nowNanos = context.nowNanos();
+    long workNanos = Math.round(plan.workNanos() * slowdownOf(piece.handler) / plan.slowdown());
+    long cpuEndNanos = Math.max(nowNanos, plan.cpuEndNanos());
+    start(
+        piece,
+        Math.min(workNanos, cpuEndNanos - nowNanos),
+        Math.max(0, plan.endNanos() - cpuEndNanos));
+  }
+}
