@@ -17,6 +17,9 @@ topology:
     - { role: service, service: database }
     - { role: client, count: 2 }
 
+# Enough CPUs for all retries.
+hosts: { default: { cores: 64 } }
+
 services:
   default: { concurrency: 500, queue: 500, work: 2ms }
   defaultEdge: { timeout: 2s, retry: { attempts: 2, base: 25ms, cap: 250ms } }
@@ -45,7 +48,7 @@ workloads:
 
 timeline:
   - at: 20s
-    fault: chaos service slow --service database --factor 24
+    fault: chaos service slow --service database --factor 24 --waiting
     comment: the slowdown is never cleared
   - id: shed
     at: 60s

@@ -12,6 +12,9 @@ topology:
     - { role: service, service: database }
     - { role: client, count: 2 }
 
+# Each worker of the database has a CPU.
+hosts: { byNode: { database-0: { cores: 8 } } }
+
 services:
   default: { concurrency: 1000, queue: 1000, work: 2ms }
   defaultEdge:

@@ -33,27 +33,27 @@ timeline:
   - id: payments-release
     cause: payments-release
     at: [40s, 90s]
-    fault: chaos service release --service payments --version v2.2.0 --slow 20
+    fault: chaos service release --service payments --version v2.2.0 --slow 20 --waiting
   - id: payments-setting
     cause: payments-setting
     at: [40s, 90s]
-    fault: chaos service configure --service payments --set LOG_LEVEL=debug --slow 20
+    fault: chaos service configure --service payments --set LOG_LEVEL=debug --slow 20 --waiting
   - id: shipping-release
     cause: shipping-release
     at: [40s, 90s]
-    fault: chaos service release --service shipping --version v2.2.0 --slow 20
+    fault: chaos service release --service shipping --version v2.2.0 --slow 20 --waiting
   - id: shipping-setting
     cause: shipping-setting
     at: [40s, 90s]
-    fault: chaos service configure --service shipping --set LOG_LEVEL=debug --slow 20
+    fault: chaos service configure --service shipping --set LOG_LEVEL=debug --slow 20 --waiting
   - id: payments-provider
     cause: payments-provider
     at: [40s, 90s]
-    fault: chaos service slow --service payments --factor 4
+    fault: chaos service slow --service payments --factor 4 --waiting
   - id: shipping-provider
     cause: shipping-provider
     at: [40s, 90s]
-    fault: chaos service slow --service shipping --factor 4
+    fault: chaos service slow --service shipping --factor 4 --waiting
 
 drill:
   level: 2

@@ -36,19 +36,19 @@ timeline:
   - id: storefront-release
     cause: storefront-release
     at: [40s, 90s]
-    fault: chaos service release --service storefront --version v2.2.0 --slow 40
+    fault: chaos service release --service storefront --version v2.2.0 --slow 40 --waiting
   - id: catalog-release
     cause: catalog-release
     at: [40s, 90s]
-    fault: chaos service release --service catalog --version v2.2.0 --slow 40
+    fault: chaos service release --service catalog --version v2.2.0 --slow 40 --waiting
   - id: storefront-budget
     cause: storefront-budget
     at: [40s, 90s]
-    fault: chaos service slow --service storefront --factor 12
+    fault: chaos service slow --service storefront --factor 12 --waiting
   - id: catalog-budget
     cause: catalog-budget
     at: [40s, 90s]
-    fault: chaos service slow --service catalog --factor 12
+    fault: chaos service slow --service catalog --factor 12 --waiting
   - id: load
     cause: load
     at: [40s, 90s]

@@ -15,6 +15,9 @@ topology:
     - { role: service, service: database }
     - { role: client, count: 2 }
 
+# Enough CPUs for all retries.
+hosts: { default: { cores: 64 } }
+
 services:
   default: { concurrency: 500, queue: 500, work: 2ms }
   defaultEdge: { timeout: 2s, retry: { attempts: 2, base: 25ms, cap: 250ms } }
@@ -39,7 +42,7 @@ workloads:
 timeline:
   - id: slower
     at: [20s, 50s]
-    fault: chaos service slow --service database --factor 12
+    fault: chaos service slow --service database --factor 12 --waiting
 
 drill:
   debrief: >

@@ -14,6 +14,9 @@ topology:
     - { role: service, service: database, count: 2 }
     - { role: client, count: 2 }
 
+# Enough CPUs for all retries.
+hosts: { default: { cores: 16 } }
+
 services:
   default: { concurrency: 500, queue: 500, work: 2ms }
   defaultEdge: { timeout: 3s, retry: { attempts: 3, base: 25ms, cap: 250ms } }
@@ -40,7 +43,7 @@ workloads:
 timeline:
   - id: slower
     at: [20s, 50s]
-    fault: chaos service slow --service database --factor 2.5
+    fault: chaos service slow --service database --factor 2.5 --waiting
 
 drill:
   debrief: >

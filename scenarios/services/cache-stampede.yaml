@@ -13,6 +13,9 @@ topology:
     - { role: service, service: catalog }
     - { role: client }
 
+# Each worker of the catalog has a CPU.
+hosts: { byNode: { catalog-0: { cores: 16 } } }
+
 services:
   graph:
     - name: web

@@ -32,6 +32,7 @@ final class RandomBottleneck {
     LOCKED_ROWS,
     MACHINE_CPU,
     CONTAINER_CPU,
+    SERVER_CPU,
     DISK,
     LINK,
     CONSUMERS,
@@ -90,6 +91,7 @@ final class RandomBottleneck {
       case LOCKED_ROWS -> lockedRows();
       case MACHINE_CPU -> machineCpu();
       case CONTAINER_CPU -> containerCpu();
+      case SERVER_CPU -> serverCpu();
       case DISK -> disk();
       case LINK -> link();
       case CONSUMERS -> consumers();
@@ -181,7 +183,14 @@ final class RandomBottleneck {
                 template: { spec: { containers: [{ resources: { limits: { cpu: "%d" } } }] } }
         """
             .formatted(apiInstances, cores));
-    return slow("api", cores * apiInstances);
+    return addWork("api", cores * apiInstances);
+  }
+
+  private String serverCpu() {
+    int cores = pick(1, 2, 4);
+    addService("");
+    sections.add("hosts: { default: { cores: %d } }".formatted(cores));
+    return addWork("api", cores * apiInstances);
   }
 
   /** Data stores commit in groups, so it takes a much slower disk to hold them up. */
@@ -222,7 +231,7 @@ final class RandomBottleneck {
         "node crash --nodes " + backend + "-0",
         "network delay --latency 200ms --nodes " + backend + "-0",
         "service fail --service api --share 40%",
-        "service slow --service api --factor 750",
+        "service slow --service api --factor 750 --waiting",
         "workload --factor 3");
   }
 
@@ -265,6 +274,10 @@ final class RandomBottleneck {
   }
 
   private String slow(String service, int units) {
+    return addWork(service, units) + " --waiting";
+  }
+
+  private String addWork(String service, int units) {
     return "service slow --service %s --factor %s"
         .formatted(
             service, Math.max(11, Math.round(10 * holdSeconds(units) / WORK_SECONDS)) / 10.0);

@@ -91,8 +91,12 @@ class SampledBottlenecksIT {
     if (sampled.distanceTo(full) > TOLERANCE) {
       assertAgreementOverSeeds(system.full(), system.sampled());
     }
-    if (frozen.distanceTo(full) > TOLERANCE && frozen.report().warnings().isEmpty()) {
-      assertAgreementOverSeeds(system.full(), underModel4);
+    // Under model 4, work on a machine needs no CPU, so its full run can differ too.
+    String fullUnderModel4 = "model: 4\n" + system.full();
+    if (frozen.distanceTo(full) > TOLERANCE
+        && frozen.report().warnings().isEmpty()
+        && frozen.distanceTo(run(fullUnderModel4, 1)) > TOLERANCE) {
+      assertAgreementOverSeeds(fullUnderModel4, underModel4);
     }
   }
 

@@ -79,6 +79,16 @@ class InitMetricsIT {
   }
 
   @Test
+  void theMachinesHaveTheCpusForTheMeasuredWork() throws IOException {
+    String busy = PAGE.replace("process_uptime_seconds 1000", "process_uptime_seconds 20");
+
+    project.init(project.write("shop.prom", busy));
+
+    assertThat(project.scenario()).contains("rate: 250/s", "p50: 40.2ms", "cores: 128");
+    project.assertPasses();
+  }
+
+  @Test
   void aDumpGivesTheRatesOfEachJobAcrossRestarts() throws IOException {
     String series =
         "http_server_requests_seconds_%s{job=\"%s\",instance=\"%s\",method=\"GET\",uri=\"/\",status=\"200\"} %d %d\n";

@@ -10,6 +10,12 @@ import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.incident.metrics.RecordedMetrics;
 import dev.skew.rehearse.incident.metrics.SimulatedIncident;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -74,7 +80,7 @@ class SimulatedApplicationIT {
   @Test
   @Tag("soak")
   void aSlowDependencyAndASurgeAreFitted() {
-    Finding slow = fitted(incident("service slow --service stock --factor 30"), 6);
+    Finding slow = fitted(incident("service slow --service stock --factor 30 --waiting"), 6);
     assertThat(slow.command()).startsWith("chaos service slow --service stock");
     assertThat(slow.size()).isCloseTo(30, withinPercentage(15));
     Finding surge = fitted(incident("workload --factor 4"), 6);
@@ -105,12 +111,28 @@ class SimulatedApplicationIT {
   }
 
   @Test
+  void theMachinesOfADraftHaveTheCpusForItsRecordedLoad() {
+    Analysis analysis =
+        new Sheets()
+            .with("web requests", 4_000)
+            .with("web latency ms", 100)
+            .with("web errors %", 0, 30)
+            .analyze();
+    Scenario healthy = SimulatedIncident.draft(analysis, List.of()).scenario();
+
+    Report report = new Simulation().run(RunRequest.of(healthy, 1), RunListener.NONE);
+
+    assertThat(TestScenarios.measured(report, "request-success")).isEqualTo(1);
+    assertThat(TestScenarios.measured(report, "request-p99")).isBetween(0.09, 0.13);
+  }
+
+  @Test
   void twoCandidatesAndNone() {
     assertThat(
             Sheets.order(
                 incident(
-                    "service slow --service stock --factor 30",
-                    "service slow --service search --factor 30")))
+                    "service slow --service stock --factor 30 --waiting",
+                    "service slow --service search --factor 30 --waiting")))
         .matches("(stock =search|search =stock) -.*");
     assertThat(incident().ranking().candidates()).isEmpty();
   }
@@ -155,6 +177,6 @@ class SimulatedApplicationIT {
             1,
             14);
     assertThat(Sheets.commands(SimulatedIncident.analyze(dump + "# EOF\n")))
-        .containsExactly("chaos host cpu-hog --nodes cart-0,cart-1");
+        .containsExactly("chaos host cpu-hog --threads 4 --nodes cart-0,cart-1");
   }
 }

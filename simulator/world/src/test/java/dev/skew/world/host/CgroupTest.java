@@ -40,6 +40,32 @@ class CgroupTest {
     assertThat(cgroup.elapsedNanos(0, 10 * MS, 1)).isEqualTo(10 * MS);
   }
 
+  @Test
+  void slowCpusTakeLongerAndCountMoreTime() {
+    Cgroup cgroup = new Cgroup(0, 0, 0, 4, true);
+    cgroup.slowDown(20);
+
+    assertThat(cgroup.elapsedNanos(0, 50 * MS, 1)).isEqualTo(1_000 * MS);
+    cgroup.account(SimTime.SECOND);
+    assertThat(cgroup.cpuSeconds()).isCloseTo(1, within(1e-9));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 10", "false, 5010"})
+  void aLargerShareServesNewWorkAtOnce(boolean isResponsive, long millis) {
+    Cgroup cgroup = new Cgroup(0, 0, 0, 4, isResponsive);
+    cgroup.allow(0.2);
+    assertThat(cgroup.elapsedNanos(0, 1_000 * MS, 1)).isEqualTo(4_920 * MS);
+
+    cgroup.allow(4);
+    assertThat(cgroup.elapsedNanos(0, 10 * MS, 1)).isEqualTo(millis * MS);
+  }
+
+  @Test
+  void aSampleTakesAsLongAsOneOfItsRequests() {
+    assertThat(new Cgroup(0, 400, 0, 4, true).elapsedNanos(0, 200 * MS, 2)).isEqualTo(440 * MS);
+  }
+
   @ParameterizedTest
   @CsvSource({"80, false", "120, true"})
   void samplesAreDelayedOnlyIfTheirRateExceedsTheLimit(int perSecond, boolean isDelayed) {

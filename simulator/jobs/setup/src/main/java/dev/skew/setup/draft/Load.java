@@ -1,5 +1,6 @@
 package dev.skew.setup.draft;
 
+import dev.skew.rehearse.compose.MachineSize;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.setup.metrics.RedisUsage;
@@ -126,6 +127,12 @@ final class Load {
     return rate(node)
         * work(node).map(Traffic.Latency::meanSeconds).orElse(DEFAULT_WORK_SECONDS)
         / node.instances();
+  }
+
+  /** The CPUs that the machines need, if no platform chooses their size. */
+  int machineCores() {
+    return MachineSize.coresFor(
+        order.stream().filter(Load::worksOnCpus).mapToDouble(this::busyCores).max().orElse(0));
   }
 
   Endpoints endpoints(Node node) {
@@ -305,8 +312,8 @@ final class Load {
             .map(each -> each.times(Math.max(0.1, 1 - calls / each.meanSeconds())))
             .orElse(new Traffic.Latency(DEFAULT_WORK_SECONDS, DEFAULT_WORK_SECONDS));
     double limit = MAX_WORK_SECONDS * own.meanSeconds() / own.p99Seconds();
-    if (node.isHosted() && rate(node) > 0) {
-      double cores = node.component.container().orElseThrow().cores();
+    if (worksOnCpus(node) && rate(node) > 0) {
+      double cores = availableCores(node, latency.isPresent());
       limit = Math.min(limit, MAX_UTILIZATION * cores * node.instances() / rate(node));
     }
     boolean isLimited = own.meanSeconds() > limit;
@@ -315,13 +322,27 @@ final class Load {
     }
     if (isLimited && latency.isPresent()) {
       notes.omit(
-          "The measured latency, because work in a pod is CPU time and must fit its CPU",
+          "The measured latency, because work is CPU time and must fit the CPUs of an instance",
           "%s (median %s)".formatted(node.name, Units.duration(latency.get().p50Seconds())));
     }
     if (isLimited || latency.isPresent()) {
       work.put(node, own);
     }
     seconds.put(node, calls + own.meanSeconds());
+  }
+
+  private static boolean worksOnCpus(Node node) {
+    return node.role() != Node.Role.SYSTEM && node.role() != Node.Role.EXTERNAL;
+  }
+
+  /** Only a measurement justifies larger machines, and a platform chooses their size itself. */
+  private double availableCores(Node node, boolean isMeasured) {
+    if (node.isHosted()) {
+      return node.component.container().orElseThrow().cores();
+    }
+    return isMeasured && order.stream().noneMatch(Node::isHosted)
+        ? MachineSize.MAX_CORES
+        : MachineSize.DEFAULT_CORES;
   }
 
   /** The measured errors include those of its dependencies. */

@@ -3,6 +3,7 @@ package dev.skew.setup.draft;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.compose.Entries;
+import dev.skew.rehearse.compose.MachineSize;
 import dev.skew.rehearse.compose.ServiceGraph;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Notes;
@@ -14,6 +15,7 @@ import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,12 +63,8 @@ final class ScenarioText {
     yaml.put("name", "my-system").put("duration", "5m").blankLine();
     draft();
     topology(layout, zones);
-    if (hasDockerRestarts && layout.isEmpty()) {
-      Object host = Entries.of("restart", Entries.of("delay", "100ms"));
-      yaml.blankLine()
-          .comment(
-              "Docker restarts a failed container at once. Add the time that yours need to start.");
-      yaml.source(YamlText.compact(Entries.of("hosts", Entries.of("default", host))));
+    if (layout.isEmpty()) {
+      hosts(hasDockerRestarts);
     }
     if (!monitoringServers.isEmpty()) {
       yaml.blankLine().comment("The zone of each replica of the monitoring.");
@@ -81,6 +79,25 @@ final class ScenarioText {
     baseline();
     failure();
     return yaml.toString();
+  }
+
+  private void hosts(boolean hasDockerRestarts) {
+    int cores = load.machineCores();
+    if (cores == MachineSize.DEFAULT_CORES && !hasDockerRestarts) {
+      return;
+    }
+    Map<String, Object> host = new LinkedHashMap<>();
+    yaml.blankLine();
+    if (cores > MachineSize.DEFAULT_CORES) {
+      yaml.comment("Assumed: enough CPUs for the work of the services, which is CPU time.");
+      host.put("cores", cores);
+    }
+    if (hasDockerRestarts) {
+      yaml.comment(
+          "Docker restarts a failed container at once. Add the time that yours need to start.");
+      host.put("restart", Entries.of("delay", "100ms"));
+    }
+    yaml.source(YamlText.compact(Entries.of("hosts", Entries.of("default", host))));
   }
 
   private void draft() {

@@ -283,6 +283,17 @@ class ServicePodsTest {
   }
 
   @Test
+  void slowCpusOfANodeMultiplyTheWorkOfItsPods() {
+    try (PodsRun run = web(PROBED)) {
+      assertThat(run.errorsUntil(15)).isZero();
+
+      run.perform("chaos node slow --factor 200 --nodes role:kubernetes --duration 20s");
+      assertThat(run.advanceTo(20).errorsUntil(30)).isGreaterThan(0.9);
+      assertThat(run.advanceTo(70).errorsUntil(80)).isZero();
+    }
+  }
+
+  @Test
   void aPlannedSlowdownWaitsInsteadOfUsingTheCpu() {
     try (PodsRun run = web(PROBED + ", resources: { limits: { cpu: 2 } }")) {
       String command =

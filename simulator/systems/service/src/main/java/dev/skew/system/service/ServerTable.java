@@ -82,7 +82,7 @@ final class ServerTable {
               "path",
               Shapes.optional(ComponentTable.PATH_SHAPE),
               HealthParts::path,
-              "Its path (default: /health).")
+              "Its path (default: /health). A GET endpoint with this path handles the checks.")
           .field(
               "calls",
               Shapes.optional(

@@ -85,7 +85,7 @@ final class ServiceTable {
           "work",
           DistributionTable.DISTRIBUTION,
           Service::work,
-          "Processing time per request, excluding dependencies.");
+          "CPU time per request, excluding dependencies. An external service only waits.");
   private static final Field<Service, Shedding> SHED =
       Field.of("shed", SHEDDING, Service::shed, "Load shedding policy.");
   private static final Field<Service, Boolean> STATEFUL =

@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes.init;
 
 import dev.skew.rehearse.compose.Entries;
+import dev.skew.rehearse.compose.MachineSize;
 import java.util.Collection;
 import java.util.Map;
 
@@ -9,8 +10,6 @@ final class ClusterSize {
 
   private static final long GIB = 1L << 30;
   private static final int MIN_NODES = 3;
-  private static final int MIN_CORES = 4;
-  private static final int MAX_CORES = 128;
   private static final int MIN_GIB = 16;
   private static final int MAX_GIB = 4_096;
   private static final int PODS_PER_NODE = 80;
@@ -18,7 +17,7 @@ final class ClusterSize {
   private double totalCores;
   private double totalGib;
   private long pods;
-  private int cores = MIN_CORES;
+  private int cores = MachineSize.DEFAULT_CORES;
   private int gib = MIN_GIB;
 
   /**
@@ -36,7 +35,7 @@ final class ClusterSize {
     totalCores += count * podCores;
     totalGib += count * podGib;
     pods += count;
-    while (cores < 2 * podCores && cores < MAX_CORES) {
+    while (cores < 2 * podCores && cores < MachineSize.MAX_CORES) {
       cores *= 2;
     }
     while (gib < 2 * podGib && gib < MAX_GIB) {

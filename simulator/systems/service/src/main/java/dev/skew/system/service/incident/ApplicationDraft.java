@@ -4,6 +4,7 @@ import static dev.skew.kernel.text.YamlText.line;
 
 import dev.skew.kernel.text.YamlBlock;
 import dev.skew.kernel.text.YamlFlow;
+import dev.skew.rehearse.compose.MachineSize;
 import dev.skew.rehearse.compose.ServiceGraph;
 import dev.skew.rehearse.incident.metrics.Curve;
 import dev.skew.rehearse.incident.sheet.Quantity;
@@ -24,7 +25,12 @@ import java.util.stream.Stream;
 /** The recorded services in normal operation, behind an ingress. */
 final class ApplicationDraft {
   static final String INGRESS = "ingress";
-  static final int INSTANCES = 2;
+
+  private static final int MIN_INSTANCES = 2;
+  private static final int MAX_INSTANCES = 100;
+
+  /** A service that would keep more CPUs of a machine busy gets further machines. */
+  private static final double MAX_BUSY_CORES = MachineSize.MAX_CORES / 2.0;
 
   private static final double DEFAULT_RATE = 1;
   private static final double DEFAULT_TOTAL_RATE = 10;
@@ -139,6 +145,39 @@ final class ApplicationDraft {
     return called == 0 ? 1 : Math.max(0.05, 1 - called / latency(service));
   }
 
+  int instances(String service) {
+    double needed = Math.ceil(busyCores(service) / MAX_BUSY_CORES);
+    return (int) Math.max(MIN_INSTANCES, Math.min(MAX_INSTANCES, needed));
+  }
+
+  /** The CPUs of each machine. */
+  int cores() {
+    return MachineSize.coresFor(
+        withIngress().mapToDouble(each -> busyCores(each) / instances(each)).max().orElse(0));
+  }
+
+  private Stream<String> withIngress() {
+    return Stream.concat(Stream.of(INGRESS), order.stream());
+  }
+
+  /** The CPUs that all instances of a service use at its peak rate. */
+  private double busyCores(String service) {
+    if (service.equals(INGRESS) || latency(service) == 0) {
+      return peakRate(service) * DEFAULT_WORK_SECONDS;
+    }
+    // The geometric mean of the lowest and the highest percentile is above the usual mean.
+    double highest = of(service, Quantity::isLatency).mapToDouble(usual).max().orElse(0);
+    double seconds = Math.sqrt(latency(service) * highest) * ownPart(service);
+    return peakRate(service) * Math.min(MAX_WORK_SECONDS, seconds);
+  }
+
+  private double peakRate(String service) {
+    return of(service, Quantity.TRAFFIC::equals)
+        .mapToDouble(each -> each.curve().max())
+        .findFirst()
+        .orElse(rate(service));
+  }
+
   List<String> withoutTraffic() {
     return routes.keySet().stream()
         .filter(each -> Double.isNaN(usual(each, Quantity.TRAFFIC)))
@@ -147,8 +186,7 @@ final class ApplicationDraft {
 
   Map<String, YamlBlock> sections() {
     YamlBlock nodes = new YamlBlock();
-    Stream.concat(Stream.of(INGRESS), order.stream())
-        .forEach(each -> nodes.item(line(ServiceGraph.nodes(each, INSTANCES))));
+    withIngress().forEach(each -> nodes.item(line(ServiceGraph.nodes(each, instances(each)))));
     double slowest =
         series.stream()
             .filter(each -> each.quantity().isLatency())
@@ -165,6 +203,9 @@ final class ApplicationDraft {
         new YamlFlow().put("name", "users").put("target", "services").put("open", open);
     Map<String, YamlBlock> sections = new LinkedHashMap<>();
     sections.put("topology", new YamlBlock().put("nodes", nodes));
+    if (cores() > MachineSize.DEFAULT_CORES) {
+      sections.put("hosts", new YamlBlock().put("default", new YamlFlow().put("cores", cores())));
+    }
     sections.put("services", new YamlBlock().put("defaultEdge", edge).put("graph", graph));
     sections.put(
         "workloads",
@@ -204,12 +245,7 @@ final class ApplicationDraft {
     if (errors >= 1e-5) {
       service.put("errors", Units.percent(Math.min(1, errors)));
     }
-    double peakRate =
-        of(name, Quantity.TRAFFIC::equals)
-            .mapToDouble(each -> each.curve().max())
-            .findFirst()
-            .orElse(rate(name));
-    double workers = HEADROOM * peakRate * slowestSeconds / INSTANCES;
+    double workers = HEADROOM * peakRate(name) * slowestSeconds / instances(name);
     if (workers > 200) {
       service.put("concurrency", (long) Math.min(100_000, workers));
     }

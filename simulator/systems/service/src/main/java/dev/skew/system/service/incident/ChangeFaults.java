@@ -8,6 +8,7 @@ import dev.skew.rehearse.incident.metrics.Episode;
 import dev.skew.rehearse.incident.metrics.Finding.Kind;
 import dev.skew.rehearse.incident.metrics.RecordedApplication.Period;
 import dev.skew.rehearse.incident.sheet.Quantity;
+import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.ServiceFault;
@@ -24,9 +25,14 @@ import java.util.stream.IntStream;
  */
 record ChangeFaults(ApplicationDraft draft, Period period, Optional<Scenario> own) {
   private static final Kind ERRORS =
-      ofService("errors", ServiceFault.Fail.class, "share", Kind.SHARE);
+      ofService("errors", aimed(ServiceFault.Fail.class).with("share", Kind.SHARE));
+
+  /** A rise of CPU use is a change of its own. */
   private static final Kind SLOWDOWN =
-      ofService("slowdown", ServiceFault.Slow.class, "factor", Kind.FACTOR);
+      ofService(
+          "slowdown",
+          aimed(ServiceFault.Slow.class).with("factor", Kind.FACTOR).with("waiting", true));
+
   private static final Kind TRAFFIC =
       Kind.fault(
           "change of traffic",
@@ -48,9 +54,11 @@ record ChangeFaults(ApplicationDraft draft, Period period, Optional<Scenario> ow
   /** A fault that began in a gap of the data starts this long before the next sample. */
   private static final long LEAD_MILLIS = 10_000;
 
-  private static Kind ofService(
-      String label, Class<? extends Fault> type, String flag, String size) {
-    ChaosLine command = chaos(type).with("service", Kind.NODES).with(flag, size);
+  private static ChaosLine aimed(Class<? extends Fault> type) {
+    return chaos(type).with("service", Kind.NODES);
+  }
+
+  private static Kind ofService(String label, ChaosLine command) {
     return Kind.fault(label, command.toString(), "service release");
   }
 
@@ -88,7 +96,7 @@ record ChangeFaults(ApplicationDraft draft, Period period, Optional<Scenario> ow
         own.map(scenario -> scenario.topology().nodes().stream().map(node -> node.id().name()))
             .orElseGet(
                 () ->
-                    IntStream.range(0, ApplicationDraft.INSTANCES)
+                    IntStream.range(0, draft.instances(change.service()))
                         .mapToObj(i -> change.service() + "-" + i))
             .filter(name -> name.matches(change.service() + "-\\d+"))
             .toList();
@@ -99,8 +107,19 @@ record ChangeFaults(ApplicationDraft draft, Period period, Optional<Scenario> ow
     long start = (range.before() + range.first()) / 2;
     long end = range.isOpen() ? Episode.OPEN : (range.last() + range.after()) / 2;
     Episode fixed = new Episode(start, start, range.isOpen() ? start : end, end, range.samples());
-    String flags = (isCpu ? "" : leak(change, nodes.size())) + "--nodes " + String.join(",", nodes);
+    String flags =
+        (isCpu ? hog(nodes.get(0)) : leak(change, nodes.size()))
+            + "--nodes "
+            + String.join(",", nodes);
     return Optional.of(fault(isCpu ? CPU : MEMORY, change, fixed).withFlags(flags));
+  }
+
+  /** One thread for each CPU keeps all of them busy, and leaves enough time for the requests. */
+  private String hog(String node) {
+    int cores =
+        own.map(each -> each.machinery().section(HostSettings.class).of(node).cores())
+            .orElseGet(draft::cores);
+    return "--threads " + cores + " ";
   }
 
   private static String leak(Change change, int instances) {

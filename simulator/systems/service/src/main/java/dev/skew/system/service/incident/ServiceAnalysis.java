@@ -202,11 +202,11 @@ final class ServiceAnalysis implements RecordedApplication {
     }
     if (series.stream().anyMatch(each -> !isComparable(each))) {
       notes.add(
-          "Only error ratios, latency and traffic are compared. The model does not derive CPU or memory use from requests.");
+          "Only error ratios, latency and traffic are compared. The simulated use of CPUs and memory is not fitted to the data.");
     }
     if (!isOwnScenario) {
       assumptions.add(
-          "Each service has two instances and spare capacity, and calls are not retried. The metrics do not give these settings.");
+          "Each service has at least two instances and spare capacity, and calls are not retried. The metrics do not give these settings.");
       if (!draft.withoutTraffic().isEmpty()) {
         assumptions.add(
             "The request rates of %s are assumed."
@@ -239,7 +239,7 @@ final class ServiceAnalysis implements RecordedApplication {
   @Override
   public Map<String, Integer> services() {
     Map<String, Integer> instances = new LinkedHashMap<>();
-    draft.services().forEach(each -> instances.put(each, ApplicationDraft.INSTANCES));
+    draft.services().forEach(each -> instances.put(each, draft.instances(each)));
     return instances;
   }
 

@@ -1,0 +1,78 @@
+package dev.skew.system.service;
+
+import static dev.skew.world.meter.Signal.INGRESS_SERVERS_UP;
+import static dev.skew.world.meter.Signal.REQUEST_DURATION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The health check of an ingress calls the endpoint that its path names. */
+class CheckedEndpointTest {
+  private static final String RELEASE = "chaos service release --service web --version v2.2.0 ";
+
+  private static ApplicationRun run(String path, String sections) {
+    String services =
+        """
+        graph:
+          - { name: lb, ingress: { routes: [{ path: /, to: web }] } }
+          - name: web
+            work: 20ms
+            health: { path: %s }
+            endpoints: [{ name: GET /home, share: 5%%, calls: [mysql] }, { name: GET /item }]
+        """
+            .formatted(path);
+    return new ApplicationRun(
+            "lb web*2 mysql", services, "start: 2s, open: { rate: 3/s }", sections)
+        .advanceTo(10);
+  }
+
+  private static double serversUp(ApplicationRun run, int second) {
+    return run.advanceTo(second).value("lb", INGRESS_SERVERS_UP);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          /home   | --endpoint "GET /home" --slow 500  | 0
+          /home   | --endpoint "GET /home" --fail 100% | 0
+          /home   | --endpoint "GET /item" --fail 100% | 2
+          /health | --fail 100%                        | 2
+          """)
+  void onlyDefectsOfThatEndpointRemoveServers(String path, String defect, int left) {
+    try (ApplicationRun run = run(path, "")) {
+      assertThat(serversUp(run, 11)).isEqualTo(2);
+
+      assertThat(serversUp(run.perform(RELEASE + defect), 30)).isEqualTo(left);
+      assertThat(serversUp(run.perform("chaos service rollback --service web"), 45)).isEqualTo(2);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/home, 0", "/item, 2"})
+  void aCheckFailsWithTheDependenciesOfItsEndpoint(String path, int left) {
+    try (ApplicationRun run = run(path, "")) {
+      run.perform("chaos node crash --kind kill --nodes mysql-0 --duration 20s");
+
+      assertThat(serversUp(run, 28)).isEqualTo(left);
+      assertThat(serversUp(run, 50)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void checksCountAsRequestsOfTheEndpoint() {
+    try (ApplicationRun run = run("/home", "").perform("chaos workload --factor 0")) {
+      assertThat(run.advanceTo(12).increase(32, "web", REQUEST_DURATION, "/home")).isEqualTo(20);
+    }
+  }
+
+  @Test
+  void inAFrozenModelACheckOnlyNeedsAWorker() {
+    try (ApplicationRun run = run("/home", "model: 6\n")) {
+      assertThat(serversUp(run.perform(RELEASE + "--fail 100%"), 30)).isEqualTo(2);
+    }
+  }
+}
