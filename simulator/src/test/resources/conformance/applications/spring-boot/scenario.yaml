@@ -7,6 +7,7 @@ topology:
     - { role: postgres }
     - { role: client }
 postgres: { patroni: { enabled: false } }
+hosts: { default: { cores: 128 } }  # the real programs sleep instead of working
 services:
   graph:
     - name: haproxy

@@ -157,7 +157,7 @@ class MitigationsIT {
 
   @Test
   void longerTimeoutsTolerateASlowService() {
-    String slow = "chaos service slow --service db --factor 35";
+    String slow = "chaos service slow --service db --factor 35 --waiting";
     Report unchanged = simulate(SHOP, at(5, slow));
     Report extended = simulate(SHOP, at(4, "chaos service patience --factor 2"), at(5, slow));
 
@@ -168,7 +168,7 @@ class MitigationsIT {
   /** The gateway gets 1.5 s for a downstream call that may take 1 s. */
   @Test
   void timeoutBudgetIsTheDownstreamSumPlusAMargin() {
-    String slow = "chaos service slow --service db --factor 22";
+    String slow = "chaos service slow --service db --factor 22 --waiting";
     String tight = "chaos service timeout --edge web:cart --to 500ms";
     Report inverted = simulate(SHOP, at(4, tight), at(5, slow));
     Report budgeted =
@@ -177,7 +177,7 @@ class MitigationsIT {
         simulate(
             SHOP,
             at(4, "chaos service timeout-budget"),
-            at(5, "chaos service slow --service db --factor 30"));
+            at(5, "chaos service slow --service db --factor 30 --waiting"));
 
     assertThat(measured(inverted, "request-success")).isLessThan(0.4);
     assertThat(measured(budgeted, "request-success")).isEqualTo(1);

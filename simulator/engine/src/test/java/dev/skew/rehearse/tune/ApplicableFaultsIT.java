@@ -98,7 +98,7 @@ class ApplicableFaultsIT {
   @Test
   void sizesFollowTheSystem() {
     assertThat(named(faults(APPLICATION), "app-slow-front").fault().command())
-        .endsWith("--slow 60");
+        .endsWith("--slow 60 --waiting");
     Map<String, ApplicableFault> pods = faults(PODS);
     assertThat(named(pods, "pod-memory-high-api").fault().command()).endsWith("--amount 763Mi");
     assertThat(named(pods, "pod-unschedulable-api").fault().command()).endsWith("--amount 8400m");

@@ -28,6 +28,11 @@ final class ApplicationRun implements AutoCloseable {
     run = new LiveRun(scenario(nodes, services, workload) + sections);
   }
 
+  /** A run in which the CPUs are not the limit. */
+  static ApplicationRun onLargeMachines(String nodes, String services, String workload) {
+    return new ApplicationRun(nodes, services, workload, "hosts: { default: { cores: 128 } }\n");
+  }
+
   static String scenario(String nodes, String services, String workload) {
     StringBuilder text = new StringBuilder("name: test\nduration: 1d\nservices:\n");
     text.append(services.indent(2)).append("topology:\n  nodes:\n    - { role: client }\n");

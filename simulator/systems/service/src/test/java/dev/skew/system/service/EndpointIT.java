@@ -35,7 +35,7 @@ class EndpointIT {
           - { name: broken, errors: 100%% }
         """
             .formatted(calls);
-    return new ApplicationRun("web fast slow broken", services, workload).advanceTo(6);
+    return ApplicationRun.onLargeMachines("web fast slow broken", services, workload).advanceTo(6);
   }
 
   @ParameterizedTest
@@ -49,7 +49,8 @@ class EndpointIT {
               - { name: GET /items, work: 4ms, statuses: { 304: 30%, 404: 20% } }
               - { name: POST /items, share: 25%, work: 40ms }
         """;
-    try (ApplicationRun run = new ApplicationRun("web", services, workload).advanceTo(21)) {
+    try (ApplicationRun run =
+        ApplicationRun.onLargeMachines("web", services, workload).advanceTo(21)) {
       double reads = run.value("web", REQUEST_DURATION, "GET", "/items");
 
       assertThat(reads / run.value("web", REQUEST_DURATION)).isCloseTo(0.75, within(0.03));

@@ -164,9 +164,8 @@ class RuntimeBehaviorTest {
           - { from: web, to: api, timeout: 1s }
           - { from: api, to: mysql, timeout: none, pool: { size: 1, wait: none } }
         """;
-    String hosts = "hosts: { default: { cores: 32 } }\n";
     try (ApplicationRun run =
-        new ApplicationRun("web api mysql", services, "open: { rate: 5/s }", hosts)) {
+        ApplicationRun.onLargeMachines("web api mysql", services, "open: { rate: 5/s }")) {
       run.advanceTo(10).perform(FREEZE_DATABASE).advanceTo(20);
 
       assertThat(run.value("api", POOL_PENDING)).isZero();

@@ -27,11 +27,6 @@ class SampledTrafficTest {
       double pooled,
       double pending) {}
 
-  /** Their CPUs are not the limit that is tested. */
-  private static ApplicationRun onLargeMachines(String nodes, String services, String workload) {
-    return new ApplicationRun(nodes, services, workload, "hosts: { default: { cores: 128 } }\n");
-  }
-
   private static Outcome run(String web, String api, String edge, String open) {
     String services =
         """
@@ -42,7 +37,8 @@ class SampledTrafficTest {
         """
             .formatted(web, api, edge);
     try (ApplicationRun run =
-        onLargeMachines("web api", services, "start: 1s, open: { %s }".formatted(open))) {
+        ApplicationRun.onLargeMachines(
+            "web api", services, "start: 1s, open: { %s }".formatted(open))) {
       double busy = 0;
       double pooled = 0;
       double pending = 0;
@@ -91,7 +87,7 @@ class SampledTrafficTest {
   @Test
   void rareErrorsHaveTheCountingNoiseOfTheRealRate() {
     try (ApplicationRun run =
-        onLargeMachines(
+        ApplicationRun.onLargeMachines(
             "web",
             "graph: [{ name: web, errors: 0.1% }]",
             "open: { rate: 10000/s, sample: 20/s }")) {
@@ -113,7 +109,8 @@ class SampledTrafficTest {
     String services =
         "graph: [{ name: web, work: 2s, concurrency: 100, queue: %d }]".formatted(queue);
     try (ApplicationRun run =
-        onLargeMachines("web", services, "open: { rate: 150/s, sample: 30/s, fullUpTo: 1/s }")) {
+        ApplicationRun.onLargeMachines(
+            "web", services, "open: { rate: 150/s, sample: 30/s, fullUpTo: 1/s }")) {
       assertThat(run.advanceTo(10).increase(50, "web", REQUEST_DURATION, "200"))
           .isCloseTo(40 * 100 / 2.0, withinPercentage(10));
     }
@@ -127,7 +124,7 @@ class SampledTrafficTest {
         edges: [{ from: web, to: api, timeout: 3s, retry: { attempts: 0 } }]
         """;
     try (ApplicationRun run =
-        onLargeMachines(
+        ApplicationRun.onLargeMachines(
             "web api", services, "open: { rate: 100/s, sample: 10/s, fullUpTo: 1/s }")) {
       assertThat(run.advanceTo(30).increase(120, "web", REQUEST_DURATION, "500"))
           .isCloseTo(90 * 200 / 3.0, withinPercentage(5));
@@ -147,7 +144,8 @@ class SampledTrafficTest {
             outlierDetection: { enabled: true, consecutiveErrors: 8 }
         """;
     try (ApplicationRun run =
-        onLargeMachines("web api*2", services, "open: { rate: 10000/s, sample: 20/s }")) {
+        ApplicationRun.onLargeMachines(
+            "web api*2", services, "open: { rate: 10000/s, sample: 20/s }")) {
       run.advanceTo(10);
 
       assertThat(run.value("web", REQUEST_DURATION, "500") / run.value("web", REQUEST_DURATION))
@@ -166,7 +164,7 @@ class SampledTrafficTest {
         """;
     String workload =
         "start: 1s, open: { rate: 10000/s, sample: 50/s }, keys: { count: 10 }, mix: { read: 1 }";
-    try (ApplicationRun run = onLargeMachines("web api", services, workload)) {
+    try (ApplicationRun run = ApplicationRun.onLargeMachines("web api", services, workload)) {
       assertThat(run.advanceTo(10).value("api", REQUEST_DURATION)).isEqualTo(10);
     }
   }
