@@ -11,6 +11,7 @@ workloads:
     open: { rate: 1000/s, sessions: 100 }
     keys: { count: 100 }
     mix: { read: 1, write: 1 }
+hosts: { default: { cores: 16 } }
 services:
   default: { concurrency: 10, queue: 100000, work: 100ms }
   graph:

@@ -23,6 +23,7 @@ public final class HistoryMain {
           - { role: service, service: web, count: 3 }
           - { role: service, service: orders, count: 2 }
           - { role: client }
+      hosts: { default: { cores: 128 } }
       services:
         graph:
           - { name: web, errors: 0.02%%, endpoints: [{ name: GET /orders, calls: [orders] }] }

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param requestBytes the memory of a request in progress, if it is not the usual amount
  * @param heap empty if only its machine or container limits its memory
  * @param hasEventLoop whether one thread runs all of its code
+ * @param cpuShare the fraction of its work that needs a CPU
  */
 public record Server(
     String runtime,
@@ -30,7 +31,8 @@ public record Server(
     Optional<Long> requestBytes,
     Optional<Heap> heap,
     boolean hasEventLoop,
-    Abandoned countsAbandoned) {
+    Abandoned countsAbandoned,
+    double cpuShare) {
 
   public static final String NO_RUNTIME = "none";
 
@@ -46,7 +48,8 @@ public record Server(
           Optional.empty(),
           Optional.empty(),
           false,
-          Abandoned.WHEN_FINISHED);
+          Abandoned.WHEN_FINISHED,
+          1);
 
   /** How the request metrics count a request whose caller has given up. */
   public enum Abandoned implements Keyword {

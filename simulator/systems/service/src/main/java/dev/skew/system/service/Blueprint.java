@@ -216,7 +216,8 @@ record Blueprint(
         parts.memory().perRequest(),
         parts.memory().toHeap(service.runtime().heap()),
         parts.eventLoop().orElse(false),
-        parts.countsAbandoned().orElse(Server.DEFAULT.countsAbandoned()));
+        parts.countsAbandoned().orElse(Server.DEFAULT.countsAbandoned()),
+        parts.cpuShare().orElse(Server.DEFAULT.cpuShare()));
   }
 
   /** Whether a call of a health check stands for all databases. A declared service wins. */

@@ -35,6 +35,7 @@ final class ServerTable {
   record ServerParts(
       Optional<Integer> concurrency,
       Optional<Integer> queue,
+      Optional<Double> cpuShare,
       HealthParts health,
       Optional<Boolean> scrapesNeedWorker,
       Optional<Duration> workerTimeout,
@@ -46,6 +47,7 @@ final class ServerTable {
 
     static final ServerParts NONE =
         new ServerParts(
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             HealthParts.NONE,
@@ -62,6 +64,7 @@ final class ServerTable {
       return new ServerParts(
           concurrency.or(other::concurrency),
           queue.or(other::queue),
+          cpuShare.or(other::cpuShare),
           health.or(other.health),
           scrapesNeedWorker.or(other::scrapesNeedWorker),
           workerTimeout.or(other::workerTimeout),
@@ -112,6 +115,13 @@ final class ServerTable {
           ServerParts::queue,
           "Request queue length. Excess requests are rejected (default: 1000).");
 
+  private static final Field<ServerParts, Optional<Double>> CPU_SHARE =
+      Field.of(
+          "cpuShare",
+          Shapes.optional(Scalars.SHARE),
+          ServerParts::cpuShare,
+          "Percentage of `work` that is CPU time. For the rest, the request waits (default: 100%).");
+
   private static final Field<ServerParts, HealthParts> HEALTH =
       Field.of("health", HEALTH_SHAPE, ServerParts::health, "Health endpoint.");
 
@@ -161,6 +171,7 @@ final class ServerTable {
   static final List<Field<ServerParts, ?>> OF_APPLICATIONS =
       Stream.<Field<ServerParts, ?>>concat(
               Stream.of(
+                  CPU_SHARE,
                   HEALTH,
                   SCRAPES_NEED_WORKER,
                   WORKER_TIMEOUT,
@@ -180,6 +191,7 @@ final class ServerTable {
     return new ServerParts(
         values.get(CONCURRENCY),
         values.get(QUEUE),
+        values.get(CPU_SHARE),
         values.get(HEALTH),
         values.get(SCRAPES_NEED_WORKER),
         values.get(WORKER_TIMEOUT),

@@ -85,7 +85,7 @@ final class ServiceTable {
           "work",
           DistributionTable.DISTRIBUTION,
           Service::work,
-          "CPU time per request, excluding dependencies. An external service only waits.");
+          "Processing time per request, excluding dependencies.");
   private static final Field<Service, Shedding> SHED =
       Field.of("shed", SHEDDING, Service::shed, "Load shedding policy.");
   private static final Field<Service, Boolean> STATEFUL =

@@ -53,7 +53,9 @@ final class Workbench {
       // A scheduled job spends its time waiting, and would otherwise hold up the requests.
       context.after(blockNanos + workNanos + waitNanos, done);
     } else {
-      cpu.start(new CpuWork.Piece(job.handler, count, done), workNanos, blockNanos + waitNanos);
+      long cpuNanos = Math.round(workNanos * context.server.cpuShare());
+      long idleNanos = blockNanos + waitNanos + workNanos - cpuNanos;
+      cpu.start(new CpuWork.Piece(job.handler, count, done), cpuNanos, idleNanos);
     }
   }
 

@@ -12,9 +12,12 @@ topology:
     - { role: service, service: prober }
     - { role: mysql, count: 2 }
     - { role: client }
+hosts: { default: { cores: 32 } }
 services:
   default:
     concurrency: ${30*rate}
+    # A surge at the highest rate would need more CPUs than a machine can have.
+    cpuShare: 0%
     work: { percentiles: { p50: 20ms, p99: 80ms } }
   defaultEdge: { timeout: 15s, retry: { attempts: 0 } }
   graph:

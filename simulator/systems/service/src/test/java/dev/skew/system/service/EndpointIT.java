@@ -27,6 +27,7 @@ class EndpointIT {
   private static ApplicationRun calling(String calls, String workload) {
     String services =
         """
+        default: { cpuShare: 0%% }
         defaultEdge: { retry: { attempts: 0 } }
         graph:
           - { name: web, work: 1ms, endpoints: [{ name: /, calls: [%s] }] }
@@ -35,7 +36,7 @@ class EndpointIT {
           - { name: broken, errors: 100%% }
         """
             .formatted(calls);
-    return ApplicationRun.onLargeMachines("web fast slow broken", services, workload).advanceTo(6);
+    return new ApplicationRun("web fast slow broken", services, workload).advanceTo(6);
   }
 
   @ParameterizedTest

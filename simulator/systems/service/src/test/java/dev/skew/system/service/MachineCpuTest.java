@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.world.host.Activity;
@@ -126,6 +127,30 @@ class MachineCpuTest {
 
       assertThat(run.advanceTo(40).increase(50, "web", REQUEST_DURATION, "200")).isGreaterThan(170);
     }
+  }
+
+  @Test
+  void onlyItsCpuShareNeedsTheCpus() {
+    try (ApplicationRun run = web("work: 100ms, cpuShare: 10%", "rate: 80/s").advanceTo(22)) {
+      assertThat(run.meanMillis("web", REQUEST_DURATION)).isCloseTo(100, within(1.0));
+      assertThat(busySeconds(host(run).activity()) / 20).isCloseTo(0.8, withinPercentage(10));
+    }
+  }
+
+  @Test
+  void theBuiltInApplicationHasTheCpusForItsLargestSurge() {
+    String topology = BundledText.read(ServiceSystem.class, "application-plan.yaml");
+    String busy =
+        topology
+            .replace("${30*rate}", "100000")
+            .replace("${5*rate}", "50000")
+            .replace("${1*rate}", "10000")
+            .replace("pool: { size: 10,", "pool: { size: 60,");
+
+    Report report = TestScenarios.simulate("name: busy\nduration: 30s\n" + busy);
+
+    assertThat(TestScenarios.measured(report, "request-success")).isEqualTo(1);
+    assertThat(TestScenarios.measured(report, "request-p99")).isLessThan(0.5);
   }
 
   @Test

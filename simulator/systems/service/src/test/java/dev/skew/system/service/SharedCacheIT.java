@@ -23,7 +23,7 @@ class SharedCacheIT {
         edges: [{ from: web, to: origin, cachedIn: cache, timeout: 200ms, retry: { attempts: 0 } }]
         """
             .formatted(origin, cache);
-    return new ApplicationRun(
+    return ApplicationRun.onLargeMachines(
             "web origin cache",
             services,
             "start: 1s, mix: { read: 1 }, open: { %s }".formatted(open))
