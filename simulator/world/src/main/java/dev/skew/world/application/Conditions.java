@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  *     and recovers at once from a stall, and an ingress pauses after a health check has timed out
  * @param logsPoolWait whether a pool that has timed out logs its state during the wait
  * @param checksEndpoints whether the health check of an ingress calls the endpoint at its path
+ * @param smoothsCpuLoad whether the CPU load of sampled traffic is averaged over several samples
  * @param defects in the order of their rollout
  * @param lookupFailures by the name of the service or data store that cannot be resolved
  * @param certificateExpiries by ingress: the virtual time at which a replaced certificate expires
@@ -25,12 +26,13 @@ public record Conditions(
     boolean detailed,
     boolean logsPoolWait,
     boolean checksEndpoints,
+    boolean smoothsCpuLoad,
     List<Defect> defects,
     Map<String, NameResolution.Failure> lookupFailures,
     Map<String, Long> certificateExpiries,
     Map<String, Double> rateLimits) {
 
-  public static final Conditions NONE = of(0, false, false, false, false);
+  public static final Conditions NONE = of(0, false, false, false, false, false);
 
   public Conditions {
     defects = List.copyOf(defects);
@@ -45,13 +47,15 @@ public record Conditions(
       boolean sampled,
       boolean detailed,
       boolean logsPoolWait,
-      boolean checksEndpoints) {
+      boolean checksEndpoints,
+      boolean smoothsCpuLoad) {
     return new Conditions(
         startMillis,
         sampled,
         detailed,
         logsPoolWait,
         checksEndpoints,
+        smoothsCpuLoad,
         List.of(),
         Map.of(),
         Map.of(),
@@ -66,6 +70,7 @@ public record Conditions(
         detailed,
         logsPoolWait,
         checksEndpoints,
+        smoothsCpuLoad,
         more,
         lookupFailures,
         certificateExpiries,
@@ -80,6 +85,7 @@ public record Conditions(
         detailed,
         logsPoolWait,
         checksEndpoints,
+        smoothsCpuLoad,
         defects,
         more,
         certificateExpiries,
@@ -94,6 +100,7 @@ public record Conditions(
         detailed,
         logsPoolWait,
         checksEndpoints,
+        smoothsCpuLoad,
         defects,
         lookupFailures,
         more,
@@ -108,6 +115,7 @@ public record Conditions(
         detailed,
         logsPoolWait,
         checksEndpoints,
+        smoothsCpuLoad,
         defects,
         lookupFailures,
         certificateExpiries,

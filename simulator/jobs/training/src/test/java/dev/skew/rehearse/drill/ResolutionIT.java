@@ -76,7 +76,7 @@ class ResolutionIT {
           mysql   | mysql metadata-lock --nodes mysql-0                            | metadata-lock mysql-0   | mysql kill --user app --nodes mysql-0             | wait for a metadata lock          | mysql kill --user batch --nodes mysql-0
           mysql   | mysql errant-write --op insert --key stray --nodes mysql-2     | errant-write mysql-2    | mysql commit-empty --gtid mysql-2:1 --nodes mysql-0 | mysql-2 has diverged            | replication rebuild --nodes mysql-2
           store   | store disable-compaction --nodes store-1                       | compaction store-1      | node quarantine --node store-1                    | store-1 is still quarantined      | node quarantine --node store-1 --lift; store resume-compaction; store repair
-          service | service slow --service database --factor 6                     | slow-service database   | service shed --by codel                           | load shedding is still on         | service patience --factor 4; service shed --by none
+          service | service slow --service database --factor 6 --waiting                     | slow-service database   | service shed --by codel                           | load shedding is still on         | service patience --factor 4; service shed --by none
           """)
   void onlyTheWholeRepairResolves(
       String cluster,
@@ -109,7 +109,7 @@ class ResolutionIT {
           time    | time source --name ntp-1 --state wrong --error +30s          | clock etcd-0,etcd-1,etcd-2 | time add-source --name ntp-2; time add-source --name ntp-3; time restart --nodes all
           mysql   | mysql connection-leak --nodes mysql-1                        | connection-leak mysql-1 | escalate --team application --nodes mysql-1 --evidence connections
           store   | time jump --by +2h --nodes store-1                           | clock store-1           | ssh store-1 sudo systemctl restart ntp; unit restart --nodes store-1
-          service | service release --service database --version v2.0.0 --slow 9 | slow-service database   | escalate --team application --nodes database-0 --evidence latency
+          service | service release --service database --version v2.0.0 --slow 9 --waiting | slow-service database   | escalate --team application --nodes database-0 --evidence latency
           """)
   void anotherValidRouteWinsGold(String cluster, String fault, String claim, String repair)
       throws Exception {

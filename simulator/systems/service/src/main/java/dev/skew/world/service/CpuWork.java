@@ -7,6 +7,9 @@ import java.util.Map;
 /** The work of an instance on its CPUs, from its start until its timer fires. */
 final class CpuWork {
 
+  /** The number of samples over which the load of each one is spread. */
+  private static final int SMOOTHED_SAMPLES = 8;
+
   /** The work of some requests of one handler. It is compared by identity. */
   static final class Piece {
     private final String handler;
@@ -41,6 +44,8 @@ final class CpuWork {
   /** The pieces that are slowed or delayed, oldest first. Others end too soon to matter. */
   private final Map<Piece, Plan> backlog = new LinkedHashMap<>();
 
+  private double unreportedNanos;
+
   CpuWork(ServiceContext context) {
     this.context = context;
     this.load = context.sampling.gauge("the CPU of " + context.service().name());
@@ -59,7 +64,7 @@ final class CpuWork {
    */
   void start(Piece piece, long workNanos, long waitNanos) {
     long nowNanos = context.nowNanos();
-    load.addWork((double) workNanos * piece.count / context.cpu.cores());
+    reportLoad((double) workNanos * piece.count / context.cpu.cores());
     long elapsedNanos = context.cpu.elapsedNanos(nowNanos, workNanos, piece.count);
     double slowdown = slowdownOf(piece.handler);
     boolean isDelayed = elapsedNanos > workNanos;
@@ -72,6 +77,18 @@ final class CpuWork {
     backlog.put(
         piece,
         new Plan(slowdown, workNanos, isDelayed, cpuEndNanos, cpuEndNanos + waitNanos, timer));
+  }
+
+  /**
+   * All requests of a sample get the same work, so a single draw from the tail of its distribution
+   * would look like an overload.
+   */
+  private void reportLoad(double busyNanos) {
+    int samples = context.conditions().smoothsCpuLoad() ? SMOOTHED_SAMPLES : 1;
+    unreportedNanos += busyNanos;
+    double reportedNanos = unreportedNanos / samples;
+    unreportedNanos -= reportedNanos;
+    load.addWork(reportedNanos);
   }
 
   private void finish(Piece piece) {

@@ -154,6 +154,16 @@ class MachineCpuTest {
   }
 
   @Test
+  void aLongTailOfWorkDoesNotStopTheSampling() {
+    String work = "work: { percentiles: { p50: 8ms, p99: 60ms } }";
+    try (ApplicationRun run = web(work, "rate: 100/s, sample: 15/s")) {
+      for (int second = 3; second < 120; second++) {
+        assertThat(run.advanceTo(second).cluster().sampling().isSuspended()).isFalse();
+      }
+    }
+  }
+
+  @Test
   void aRestartDropsTheBacklog() {
     try (ApplicationRun run = web("work: 5s", "rate: 20/s").advanceTo(15)) {
       run.perform("chaos workload --factor 0 && chaos node restart --nodes web-0").advanceTo(22);
