@@ -90,7 +90,7 @@ class ServiceSimulationTest {
     assertThat(report.expectations())
         .singleElement()
         .satisfies(one -> assertThat(one.met()).isFalse())
-        .satisfies(one -> assertThat(one.inapplicable()).isTrue());
+        .satisfies(one -> assertThat(one.inconclusive()).isTrue());
   }
 
   @Test
