@@ -265,6 +265,8 @@ public record Report(
     }
 
     /**
+     * The result of an expectation that a check has given.
+     *
      * @param scope the seeds that must meet the expectation, if the result decides it
      */
     public static ExpectationResult of(String what, CheckResult result, Scope scope) {
