@@ -133,6 +133,13 @@ class LostWritesIT {
 
   /** The figures were counted in the trace of the same run. */
   @Test
+  void aClusterDoesNotRecoverFromLosingWritesBecauseItsClientsStop() throws Exception {
+    Report report = run(textOf("scenarios/partition-and-skew"));
+
+    assertThat(judgement(report, "automatic-recovery")).isNotEqualTo(Judgement.MET);
+  }
+
+  @Test
   void aReaderThatMissesTheWritesOfOthersHasStaleReads() throws Exception {
     Report report = run(textOf("stale-reader"));
 

@@ -154,6 +154,22 @@ class MissingEvidenceIT {
   }
 
   @Test
+  void anAllowedLossIsNotBlamedForAnotherFailure() {
+    String expect =
+        """
+        expect:
+          - { invariant: acknowledged-writes, verdict: open }
+          - { measure: leaderless-time, comparator: equal, value: 0s }
+        """;
+
+    Report report = simulate(LOSING + expect);
+
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.violations()).isNotEmpty();
+    assertThat(report.fatalViolations()).isEmpty();
+  }
+
+  @Test
   void aLossThatIsAllowedInOneStoreStillFailsTheRunInAnother() {
     String twoStores =
         LOSING

@@ -13,12 +13,16 @@ record ControlledSandbox(RunningServer server, String path, String onCall) {
       "groups: [{name: g, interval: 5s, rules: [{alert: Down, expr: up == 0, for: 30s}]}]";
 
   static ControlledSandbox create(RunningServer server, String scenario) {
+    return create(server, scenario, RULES);
+  }
+
+  static ControlledSandbox create(RunningServer server, String scenario, String rules) {
     return ControlledSandbox.of(
         server,
         server.post(
             "/api/sandboxes",
             JsonText.object(
-                json -> json.put("scenario", scenario).put("rules", RULES).put("speed", 0))));
+                json -> json.put("scenario", scenario).put("rules", rules).put("speed", 0))));
   }
 
   static ControlledSandbox of(RunningServer server, JsonNode created) {

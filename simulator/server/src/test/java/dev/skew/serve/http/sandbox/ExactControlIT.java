@@ -271,6 +271,18 @@ class ExactControlIT {
   }
 
   @Test
+  void anAlertThatFiresForLackOfSeriesDoesNotMeetAWait() {
+    String rules =
+        "groups: [{name: own, rules: [{alert: Gone, expr: 'absent(up{job=\"orders\"} == 1)'}]}]";
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM, rules);
+
+    JsonNode answer =
+        box.post("/clock", "{'action': 'run-until', 'alert': 'Gone', 'within': '100s'}");
+
+    assertThat(answer.toString()).contains("\"met\":false", "not tested", "matches no series");
+  }
+
+  @Test
   void anAlertIsNotResolvedByStoppingPrometheus() {
     ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     String wait = "{'action': 'run-until', '%s': 'Down', 'within': '%s'}";
