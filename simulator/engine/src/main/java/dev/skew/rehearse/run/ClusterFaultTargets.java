@@ -2,9 +2,7 @@ package dev.skew.rehearse.run;
 
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
-import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.scenario.HostSettings;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
@@ -15,17 +13,6 @@ import dev.skew.world.fault.Mitigation;
 import dev.skew.world.fault.NetworkFault;
 import dev.skew.world.fault.NodeFault;
 import dev.skew.world.fault.TimeFault;
-import dev.skew.world.network.Bandwidth;
-import dev.skew.world.network.Chance;
-import dev.skew.world.network.Latency;
-import dev.skew.world.network.LinkProfile;
-import dev.skew.world.network.LinkSelector;
-import dev.skew.world.network.Loss;
-import dev.skew.world.network.OverlayId;
-import dev.skew.world.network.Partition;
-import dev.skew.world.network.PartitionId;
-import dev.skew.world.network.Reordering;
-import dev.skew.world.network.VirtualNetwork;
 import dev.skew.world.node.NodeActor;
 import dev.skew.world.node.WalDisk;
 import dev.skew.world.topology.NodeId;
@@ -44,14 +31,14 @@ final class ClusterFaultTargets implements FaultTargets {
 
   private final Cluster cluster;
   private final Seed seed;
-  private final VirtualNetwork network;
+  private final LinkFaults linkFaults;
 
   private final Map<NodeId, RandomSource> byzantineRandoms = new TreeMap<>();
 
   ClusterFaultTargets(Cluster cluster, Seed seed) {
     this.cluster = cluster;
     this.seed = seed;
-    this.network = cluster.network();
+    this.linkFaults = new LinkFaults(cluster.network(), cluster.scenario().model());
   }
 
   @Override
@@ -124,17 +111,7 @@ final class ClusterFaultTargets implements FaultTargets {
 
   @Override
   public Mending impair(NetworkFault fault, Links links) {
-    LinkSelector selector = selector(links);
-    if (fault instanceof NetworkFault.Partition) {
-      PartitionId id = network.partition(new Partition("fault", selector));
-      return () -> network.heal(id);
-    }
-    OverlayId id =
-        network.addOverlay(
-            "fault",
-            selector,
-            fault.acceptNetwork(new OverlayProfiles(cluster.scenario().model())));
-    return () -> network.removeOverlay(id);
+    return linkFaults.add(fault, links);
   }
 
   @Override
@@ -249,75 +226,5 @@ final class ClusterFaultTargets implements FaultTargets {
       }
     }
     return factor;
-  }
-
-  private static LinkSelector selector(Links links) {
-    LinkSelector forward = LinkSelector.fromTo(links.from(), links.to());
-    return links.bothWays() ? forward.or(LinkSelector.fromTo(links.to(), links.from())) : forward;
-  }
-
-  /** Converts each kind of network fault to a link profile overlay. */
-  private record OverlayProfiles(Model model) implements NetworkFault.Handler<LinkProfile> {
-
-    /** netem reorders by letting some packets skip its delay. This is the example of its manual. */
-    private static final Duration REORDERING_DELAY = Duration.ofMillis(10);
-
-    @Override
-    public LinkProfile onPartition(NetworkFault.Partition fault) {
-      throw new AssertionError("a partition is not a profile");
-    }
-
-    @Override
-    public LinkProfile onDelay(NetworkFault.Delay fault) {
-      Latency latency =
-          switch (fault.spread()) {
-            case UNIFORM -> Latency.uniform(fault.latency(), fault.jitter());
-            case NORMAL -> Latency.normal(fault.latency(), fault.jitter());
-            case PARETO -> Latency.pareto(fault.latency(), fault.jitter());
-            case PARETONORMAL -> Latency.paretonormal(fault.latency(), fault.jitter());
-            case LOGNORMAL -> Latency.lognormal(fault.latency(), fault.jitter());
-          };
-      return LinkProfile.of(latency).withJitterCorrelation(fault.correlation());
-    }
-
-    @Override
-    public LinkProfile onLoss(NetworkFault.Loss fault) {
-      Loss loss =
-          fault.burst() > 1
-              ? LinkProfiles.burstLoss(fault.probability(), fault.burst())
-              : new Loss.Independent(fault.probability(), fault.correlation());
-      return LinkProfile.CLEAN.withLoss(loss);
-    }
-
-    @Override
-    public LinkProfile onDuplicate(NetworkFault.Duplicate fault) {
-      return LinkProfile.CLEAN.withDuplication(
-          new Chance(fault.probability(), fault.correlation()));
-    }
-
-    @Override
-    public LinkProfile onReorder(NetworkFault.Reorder fault) {
-      LinkProfile delayed =
-          ModelFeature.FAULTS_NEED_EFFECT.isIn(model)
-              ? LinkProfile.of(Latency.uniform(REORDERING_DELAY, Duration.ZERO))
-              : LinkProfile.CLEAN;
-      return delayed.withReordering(
-          new Reordering(new Chance(fault.probability(), fault.correlation()), fault.gap()));
-    }
-
-    @Override
-    public LinkProfile onCorrupt(NetworkFault.Corrupt fault) {
-      return LinkProfile.CLEAN.withCorruption(new Chance(fault.probability(), fault.correlation()));
-    }
-
-    @Override
-    public LinkProfile onBandwidth(NetworkFault.Bandwidth fault) {
-      return LinkProfile.CLEAN.withBandwidth(Bandwidth.of(fault.bitsPerSecond()));
-    }
-
-    @Override
-    public LinkProfile onHeal(NetworkFault.Heal fault) {
-      throw new AssertionError("healing is not a profile");
-    }
   }
 }
