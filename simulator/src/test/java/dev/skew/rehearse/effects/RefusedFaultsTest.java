@@ -38,7 +38,7 @@ class RefusedFaultsTest {
       services:
         graph:
           - { name: web }
-          - { name: ledger, stateful: true }
+          - { name: ledger, stateful: true, cpuShare: 0% }
           - { name: payments, external: {} }
           - { name: login, external: {}, tokens: {} }
         edges: [{ from: web, to: ledger }, { from: web, to: payments }, { from: web, to: login }]
@@ -53,6 +53,7 @@ class RefusedFaultsTest {
           node disk --fault full --nodes service:web | web-0 has no disk
           node disk --fault slow --nodes ledger-0    | --fault slow requires a latency
           node slow --factor 20 --nodes payments-0   | payments-0 is external
+          node slow --factor 20 --nodes ledger-0     | the work of ledger-0 takes no CPU time
           host io-hog --nodes payments-0             | payments-0 is external
           time jump --by +5m --nodes payments-0      | payments-0 is external
           time jump --by +5m --nodes client-0        | nothing in this scenario reads its clock

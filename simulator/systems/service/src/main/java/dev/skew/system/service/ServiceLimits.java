@@ -26,6 +26,9 @@ interface ServiceLimits extends FaultLimits {
     if (fault instanceof NodeFault.Disk && isStateless(service, graph)) {
       return Optional.of(Refusal.NO_DISK.with(node));
     }
+    if (fault instanceof NodeFault.Slow && graph.application().serverOf(service).cpuShare() == 0) {
+      return Optional.of(ServiceRefusal.SERVICE_USES_NO_CPU.with(node));
+    }
     boolean isHidden =
         fault instanceof HostFault
             || fault instanceof NodeFault.Slow

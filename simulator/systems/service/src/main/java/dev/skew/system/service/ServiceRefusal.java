@@ -14,6 +14,8 @@ enum ServiceRefusal implements ReasonCode {
       "{0} is external, so it has no releases or settings; use chaos service fail, slow or rate-limit"),
   HOST_IS_EXTERNAL(
       "{0} is external, so its CPUs, processes and clock are not simulated; use chaos service fail, slow or rate-limit"),
+  SERVICE_USES_NO_CPU(
+      "the work of {0} takes no CPU time; raise its cpuShare, or use chaos service slow"),
   SERVICE_HAS_NO_HANDLERS("{0} declares no endpoints, jobs or routes; remove --endpoint"),
   SERVICE_MAKES_NO_CALLS("{0} makes no calls; name a caller"),
   SERVICE_CANNOT_REPEAT_CALLS("{0} is not an application service; remove --calls"),
