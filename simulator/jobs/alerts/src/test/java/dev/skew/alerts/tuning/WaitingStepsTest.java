@@ -87,6 +87,15 @@ class WaitingStepsTest {
   }
 
   @Test
+  void aSilenceThatIsNotAppliedIsNamed() throws Exception {
+    String silence = "  - { at: 1s, command: chaos silence add --matchers job=mysql --for 5m }";
+
+    assertThat(tune(STORY + silence).notes())
+        .extracting(Note::text)
+        .anyMatch(each -> each.contains("silences of its timeline are not applied"));
+  }
+
+  @Test
   void aFaultRunsWithoutTheOneThatItWaitsForButWithTheResponsesThatFollow() throws Exception {
     String end = "  - { id: end, after: primary, delay: 20s, command: chaos end --id primary }";
 
