@@ -34,7 +34,7 @@ class ForkCommandTest {
     assertThat(result.out())
         .contains("0:02.500  with     chaos node crash --nodes etcd-1")
         .contains("             -     0:02.500  etcd-1 is down")
-        .contains("baseline   passed\nbranch     passed")
+        .contains("baseline   nothing checked\nbranch     nothing checked")
         .containsSubsequence("What to do", "This is one seed", "etcd-1 is down");
   }
 
