@@ -109,8 +109,8 @@ class DocumentedCommandsIT {
       } else if (word.startsWith("'")) {
         arguments.add(word.substring(1, word.length() - 1));
       } else if (word.matches("\\d+\\.\\.\\d+")) {
-        // Seed 3 is the first to show the violation that the unsafe example expects.
-        arguments.add(command.contains("unsafe/") ? "1..3" : "1..2");
+        // Seed 11 is the first to show the violation that the unsafe example expects.
+        arguments.add(command.contains("unsafe/") ? "9..11" : "1..2");
       } else if (word.contains("*")) {
         arguments.addAll(matching(word));
       } else if (word.matches(".*\\.(ya?ml|drill)|.+/.+\\.jsonl")) {
