@@ -42,6 +42,13 @@
         </dependency>
         <dependency>
           <groupId>dev.skew</groupId>
+          <artifactId>skew-world</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
           <artifactId>skew-observe</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
