@@ -57,8 +57,10 @@ public final class EventKinds {
   private static void checkValue(
       String kind, String field, String value, Names names, Node map, Place place) {
     boolean isNode = EventValues.NODES.contains(field);
+    boolean checksAllFields =
+        ModelFeature.EVIDENCE_FOR_RESULTS.isIn(names.model()) && names.certain();
     boolean isUnknown =
-        ModelFeature.EVIDENCE_FOR_RESULTS.isIn(names.model()) && names.certain()
+        checksAllFields
             ? EventValues.isUnknown(kind, field, value, names)
             : isNode && !names.mayHaveNode(value);
     if (isUnknown) {
