@@ -28,7 +28,7 @@ services:
     - { name: storage }
     # Membership lists had doubled or tripled, slowing responses, and their size was not monitored
     # (owner). Capacity is 80 requests per second; lease renewals use about 41.
-    - { name: metadata, concurrency: 2, queue: 1000, work: 25ms }
+    - { name: metadata, concurrency: 2, queue: 1000, work: 25ms, cpuShare: 10% }
   edges:
     # Membership is a cached lease. If renewal fails, the server fences itself and rejects requests
     # (owner).

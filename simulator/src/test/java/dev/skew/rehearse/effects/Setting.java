@@ -41,6 +41,16 @@ record Setting(String system, Conditions conditions) {
     }
   }
 
+  /** The same system without the steps that prepare a fault, if it cannot take them. */
+  Setting withoutImpossibleSteps() {
+    try {
+      withFault("network heal");
+      return this;
+    } catch (ScenarioException e) {
+      return new Setting(system, Conditions.USUAL);
+    }
+  }
+
   private Scenario withEntries(String entries) throws ScenarioException {
     StringBuilder text = new StringBuilder(systemText());
     text.append("name: effects\n");

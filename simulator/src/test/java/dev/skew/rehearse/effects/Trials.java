@@ -16,15 +16,16 @@ final class Trials {
   private final Map<Setting, Controls> controls = new HashMap<>(); // never iterated
 
   Outcome run(Pair pair) throws ScenarioException {
-    if (!pair.setting().accepts(pair.command())) {
+    Setting setting = pair.setting().withoutImpossibleSteps();
+    if (!setting.accepts(pair.command())) {
       return Outcome.REFUSED;
     }
-    Observation faulty = Observation.of(pair.setting().withFault(pair.command()));
+    Observation faulty = Observation.of(setting.withFault(pair.command()));
     long faultNanos = Setting.FAULT_TIME.toNanos();
     if (faulty.refusals().stream().anyMatch(refusal -> refusal.atNanos() == faultNanos)) {
       return Outcome.REFUSED;
     }
-    return controlsOf(pair.setting()).changedIn(faulty, pair.witness()).isEmpty()
+    return controlsOf(setting).changedIn(faulty, pair.witness()).isEmpty()
         ? Outcome.NO_EFFECT
         : Outcome.EFFECT;
   }

@@ -45,8 +45,8 @@ class FaultSchedulePropertiesIT extends SeededProperties {
           Seq(
             "deploy --version v3.0.0 --pace 1s",
             "deploy --rollback",
-            "store merge --keyspace carts --keep union",
-            "store timeout --factor 2 --duration 5s"))
+            "store timeout --factor 2 --duration 5s") ++
+            Option.when(versioning == "vector-clock")("store merge --keyspace carts --keep union"))
     }
   }
 
@@ -91,8 +91,11 @@ class FaultSchedulePropertiesIT extends SeededProperties {
 
       val report = TestScenarios.simulate(scenario)
 
-      val unmet = report.expectations.asScala.filter(_.failsTheRun)
-      assert(report.verdict == Report.Verdict.PASSED, s"$unmet ${report.violations}\n$scenario")
+      // A random command can be refused, which leaves the run as a whole undecided.
+      val own = report.expectations.asScala.take(TestScenarios.read(scenario).expect.size)
+      val unmet = own.filterNot(_.met)
+      assert(unmet.isEmpty, s"$unmet\n$scenario")
+      assert(report.verdict != Report.Verdict.FAILED, s"${report.violations}\n$scenario")
     }
 
   private case class Entry(atMillis: Int, command: String) {
@@ -109,6 +112,8 @@ class FaultSchedulePropertiesIT extends SeededProperties {
     } yield pauses.scanLeft(5000)(_ + _).lazyZip(commands).map(Entry(_, _))
   }
 
+  private def hasDisk(node: String): Boolean = !node.startsWith("front")
+
   private def fault(node: String): Gen[String] =
     for {
       what <- Gen.oneOf(
@@ -122,7 +127,7 @@ class FaultSchedulePropertiesIT extends SeededProperties {
         "node disk --fault stall",
         "node disk --fault full",
         "time jump --by +1h",
-        "time jump --by -10s")
+        "time jump --by -10s").retryUntil(each => hasDisk(node) || !each.startsWith("node disk"))
       duration <- Gen.oneOf("100ms", "1s", "5s", "20s")
     } yield s"$what --nodes $node --duration $duration"
 }

@@ -6,7 +6,6 @@ import dev.skew.rehearse.meter.OperationMeters;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
-import dev.skew.rehearse.simulation.Alarm;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
@@ -14,6 +13,7 @@ import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -142,9 +142,15 @@ final class DegradationMeter implements Meter.OfCompletions {
         (fromSecond + first) * SimTime.SECOND, (fromSecond + last + 1) * SimTime.SECOND);
   }
 
-  double longestUnpagedSeconds(List<Alarm> alarms) {
-    long nanos = outages().stream().mapToLong(each -> each.unpagedNanos(alarms)).max().orElse(0);
-    return (double) nanos / SimTime.SECOND;
+  /**
+   * The outage that no healthy second has followed, unless it is so short that it may be chance.
+   */
+  Optional<Outage> ongoingOutage() {
+    long lastActiveNanos = (fromSecond + seconds().active().length()) * SimTime.SECOND;
+    return outages().stream()
+        .filter(each -> each.toNanos() >= lastActiveNanos)
+        .filter(each -> each.nanos() > RECOVERY_SECONDS * SimTime.SECOND)
+        .findFirst();
   }
 
   /** Seconds in which some target had clients. */

@@ -1,8 +1,6 @@
 package dev.skew.rehearse.measure;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.kernel.TraceEvent;
-import dev.skew.observe.telemetry.FloatText;
 import dev.skew.rehearse.meter.LostWriteMeter;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.Sentences;
@@ -11,13 +9,10 @@ import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.monitor.Caveat;
 import dev.skew.rehearse.monitor.TelemetryMeters;
-import dev.skew.rehearse.scenario.EventValues;
 import dev.skew.rehearse.scenario.Expectation;
-import dev.skew.rehearse.scenario.Expectation.Condition;
 import dev.skew.rehearse.scenario.Expectation.Edge;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Measure;
-import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.CheckResult;
@@ -26,10 +21,8 @@ import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /** Evaluates one expectation of a scenario during a run and at its end. */
 final class ExpectationEvaluator {
@@ -38,6 +31,7 @@ final class ExpectationEvaluator {
       "move or widen the window, or add a workload that it measures";
 
   private final Expectation expectation;
+  private final ExpectationSubject subject;
   private final Meter meter;
   private final Verdicts verdicts;
   private final WorkloadScope clients;
@@ -49,6 +43,7 @@ final class ExpectationEvaluator {
   private final boolean isUniform;
   private final boolean needsOperations;
   private final Edge edge;
+  private final FaultExposure exposure = new FaultExposure();
   private Meter baselineMeter = atNanos -> 0;
 
   private long startNanos;
@@ -65,8 +60,8 @@ final class ExpectationEvaluator {
   /** Why no run of the scenario can decide the expectation, if none can. */
   private Optional<CheckResult> refusal = Optional.empty();
 
-  /** A field of an event filter whose value only a matching event can confirm. */
-  private Optional<String> uncheckedField = Optional.empty();
+  /** Why a count of 0 events would prove nothing, if it would not. */
+  private Optional<CheckResult> doubtOfZero = Optional.empty();
 
   /** Why the last value could not be compared; empty if it could. */
   private String undecidedAtEnd = "";
@@ -83,6 +78,7 @@ final class ExpectationEvaluator {
    */
   ExpectationEvaluator(Expectation expectation, Meter meter, Verdicts verdicts, Scenario scenario) {
     this.expectation = expectation;
+    this.subject = new ExpectationSubject(expectation);
     this.meter = meter;
     this.verdicts = verdicts;
     this.scenario = scenario;
@@ -94,19 +90,14 @@ final class ExpectationEvaluator {
     this.needsOperations =
         isUniform
             && meter.followsCompletions()
-            && measure() instanceof Measure measure
+            && subject.measure() instanceof Measure measure
             && measure != Measure.OPERATIONS
             && measure != Measure.GHOST_WRITES;
     this.edge =
-        isKnownAtEndOnly() && ModelFeature.FINAL_MEASURES.isIn(scenario.model())
+        subject.isKnownAtEndOnly() && ModelFeature.FINAL_MEASURES.isIn(scenario.model())
             ? Edge.END
             : expectation.span().edge();
     cover(expectation);
-    if (expectation.probe() instanceof Probe.OfEvent probe
-        && ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model())) {
-      uncheckedField = EventValues.uncheckedField(probe.kind(), probe.where(), scenario);
-      baselineMeter = Meter.events(TraceEvent.class, new EventFilter(probe.kind(), probe.where()));
-    }
   }
 
   private void cover(Expectation timed) {
@@ -118,6 +109,13 @@ final class ExpectationEvaluator {
   /** Leaves the expectation undecided, because it does not apply to the scenario. */
   void refuse(CheckResult reason) {
     refusal = Optional.of(reason);
+  }
+
+  /**
+   * Leaves the expectation undecided if it is met, but the baseline meter has counted nothing too.
+   */
+  void doubtZero(CheckResult reason) {
+    doubtOfZero = Optional.of(reason);
   }
 
   /** Keeps the span from starting, until {@link #countFrom} gives it a time. */
@@ -149,7 +147,7 @@ final class ExpectationEvaluator {
     return expectation;
   }
 
-  /** Sets a meter for the time before the span, for a measure that compares the two. */
+  /** Sets a meter for the time outside the span, for a result that depends on both. */
   void compareWith(Meter earlier) {
     baselineMeter = earlier;
   }
@@ -171,13 +169,29 @@ final class ExpectationEvaluator {
     return started && !ended && atNanos <= endNanos;
   }
 
+  /**
+   * @param whyUnreached why no request can meet the fault; empty if one can
+   */
+  void onFault(long atNanos, String command, Optional<String> whyUnreached) {
+    if (covers(atNanos) && atNanos < endNanos) {
+      exposure.onFault(command, whyUnreached);
+    }
+  }
+
+  private void onOperation(long atNanos) {
+    if (covers(atNanos)) {
+      hadOperations = true;
+      exposure.onOperation();
+    }
+  }
+
   void onInvoked(Invocation invocation) {
-    hadOperations |= covers(invocation.invokedNanos());
+    onOperation(invocation.invokedNanos());
     meterAt(invocation.invokedNanos()).onInvoked(invocation);
   }
 
   void onCompleted(Invocation invocation, Completion completion) {
-    hadOperations |= covers(completion.atNanos());
+    onOperation(completion.atNanos());
     meterAt(completion.atNanos()).onCompleted(invocation, completion);
   }
 
@@ -194,18 +208,15 @@ final class ExpectationEvaluator {
   void begin() {
     if (!started) {
       started = true;
-      meter.begin(countsEarlierLosses() ? 0 : startNanos);
+      meter.begin(subject.countsEarlierLosses() ? 0 : startNanos);
     }
-  }
-
-  /** A step that states lost writes usually follows their loss, unless it gives a start. */
-  private boolean countsEarlierLosses() {
-    return expectation.span().start().isZero()
-        && (measure() == Measure.ACKNOWLEDGED_WRITES_LOST || measure() == Measure.DATA_LOSS);
   }
 
   /** Samples the value once a second, for {@code ANY} and {@code ALWAYS} expectations. */
   void sample(long atNanos) {
+    if (awaitsRecovery()) {
+      value = measured(atNanos);
+    }
     if (!started || ended) {
       return;
     }
@@ -216,7 +227,7 @@ final class ExpectationEvaluator {
         undecidedSample = undecidedReason;
         return;
       }
-      boolean holds = holds(now);
+      boolean holds = subject.holds(now);
       if (edge == Edge.ANY ? holds && !everHeld : !holds && !everFailed) {
         decidingValue = now;
       }
@@ -227,9 +238,14 @@ final class ExpectationEvaluator {
     if (firstMetNanos.isEmpty()
         && (edge == Edge.ANY
             ? everHeld
-            : expectation.isOfOccurrence() && holds(measured(atNanos)))) {
+            : expectation.isOfOccurrence() && subject.holds(measured(atNanos)))) {
       firstMetNanos = OptionalLong.of(atNanos);
     }
+  }
+
+  /** A recovery that reaches into the span counts with its full length. */
+  private boolean awaitsRecovery() {
+    return ended && edge == Edge.END && meter instanceof SinceMeter && Double.isInfinite(value);
   }
 
   /** Ends the span and fixes its value, except for measures known only at the end of the run. */
@@ -268,7 +284,8 @@ final class ExpectationEvaluator {
 
   private ExpectationResult decide(boolean stopped, long stoppedNanos, TelemetryMeters telemetry) {
     boolean isCutShort = hasUndecidedVerdict && !stopped && stoppedNanos < endOfRunNanos;
-    boolean isIncomplete = stoppedNanos < endNanos || (isCutShort && isKnownAtEndOnly());
+    boolean isIncomplete =
+        stoppedNanos < endNanos || (isCutShort && (subject.isKnownAtEndOnly() || awaitsRecovery()));
     if (expectation.probe() instanceof Probe.OfInvariant probe) {
       return new InvariantEvaluator(expectation, probe, verdicts, scenario)
           .evaluate(isCutShort, isIncomplete, scope());
@@ -280,7 +297,7 @@ final class ExpectationEvaluator {
       return resultOf(CheckResult.cutShort("not evaluated: its time window had not started"));
     }
     end(stoppedNanos);
-    if (isKnownAtEndOnly()) {
+    if (subject.isKnownAtEndOnly()) {
       value = meter.value(stoppedNanos);
       undecidedAtEnd = explainUndecided(value, stoppedNanos);
     }
@@ -299,10 +316,7 @@ final class ExpectationEvaluator {
             .error()
             .filter(error -> Double.isNaN(reportedValue()))
             .map(Caveat::notTested)
-            .or(
-                () ->
-                    telemetry.caveat(
-                        expectation.probe(), value, startNanos, endNanos, stoppedNanos))
+            .or(() -> telemetry.caveat(expectation, value, startNanos, endNanos, stoppedNanos))
             .map(caveat -> caveat.applyTo(measured))
             .orElse(measured);
 
@@ -326,24 +340,46 @@ final class ExpectationEvaluator {
     if (rejectsEmptyMeter && meter.isEmpty()) {
       return CheckResult.fails(meter.excuse());
     }
-    if (isMet()
-        && !isIncomplete
-        && uncheckedField.isPresent()
-        && value + baselineMeter.value(endNanos) == 0) {
-      return CheckResult.inconclusive(
-          "no event of the run matched, and a misspelled %s would give the same result"
-              .formatted(uncheckedField.get()),
-          "remove %s from where".formatted(uncheckedField.get()));
+    Optional<CheckResult> doubt = isMet() && !isIncomplete ? doubt() : Optional.empty();
+    if (doubt.isPresent()) {
+      return doubt.get();
     }
     boolean countsSamples = isUniform && edge != Edge.END;
     return CheckResult.of(isMet(), countsSamples ? comparedSamples : 1, detail(isIncomplete));
+  }
+
+  /** Why the expectation may be met only for lack of evidence. */
+  private Optional<CheckResult> doubt() {
+    if (!ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model())) {
+      return Optional.empty();
+    }
+    boolean isUpperBound = edge != Edge.ANY && !subject.holds(Double.POSITIVE_INFINITY);
+    if (isUpperBound && endNanos >= endOfRunNanos && meter.isStillGrowing()) {
+      return Optional.of(
+          CheckResult.inconclusive(
+              "it was %s and still growing at the end".formatted(subject.format(value)),
+              "let the run and its workload go on for longer"));
+    }
+    return doubtOfZero
+        .filter(any -> value + baselineMeter.value(endNanos) == 0)
+        .or(() -> needsOperations && !readsLedger() ? exposure.problem() : Optional.empty());
   }
 
   private String detail(boolean isIncomplete) {
     double reported = reportedValue();
     return Double.isNaN(reported)
         ? meter.excuse()
-        : (isIncomplete ? "so far " : "was ") + format(reported);
+        : (isIncomplete ? "so far " : "was ") + subject.format(reported) + remarkOnEdge();
+  }
+
+  /** A query with a window reads as if it covered all of the window. */
+  private String remarkOnEdge() {
+    boolean readsOnlyTheEnd =
+        expectation.probe() instanceof Probe.OfMetric
+            && edge == Edge.END
+            && !expectation.span().start().isZero()
+            && ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model());
+    return readsOnlyTheEnd ? " at the end of the window" : "";
   }
 
   /** Whether the rest of the span cannot change the comparison. */
@@ -351,14 +387,8 @@ final class ExpectationEvaluator {
     return switch (edge) {
       case ANY -> everHeld;
       case ALWAYS -> everFailed;
-      case END -> isCount() && condition().isSettledBy(value);
+      case END -> subject.isCount() && subject.condition().isSettledBy(value);
     };
-  }
-
-  /** Whether the value counts occurrences, and so never decreases. */
-  private boolean isCount() {
-    return expectation.probe() instanceof Probe.OfEvent
-        || expectation.probe() instanceof Probe.OfAlert;
   }
 
   private String undecided() {
@@ -373,22 +403,24 @@ final class ExpectationEvaluator {
   private String explainUndecided(double measured, long atNanos) {
     double low = measured;
     double high = measured + meter.uncertainty();
-    double earlier = measure() == Measure.COMMIT_WAIT_GROWTH ? baselineMeter.value(atNanos) : 0;
+    double earlier =
+        subject.measure() == Measure.COMMIT_WAIT_GROWTH ? baselineMeter.value(atNanos) : 0;
     if (earlier > 0) {
       low = measured * (earlier / (earlier + baselineMeter.uncertainty()));
       high = measured + meter.uncertainty() / earlier;
     }
-    double threshold = condition().value();
-    boolean isUndecided = holds(low) != holds(high) || (low < threshold && threshold < high);
+    double threshold = subject.condition().value();
+    boolean isUndecided =
+        subject.holds(low) != subject.holds(high) || (low < threshold && threshold < high);
     return isUndecided
         ? "undecided: between %s and %s; %s"
-            .formatted(format(low), format(high), meter.uncertaintyReason())
+            .formatted(subject.format(low), subject.format(high), meter.uncertaintyReason())
         : "";
   }
 
   private boolean isMet() {
     return switch (edge) {
-      case END -> holds(value);
+      case END -> subject.holds(value);
       case ANY -> everHeld;
       case ALWAYS -> !everFailed;
     };
@@ -404,7 +436,7 @@ final class ExpectationEvaluator {
 
   private double measured(long atNanos) {
     double now = meter.value(atNanos);
-    if (measure() == Measure.COMMIT_WAIT_GROWTH) {
+    if (subject.measure() == Measure.COMMIT_WAIT_GROWTH) {
       double earlier = baselineMeter.value(atNanos);
       return earlier == 0 ? (now == 0 ? 1 : Double.POSITIVE_INFINITY) : now / earlier;
     }
@@ -415,39 +447,6 @@ final class ExpectationEvaluator {
     return meter instanceof LostWriteMeter
         || meter instanceof StaleReadMeter
         || meter instanceof LedgerLevelMeter;
-  }
-
-  private boolean isKnownAtEndOnly() {
-    MeasureType measure = measure();
-    return measure == Measure.ACKNOWLEDGED_WRITES_LOST
-        || measure == Measure.DATA_LOSS
-        || measure == Measure.GHOST_WRITES
-        || measure == Measure.CONFLICTS_RESOLVED;
-  }
-
-  private @Nullable MeasureType measure() {
-    return expectation.probe() instanceof Probe.OfMeasure probe ? probe.type() : null;
-  }
-
-  /** NaN satisfies no condition. */
-  private boolean holds(double number) {
-    return !Double.isNaN(number) && condition().holds(number);
-  }
-
-  private Condition condition() {
-    return expectation.probe() instanceof Probe.Compared probe
-        ? probe.condition()
-        : new Condition(Expectation.Comparator.EQUAL, 0);
-  }
-
-  private String format(double number) {
-    MeasureType measure = measure();
-    if (expectation.probe() instanceof Probe.OfMetric) {
-      return FloatText.plain(number);
-    }
-    return measure == null
-        ? String.format(Locale.ROOT, "%.0f", number)
-        : Sentences.amount(measure, number);
   }
 
   /** Estimated heap usage of its meters. */

@@ -190,7 +190,9 @@ record MeterFactory(
       case OPERATIONS_UNKNOWN -> completedWith(kinds, Outcome.UNKNOWN);
       case FAILED_TIME -> degradation(DegradationMeter::failedSeconds);
       case DEGRADED_TIME -> degradation(DegradationMeter::degradedSeconds);
-      case LONGEST_OUTAGE -> degradation(meter -> meter.longestUnpagedSeconds(List.of()));
+      case LONGEST_OUTAGE ->
+          new LongestOutageMeter(
+              DegradationMeter.of(cluster, DegradationMeter::failedSeconds), List::of);
       case LONGEST_UNPAGED_OUTAGE -> longestUnpagedOutage();
       case LONGEST_WRITE_GAP -> OperationMeters.longestWriteGap(kinds::isWrite);
       case WRITE_P50 -> latency(kinds::isWrite, 0.5);
@@ -227,12 +229,10 @@ record MeterFactory(
   }
 
   private Meter longestUnpagedOutage() {
-    LongFunction<List<Alarm>> pages = telemetry.pages();
-    return degradation(
-        meter ->
-            meter.outages().isEmpty()
-                ? 0
-                : meter.longestUnpagedSeconds(pages.apply(cluster.queue().nowNanos())));
+    LongFunction<List<Alarm>> pages = telemetry.pagesForFaults();
+    return new LongestOutageMeter(
+        DegradationMeter.of(cluster, DegradationMeter::failedSeconds),
+        () -> pages.apply(cluster.queue().nowNanos()));
   }
 
   private Meter degradation(ToDoubleFunction<DegradationMeter> value) {

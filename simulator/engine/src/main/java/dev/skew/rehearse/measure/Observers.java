@@ -2,6 +2,7 @@ package dev.skew.rehearse.measure;
 
 import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceEvent;
+import dev.skew.rehearse.meter.FaultStarts;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
@@ -19,6 +20,8 @@ import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.DataLoss;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.world.check.LossCause;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.nemesis.Nemesis;
 import dev.skew.world.node.StepObserver;
 import dev.skew.world.topology.NodeId;
@@ -191,6 +194,7 @@ public final class Observers implements StepObserver, HistoryObserver {
 
     recovery.listenTo(trace);
     audit.listenTo(trace);
+    trace.on(FaultEvent.Injected.class, this::onInjected);
 
     for (Meter meter : meters) {
       trace.listen(meter::onTrace, meter.subjects());
@@ -199,6 +203,17 @@ public final class Observers implements StepObserver, HistoryObserver {
       trace.listen(
           (atNanos, event) -> evaluator.meterAt(atNanos).onTrace(atNanos, event),
           evaluator.meter().subjects());
+    }
+  }
+
+  private void onInjected(long atNanos, FaultEvent.Injected event) {
+    Fault fault = event.command().fault();
+    if (FaultStarts.isDisruptive(fault) && !fault.isTelemetryOnly()) {
+      Optional<String> whyUnreached =
+          cluster.deployments().stream()
+              .flatMap(system -> system.whyUnreached(fault, event.nodes()).stream())
+              .findFirst();
+      evaluators.forEach(each -> each.onFault(atNanos, event.line(), whyUnreached));
     }
   }
 
@@ -380,6 +395,15 @@ public final class Observers implements StepObserver, HistoryObserver {
         && probe.type() == Measure.COMMIT_WAIT_GROWTH) {
       evaluator.compareWith(
           Objects.requireNonNullElse(factory.of(probe.type(), WorkloadScope.ALL), UNUSED));
+    }
+    if (expectation.probe() instanceof Probe.OfEvent probe) {
+      EventDoubt.of(probe, cluster)
+          .ifPresent(
+              doubt -> {
+                evaluator.doubtZero(doubt);
+                evaluator.compareWith(
+                    Meter.events(TraceEvent.class, new EventFilter(probe.kind(), probe.where())));
+              });
     }
     problem.ifPresent(reason -> inapplicable.put(evaluators.size(), reason.describe()));
     problem.filter(any -> isUniform).ifPresent(evaluator::refuse);

@@ -74,6 +74,11 @@ public interface Meter {
     return "raise the limits under retention for an exact value";
   }
 
+  /** Whether its value is the length of a period, such as an outage, that has not ended. */
+  default boolean isStillGrowing() {
+    return false;
+  }
+
   /** Whether it has had nothing to measure, although reports show a number as its value. */
   default boolean isEmpty() {
     return false;

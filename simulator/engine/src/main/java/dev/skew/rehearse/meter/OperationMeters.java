@@ -1,5 +1,6 @@
 package dev.skew.rehearse.meter;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
@@ -11,6 +12,9 @@ import java.util.function.Predicate;
 public final class OperationMeters {
 
   private static final double SECONDS_PER_NANO = 1e-9;
+
+  /** A shorter gap at the end of a run may be only the wait for the last write. */
+  private static final long MIN_OPEN_GAP_NANOS = 5 * SimTime.SECOND;
 
   private OperationMeters() {}
 
@@ -149,6 +153,11 @@ public final class OperationMeters {
       @Override
       public double value(long atNanos) {
         return Math.max(longestNanos, lastInvokedNanos - lastNanos) * SECONDS_PER_NANO;
+      }
+
+      @Override
+      public boolean isStillGrowing() {
+        return lastInvokedNanos - lastNanos > Math.max(longestNanos, MIN_OPEN_GAP_NANOS);
       }
 
       @Override

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -157,6 +158,23 @@ public final class ConditionWatch {
             .map(coverage::of)
             .toList();
     return RuleCoverage.whyUntestable(rules);
+  }
+
+  /**
+   * Whether a condition that held as soon as a step waited for it had held before the first fault
+   * too, so that it is no consequence of the faults.
+   */
+  public boolean precedesFaults(StepCondition condition, long waitingNanos) {
+    Watched each = watched.get(condition);
+    if (each == null || !ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model())) {
+      return false;
+    }
+    AlertTiming timing = new AlertTiming(each.monitoring());
+    OptionalLong faultNanos = each.monitoring().cluster().faultStarts().firstNanos();
+    return faultNanos.isPresent()
+        && faultNanos.getAsLong() <= waitingNanos
+        && timing.precedesFaults(each.alert())
+        && timing.isFiringAt(each.alert(), waitingNanos);
   }
 
   /** What happened in a period in which an alert or a metric did not hold. */

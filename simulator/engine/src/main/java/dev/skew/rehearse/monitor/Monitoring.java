@@ -33,7 +33,6 @@ import dev.skew.observe.telemetry.TargetStatus;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.observe.template.TemplateFacts.Server;
 import dev.skew.rehearse.scenario.BuiltInQueries;
-import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
@@ -135,6 +134,10 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     this.rules = new RuleEngine(this.groups, setup, dates.startMillis());
   }
 
+  Cluster cluster() {
+    return Objects.requireNonNull(cluster, "the run has not started");
+  }
+
   private long runNanos() {
     return cluster == null ? 0 : cluster.queue().nowNanos();
   }
@@ -230,8 +233,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
 
   /** The current metrics page of the process at this host and port, regardless of the profile. */
   public Optional<String> exporterPage(String address) {
-    return TelemetryTargets.of(Objects.requireNonNull(cluster, "the run has not started"), true)
-        .stream()
+    return TelemetryTargets.of(cluster(), true).stream()
         .filter(target -> target.labels().get("instance").equals(address))
         .filter(target -> target.request().get().kind() == ScrapeAnswer.Kind.PAGE)
         .findFirst()
@@ -257,12 +259,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
   }
 
   private void restrictTo(List<RuleGroup> others, Predicate<String> metrics) {
-    List<Expr> queries = new ArrayList<>();
-    for (Expectation each : scenario.allExpectations()) {
-      if (each.probe() instanceof Expectation.Probe.OfMetric metric) {
-        queries.add(newEngine().parse(metric.expression()));
-      }
-    }
+    List<Expr> queries = TelemetryMeters.queriesOf(scenario);
     scraper.restrictTo(
         new MetricDemand(Stream.concat(groups.stream(), others.stream()).toList(), queries)
             .or(metrics));

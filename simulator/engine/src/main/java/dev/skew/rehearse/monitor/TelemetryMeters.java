@@ -9,15 +9,18 @@ import dev.skew.observe.promql.PromqlResult;
 import dev.skew.rehearse.meter.IncreaseMeter;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.scenario.BuiltInQueries;
+import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Condition;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Alarm;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.timeline.TimelineWriter;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -103,16 +106,60 @@ public final class TelemetryMeters {
         && !listener.alarms().isEmpty();
   }
 
+  /** The same without the pages of alerts that were active before the first fault. */
+  public LongFunction<List<Alarm>> pagesForFaults() {
+    LongFunction<List<Alarm>> all = pages();
+    return nowNanos ->
+        all.apply(nowNanos).stream()
+            .filter(
+                each ->
+                    !needsEvidence() || !new AlertTiming(monitoring()).precedesFaults(each.alert()))
+            .toList();
+  }
+
+  private boolean needsEvidence() {
+    return ModelFeature.EVIDENCE_FOR_RESULTS.isIn(request.scenario().model());
+  }
+
   /** The caveat, if any, that overrides or qualifies an expectation's result. */
   public Optional<Caveat> caveat(
-      Probe probe, double value, long fromNanos, long toNanos, long nowNanos) {
+      Expectation expectation, double value, long fromNanos, long toNanos, long nowNanos) {
     if (monitoring == null) {
       return Optional.empty();
     }
+    Optional<Caveat> ofRules =
+        caveatOfRules(expectation.probe(), value, fromNanos, toNanos, nowNanos);
+    if (!needsEvidence() || ofRules.filter(each -> each.kind() != Caveat.Kind.NOTE).isPresent()) {
+      return ofRules;
+    }
+    TimingGate gate = new TimingGate(monitoring, fromNanos, Math.min(toNanos, nowNanos));
+    return caveatOfTiming(gate, expectation, value, nowNanos).or(() -> ofRules);
+  }
+
+  private Optional<Caveat> caveatOfTiming(
+      TimingGate gate, Expectation expectation, double value, long nowNanos) {
+    Probe probe = expectation.probe();
+    if (probe instanceof Probe.OfAlert alert) {
+      return gate.alert(alert.alert(), alert.condition(), value);
+    }
+    if (probe instanceof Probe.OfMetric) {
+      return gate.metric(expectation.span().edge());
+    }
+    if (probe instanceof Probe.OfMeasure measure && measure.type() == Measure.ALERTS_PAGED) {
+      return gate.alertsPaged(measure.condition(), audit(nowNanos).alarms());
+    }
+    return probe instanceof Probe.OfMeasure measure
+            && measure.type() == Measure.LONGEST_UNPAGED_OUTAGE
+        ? gate.ignoredPages(audit(nowNanos).alarms())
+        : Optional.empty();
+  }
+
+  private Optional<Caveat> caveatOfRules(
+      Probe probe, double value, long fromNanos, long toNanos, long nowNanos) {
     boolean isWarmingUp =
         nowNanos < toNanos
-            && (monitoring.targets().stream().anyMatch(target -> target.lastScrape() == null)
-                || monitoring.rules().stream()
+            && (monitoring().targets().stream().anyMatch(target -> target.lastScrape() == null)
+                || monitoring().rules().stream()
                     .anyMatch(rule -> rule.evaluatedAtMillis().isEmpty()));
     if (isWarmingUp) {
       return Optional.empty();
@@ -153,6 +200,17 @@ public final class TelemetryMeters {
   /** Frees the analysis behind the caveats, which a live run would otherwise retain. */
   public void releaseAudit() {
     audit = null;
+  }
+
+  /** The queries of a scenario's expectations, as they are written. */
+  static List<Expr> queriesOf(Scenario scenario) {
+    List<Expr> queries = new ArrayList<>();
+    for (Expectation each : scenario.allExpectations()) {
+      if (each.probe() instanceof Probe.OfMetric metric) {
+        queries.add(Monitoring.newEngine().parse(metric.expression()));
+      }
+    }
+    return queries;
   }
 
   /** A scenario's queries use the default job names, even if an external profile renames them. */

@@ -40,6 +40,8 @@ final class ExperimentCheck {
   /** The entries and commands that have started a fault. */
   private final Set<String> injected = new HashSet<>(); // never iterated
 
+  private final Set<Class<? extends Fault>> injectedKinds = new HashSet<>(); // never iterated
+
   /** The first unexpected refusal of a fault, for each entry or command. */
   private final Map<String, FaultEvent.Refused> refused = new LinkedHashMap<>();
 
@@ -64,6 +66,7 @@ final class ExperimentCheck {
     }
     if (event instanceof FaultEvent.Injected) {
       injected.add(event.entry());
+      injectedKinds.add(kindOf(event));
     } else if (hasFailed && event instanceof FaultEvent.Refused refusal) {
       refused.putIfAbsent(event.entry(), refusal);
     }
@@ -81,7 +84,7 @@ final class ExperimentCheck {
     List<String> invalidCommands =
         refusals.stream().filter(RefusedCommand::invalid).map(RefusedCommand::command).toList();
     return refused.values().stream()
-        .filter(each -> !injected.contains(each.entry()) && isEssential(each.entry()))
+        .filter(each -> !injected.contains(each.entry()) && isEssential(each))
         .filter(each -> !invalidCommands.contains(each.line()))
         .map(
             each ->
@@ -93,11 +96,16 @@ final class ExperimentCheck {
         .toList();
   }
 
-  /** A client is told of a refusal at once, and can try again. */
-  private boolean isEssential(String entry) {
+  private static Class<? extends Fault> kindOf(FaultEvent event) {
+    return event.command().fault().getClass();
+  }
+
+  /** A client is told of a refusal at once, and can try that kind of fault again. */
+  private boolean isEssential(FaultEvent.Refused refusal) {
+    String entry = refusal.entry();
     Optional<TimedCommand> command = commands.executedAs(entry);
     return command.isPresent()
-        ? !command.get().byResponder() && injected.isEmpty()
+        ? !command.get().byResponder() && !injectedKinds.contains(kindOf(refusal))
         : planned.stream().anyMatch(each -> each.name().equals(entry));
   }
 

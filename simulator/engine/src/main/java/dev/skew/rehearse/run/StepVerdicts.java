@@ -78,7 +78,8 @@ final class StepVerdicts {
         progress
             .held
             .flatMap(held -> conditions.missingSeries(held, endNanos))
-            .or(() -> problemOfAlternatives(step));
+            .or(() -> problemOfAlternatives(step))
+            .or(() -> heldRegardless(progress));
     if (doubt.isPresent()) {
       return notTested(progress, awaited(step), doubt.get());
     }
@@ -173,6 +174,15 @@ final class StepVerdicts {
   /** A misspelled alternative might have held sooner than the one that did. */
   private Optional<String> problemOfAlternatives(StoryStep step) {
     return problemOf(step).filter(any -> ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model()));
+  }
+
+  /** A command can wait for a normal state, but an observation must follow from the faults. */
+  private Optional<String> heldRegardless(StepProgress progress) {
+    return progress
+        .held
+        .filter(held -> progress.step.command().isEmpty())
+        .filter(held -> conditions.precedesFaults(held, progress.waitingNanos.orElseThrow()))
+        .map(held -> "it already held before the first fault, so it shows no consequence of it");
   }
 
   /** Why none of the conditions for which a required step has waited in vain could have held. */

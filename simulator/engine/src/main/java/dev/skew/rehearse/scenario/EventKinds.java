@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
@@ -16,8 +17,16 @@ import org.snakeyaml.engine.v2.nodes.Node;
  */
 public final class EventKinds {
 
-  /** One line per kind: its name, and the names of its fields. */
+  /** One line per kind: its name, its system or {@link #SHARED}, and the names of its fields. */
   static final String FILE = "events.txt";
+
+  static final String SHARED = "*";
+
+  private static final List<List<String>> LINES =
+      BundledText.read(EventKinds.class, FILE)
+          .lines()
+          .map(line -> List.of(line.split(" ")))
+          .toList();
 
   private static final Map<String, List<String>> FIELDS = read();
 
@@ -26,6 +35,21 @@ public final class EventKinds {
   /** The field names by kind, in alphabetical order. */
   public static Map<String, List<String>> fields() {
     return FIELDS;
+  }
+
+  /** The name of the only system that has a kind of event; empty if it is not limited to one. */
+  public static Optional<String> systemOf(String kind) {
+    List<String> owners =
+        Stream.concat(
+                LINES.stream()
+                    .filter(words -> words.get(0).equals(kind))
+                    .map(words -> words.get(1)),
+                SystemSchema.all().stream()
+                    .filter(system -> system.events().containsKey(kind))
+                    .map(SystemSchema::name))
+            .distinct()
+            .toList();
+    return owners.stream().findFirst().filter(first -> owners.size() == 1 && !first.equals(SHARED));
   }
 
   static void check(
@@ -74,11 +98,7 @@ public final class EventKinds {
 
   private static Map<String, List<String>> read() {
     Map<String, List<String>> fields = new LinkedHashMap<>();
-    for (String line : BundledText.read(EventKinds.class, FILE).lines().toList()) {
-      List<String> words = List.of(line.split(" "));
-      fields.put(words.get(0), words.subList(1, words.size()));
-    }
-
+    LINES.forEach(words -> fields.put(words.get(0), words.subList(2, words.size())));
     SystemSchema.all().forEach(system -> fields.putAll(new TreeMap<>(system.events())));
     return Collections.unmodifiableMap(fields);
   }

@@ -2,9 +2,7 @@ package dev.skew.rehearse.scene;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
-import dev.skew.world.fault.EndFault;
-import dev.skew.world.fault.Fault;
-import dev.skew.world.fault.NetworkFault;
+import dev.skew.rehearse.meter.FaultStarts;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
@@ -43,7 +41,8 @@ public final class FaultHistory implements TraceListener {
 
   @Override
   public void onTraceEvent(long atNanos, TraceEvent event) {
-    if (event instanceof FaultEvent.Injected injected && isDisruptive(injected.command().fault())) {
+    if (event instanceof FaultEvent.Injected injected
+        && FaultStarts.isDisruptive(injected.command().fault())) {
       if (periods.size() == MAX_PERIODS) {
         periods.remove(0);
       }
@@ -53,14 +52,6 @@ public final class FaultHistory implements TraceListener {
     } else if (event instanceof FaultEvent.Cleared cleared) {
       periods.replaceAll(each -> each.isEndedBy(cleared) ? each.until(atNanos) : each);
     }
-  }
-
-  /** Commands that only end other faults are excluded. */
-  private static boolean isDisruptive(Fault fault) {
-    return !fault.isRemedy()
-        && !(fault instanceof NetworkFault.Heal)
-        && !(fault instanceof Fault.Clear)
-        && !(fault instanceof EndFault);
   }
 
   /** In order of start time. */

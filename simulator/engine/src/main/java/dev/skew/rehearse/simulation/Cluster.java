@@ -10,6 +10,7 @@ import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.cluster.MachineProfiles;
 import dev.skew.rehearse.cluster.OperatorConsole;
 import dev.skew.rehearse.cluster.WriteGate;
+import dev.skew.rehearse.meter.FaultStarts;
 import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.meter.LieWatch;
 import dev.skew.rehearse.scenario.Scenario;
@@ -81,6 +82,7 @@ public final class Cluster {
   private final LieWatch lies = new LieWatch();
   private final Tickets tickets = new Tickets();
   private final Silences silences = new Silences();
+  private final FaultStarts faultStarts;
   private final OperatorConsole console;
   private final Sampling sampling;
   private final StoreDiskLoads storeDisks = new StoreDiskLoads(this);
@@ -95,6 +97,7 @@ public final class Cluster {
     this.queue = queue;
     this.trace = trace;
     this.actors = actors;
+    this.faultStarts = new FaultStarts(trace);
     this.network = LinkProfiles.network(scenario.machinery().links(), queue, trace, seed);
     this.sampling = SampledWorkloads.samplingOf(scenario, queue);
     network.reportLoadTo(sampling);
@@ -217,6 +220,11 @@ public final class Cluster {
 
   public void readInjectionsFrom(Supplier<List<Injection>> source) {
     injections = source;
+  }
+
+  /** For checkers only. */
+  public FaultStarts faultStarts() {
+    return faultStarts;
   }
 
   public LieWatch lies() {

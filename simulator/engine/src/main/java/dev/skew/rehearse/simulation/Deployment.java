@@ -20,6 +20,7 @@ import dev.skew.world.application.Span;
 import dev.skew.world.check.CheckOptions;
 import dev.skew.world.check.CheckSuite;
 import dev.skew.world.check.StoreView;
+import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.Mitigation;
 import dev.skew.world.fault.TimelineEntry;
@@ -177,6 +178,16 @@ public abstract class Deployment {
    */
   public @Nullable Meter formerMeter(Measure measure) {
     return null;
+  }
+
+  /** Why no request of a workload can meet a fault on some nodes; empty if one may. */
+  public Optional<String> whyUnreached(Fault fault, List<NodeId> nodes) {
+    return Optional.empty();
+  }
+
+  /** Why the absence of an event of another system is misleading here; empty if it is not. */
+  public Optional<CheckResult> whyNotCounted(String eventKind) {
+    return Optional.empty();
   }
 
   /** Why its settings rule out one of its measures, with a remedy; empty if they do not. */

@@ -104,7 +104,7 @@ class ApplicabilityIT {
                 + expectations);
 
     assertThat(report.expectations())
-        .filteredOn(each -> !each.inconclusive())
+        .filteredOn(each -> !each.inconclusive() && !each.untested())
         .extracting(each -> each.what().split(" ", -1)[0])
         .containsExactlyInAnyOrder("recovery-time", "retransmissions", "clock-skew", "nodes-up");
   }

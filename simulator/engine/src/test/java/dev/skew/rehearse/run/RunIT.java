@@ -103,13 +103,14 @@ class RunIT {
 
     assertThat(report.expectations())
         .extracting(ExpectationResult::scope)
-        .containsExactly(Scope.EVERY_SEED, Scope.NO_SEED, Scope.NO_SEED, Scope.NO_SEED);
+        .containsExactly(
+            Scope.EVERY_SEED, Scope.NO_SEED, Scope.NO_SEED, Scope.NO_SEED, Scope.NO_SEED);
     assertThat(report.expectations())
         .extracting(ExpectationResult::detail)
         .contains("so far 1", "not evaluated: its time window had not started");
     assertThat(report.expectations())
         .extracting(ExpectationResult::failsTheRun)
-        .containsExactly(true, false, false, false);
+        .containsExactly(true, false, false, false, false);
   }
 
   @Test

@@ -6,9 +6,10 @@ import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,10 +27,18 @@ class EventKindsIT {
 
   @Test
   void eventListMatchesTheSources() throws IOException {
-    String events =
-        EventSources.read(sources()).entrySet().stream()
-            .map(event -> event.getKey() + " " + String.join(" ", event.getValue()) + "\n")
-            .collect(Collectors.joining());
+    Map<String, Set<String>> fields = EventSources.read(sources());
+    Map<String, String> owners = ownersOf(fields.keySet());
+    StringBuilder lines = new StringBuilder();
+    fields.forEach(
+        (kind, names) ->
+            lines.append(
+                "%s %s %s\n"
+                    .formatted(
+                        kind,
+                        owners.getOrDefault(kind, EventKinds.SHARED),
+                        String.join(" ", names))));
+    String events = lines.toString();
     if (Boolean.getBoolean("update")) {
       Files.writeString(LIST, events);
     }
@@ -45,6 +54,41 @@ class EventKindsIT {
     assertThat(fields.get("act-failed")).containsExactly("answer", "command", "entry");
     assertThat(fields.get("term-changed")).containsExactly("from", "node", "term");
     assertThat(fields.get("message-delivered")).contains("channel", "sent-nanos", "error");
+  }
+
+  @Test
+  void anEventNamesItsSystemUnlessAnyMachineCanHaveIt() {
+    assertThat(EventKinds.systemOf("replica-promoted")).contains("mysql");
+    assertThat(EventKinds.systemOf("postgres-promoted")).contains("postgres");
+    assertThat(EventKinds.systemOf("hint-stored")).contains("store");
+    assertThat(EventKinds.systemOf("oom-killed")).isEmpty();
+  }
+
+  /** A kind belongs to a system if it is gone without the sources of that system. */
+  private static Map<String, String> ownersOf(Set<String> kinds) throws IOException {
+    Map<String, String> owners = new HashMap<>();
+    List<Path> sources = sources();
+    for (String owner : sources.stream().map(EventKindsIT::ownerOf).distinct().toList()) {
+      if (!owner.equals(EventKinds.SHARED)) {
+        Set<String> ofOthers =
+            EventSources.read(
+                    sources.stream().filter(each -> !ownerOf(each).equals(owner)).toList())
+                .keySet();
+        kinds.stream()
+            .filter(kind -> !ofOthers.contains(kind))
+            .forEach(kind -> owners.put(kind, owner));
+      }
+    }
+    return owners;
+  }
+
+  /** Every machine has the events of the host system. The store's protocol is in the world. */
+  private static String ownerOf(Path source) {
+    Path systems = Checkout.path("simulator", "systems");
+    if (source.startsWith(systems) && !source.startsWith(systems.resolve("host"))) {
+      return systems.relativize(source).getName(0).toString();
+    }
+    return source.resolveSibling("").endsWith("quorum") ? "store" : EventKinds.SHARED;
   }
 
   /** The sources whose events reach the trace of a run. */

@@ -151,7 +151,7 @@ class DistributedFaultsIT {
   @Test
   void aLeapSecondHurtsOnlyACallerThatReadsTheWallClock() {
     String system =
-        CALL.formatted("work: 100ms")
+        CALL.formatted("work: 100ms, cpuShare: 10%")
             .replace("5/s", "40/s")
             .replace("name: web", "name: web, measuresLatencyWith: wall-clock");
     String leap = command(system, "leap-second-web");

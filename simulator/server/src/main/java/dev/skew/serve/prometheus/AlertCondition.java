@@ -8,6 +8,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.alert.RuleStatus;
 import dev.skew.observe.promql.Expr;
+import dev.skew.rehearse.monitor.AlertTiming;
 import dev.skew.rehearse.monitor.Monitoring;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,14 @@ public record AlertCondition(Monitoring monitoring, String name, boolean whileFi
   @Override
   public boolean isTrue(long nowNanos) {
     boolean isFiring = hasInstance(AlertState.FIRING);
-    return whileFiring ? isFiring : !isFiring && hasFired() && !mayFireAgain(nowNanos);
+    return whileFiring
+        ? isFiring
+        : !isFiring && hasFired() && !isOfEarlierFault() && !mayFireAgain(nowNanos);
+  }
+
+  /** The alert may be yet to fire for the latest fault. */
+  private boolean isOfEarlierFault() {
+    return new AlertTiming(monitoring).endedBeforeLastFault(name);
   }
 
   /** An alert that ended with Prometheus is not resolved until new samples leave it inactive. */
@@ -78,7 +86,10 @@ public record AlertCondition(Monitoring monitoring, String name, boolean whileFi
       return name + " is pending";
     }
     if (!whileFiring && hasFired()) {
-      return name + " ended only because Prometheus was stopped";
+      return name
+          + (isOfEarlierFault()
+              ? " has not fired since the latest fault started"
+              : " ended only because Prometheus was stopped");
     }
     List<String> parts =
         new ArrayList<>(List.of(name + (hasFired() ? " is inactive" : " has never fired")));

@@ -3,6 +3,7 @@ package dev.skew.serve.prometheus;
 import static dev.skew.rehearse.tune.rule.ExpressionTraits.selectors;
 
 import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlParseException;
@@ -43,6 +44,10 @@ public final class QueryCondition implements MonitoredCondition {
     if (PromqlEngine.typeOf(expression) != ValueType.VECTOR) {
       throw new IllegalArgumentException("must return an instant vector, such as up == 0");
     }
+    if (hasDefault(expression)) {
+      throw new IllegalArgumentException(
+          "a query that ends in 'or vector(...)' always returns a series; remove that, or compare the result");
+    }
     if (hasBoolModifier(expression)) {
       throw new IllegalArgumentException(
           "a comparison with bool returns a series even if it is false; remove bool");
@@ -59,9 +64,21 @@ public final class QueryCondition implements MonitoredCondition {
   }
 
   private static boolean hasBoolModifier(Expr expression) {
+    if (expression instanceof Expr.Aggregate aggregate) {
+      return hasBoolModifier(aggregate.operand());
+    }
     return expression instanceof Expr.Parens parens
         ? hasBoolModifier(parens.inner())
         : expression instanceof Expr.Binary binary && binary.isBool();
+  }
+
+  private static boolean hasDefault(Expr expression) {
+    return expression instanceof Expr.Parens parens
+        ? hasDefault(parens.inner())
+        : expression instanceof Expr.Binary binary
+            && binary.operator() == BinaryOperator.OR
+            && binary.right() instanceof Expr.Call call
+            && call.function().name().equals("vector");
   }
 
   @Override

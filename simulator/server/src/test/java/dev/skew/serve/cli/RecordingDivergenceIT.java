@@ -10,6 +10,7 @@ import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,7 +93,9 @@ class RecordingDivergenceIT {
     Answer answer = open(command, recording.substring(0, recording.indexOf(":18000000000")));
 
     assertThat(answer.err()).contains("incomplete recording").doesNotContain("diverged");
-    assertThat(answer.exitCode()).isEqualTo(ExitCode.MET);
+    boolean givesVerdict = command.startsWith("fork");
+    assertThat(answer.out().toLowerCase(Locale.ROOT).contains("undecided")).isEqualTo(givesVerdict);
+    assertThat(answer.exitCode()).isEqualTo(givesVerdict ? ExitCode.FAILED : ExitCode.MET);
   }
 
   @ParameterizedTest

@@ -41,7 +41,7 @@ class NoGiveawaysIT {
           - { role: service, service: payments }
           - { role: client }
       services:
-        graph: [{ name: web }, { name: payments, external: {} }]
+        graph: [{ name: web }, { name: payments, external: {}, tokens: {} }]
         edges: [{ from: web, to: payments }]
       workloads:
         - { name: config, target: consensus, open: { rate: 1/s }, mix: { write: 1 } }

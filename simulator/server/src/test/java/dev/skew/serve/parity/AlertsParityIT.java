@@ -308,12 +308,12 @@ class AlertsParityIT {
             "--rules=" + file("rules.yml", RULES),
             "--grace=30s",
             "--runs=3",
-            "--seed=5");
+            "--seed=6");
 
     JsonNode status =
         job(
             "/api/searches",
-            rules().put("scenario", SYSTEM).put("grace", "30s").put("runs", 3).put("seed", 5));
+            rules().put("scenario", SYSTEM).put("grace", "30s").put("runs", 3).put("seed", 6));
 
     assertThat(local.get("findings")).isNotEmpty();
     assertThat(status.get("result")).isEqualTo(local);

@@ -97,7 +97,7 @@ class SeedParityIT {
         directory,
         IDLE,
         Map.of(),
-        "passed",
+        "undecided",
         new Option("--fault=etcd-member-down", "fault", "etcd-member-down"),
         new Option("--until=30s", "until", "30s"));
   }

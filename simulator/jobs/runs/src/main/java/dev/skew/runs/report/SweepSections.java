@@ -38,7 +38,7 @@ public record SweepSections(SweepSummary sweep) {
 
   private static Items.Item hits(String expectation, int runs) {
     boolean isMet = runs > 0;
-    Text status = RunSections.status(isMet ? "met" : "not met", isMet, !isMet);
+    Text status = RunSections.status("met", isMet, !isMet);
     return new Items.Item(
         status.then(" in " + Sentences.count(runs, "run") + ": " + expectation), List.of());
   }

@@ -66,14 +66,19 @@ class AuthorToolsIT {
 
   @Test
   void aMissedStepSaysWhatHappenedInstead() throws Refusal {
+    String scenario = Author.SCENARIO.replace("== 0", "== 7");
+
+    assertThat(author.call("run", "scenario", scenario))
+        .contains("FAILED", "missed", "waited from 20s");
+  }
+
+  @Test
+  void aStepOnAnUnknownJobNamesTheJobsThatExist() throws Refusal {
     String scenario = Author.SCENARIO.replace("job=\"etcd\"", "job=\"raft\"");
 
     assertThat(author.call("run", "scenario", scenario))
         .contains(
-            "FAILED",
-            "missed",
-            "waited from 20s",
-            "no series of up matches job=\"raft\"; existing values: ");
+            "FAILED", "not checked", "no series of up matches job=\"raft\"; existing values: ");
   }
 
   @Test

@@ -283,6 +283,30 @@ class ExactControlIT {
   }
 
   @Test
+  void anAlertIsNotResolvedByTheEndOfAnEarlierFault() {
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
+    String wait = "{'action': 'run-until', '%s': 'Down', 'within': '%s'}";
+    box.command("first", CRASH + " --duration 50s");
+    assertThat(box.post("/clock", wait.formatted("alertResolved", "2m")).get("met").asBoolean())
+        .isTrue();
+    box.runUntil("150s");
+    box.command("second", CRASH);
+
+    assertThat(box.post("/clock", wait.formatted("alertResolved", "1s")).toString())
+        .contains("\"met\":false", "has not fired since the latest fault");
+  }
+
+  @Test
+  void aRefusedFaultIsNotMadeUpForByAnotherKind() {
+    ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
+    box.command("delay", "chaos network delay --latency 1ms --nodes orders-0");
+    box.command("refused", "chaos node crash --nodes leader");
+    box.runUntil("3m");
+
+    assertThat(box.verdict()).isEqualTo("undecided");
+  }
+
+  @Test
   void anAlertIsNotResolvedByStoppingPrometheus() {
     ControlledSandbox box = ControlledSandbox.create(server, SYSTEM);
     String wait = "{'action': 'run-until', '%s': 'Down', 'within': '%s'}";
@@ -326,6 +350,8 @@ class ExactControlIT {
       clock    | 'action': 'run-until', 'query': 'time()', 'within': '1m'       | instant vector
       clock    | 'action': 'run-until', 'query': 'up > on() up', 'within': '1m' | the evaluation failed
       clock    | 'action': 'run-until', 'until': '1s', 'wait': true             | before the current time
+      clock    | 'action': 'run-until', 'query': 'sum(up == bool 0)'            | remove bool
+      clock    | 'action': 'run-until', 'query': 'up == 0 or vector(0)'         | always returns
       clock    | 'action': 'pause', 'wait': true                                | step or run-until
       clock    | 'action': 'step', 'id': 'a'                                    | id requires
       commands | 'command': 'chaos clear', 'at': '1s'                           | before the current time

@@ -6,6 +6,7 @@ import dev.skew.observe.exporter.ProcessMetrics;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.shell.VirtualHosts;
+import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.Report;
@@ -13,6 +14,7 @@ import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.system.kubernetes.api.Edits;
 import dev.skew.system.kubernetes.api.Event;
 import dev.skew.system.kubernetes.api.ObjectKey;
+import dev.skew.system.kubernetes.api.Pod;
 import dev.skew.system.kubernetes.api.Service;
 import dev.skew.system.kubernetes.cluster.KubernetesCluster;
 import dev.skew.system.kubernetes.fault.ClusterRecoveryCheck;
@@ -50,6 +52,15 @@ final class KubernetesDeployment extends KubernetesCluster implements Cordons, V
         return KubernetesDeployment.this.estimatedBytes();
       }
     };
+  }
+
+  @Override
+  public Optional<CheckResult> whyNotCounted(String eventKind) {
+    return Optional.of(
+            CheckResult.inconclusive(
+                "this event does not include containers",
+                "count container-exited where the reason is OOMKilled"))
+        .filter(any -> eventKind.equals("oom-killed") && !store().all(Pod.class).isEmpty());
   }
 
   @Override

@@ -50,6 +50,7 @@ import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Kubernetes. Its machines are nodes, on which workloads run as pods. */
@@ -273,9 +274,20 @@ public final class KubernetesSystem
   @Override
   public List<String> eventValues(String kind, String field, FaultScope scope) {
     return switch (kind + " " + field) {
+      case "kube-event namespace" -> ofContainers(scope, use -> use.workload().key().namespace());
       case "kube-event reason" -> Event.REASONS;
+      case "container-exited container" -> ofContainers(scope, use -> use.container().name());
       case "container-exited reason" -> List.of("Completed", "Error", "OOMKilled");
       default -> List.of();
     };
+  }
+
+  private static List<String> ofContainers(
+      FaultScope scope, Function<KubernetesSettings.Use, String> value) {
+    return scope.find(KubernetesSettings.class).stream()
+        .flatMap(settings -> settings.containers().stream())
+        .map(value)
+        .distinct()
+        .toList();
   }
 }

@@ -33,6 +33,7 @@ import dev.skew.world.application.Component;
 import dev.skew.world.application.Kind;
 import dev.skew.world.application.Span;
 import dev.skew.world.application.Surroundings;
+import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.Mitigation;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.spi.ActiveFault;
@@ -99,6 +100,11 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
         new ServiceLogLines(
             graph.application(), pods, cluster.scenario().model().hasApplicationLogs());
     new IgnoredServiceSettings(graph).watch(this, cluster.trace());
+  }
+
+  @Override
+  public Optional<String> whyUnreached(Fault fault, List<NodeId> nodes) {
+    return new UncalledServices(graph, cluster.scenario().workloads()).whyUnreached(fault, nodes);
   }
 
   /** Applies a change on top of earlier ones, and returns an action that reverts it. */

@@ -399,7 +399,7 @@ public final class StoreSystem
     return switch (kind + " " + field) {
       case "hint-stored target", "hint-replayed target", "read-repaired replica" ->
           EventValues.nodes(scope);
-      default -> List.of();
+      default -> field.equals("keyspace") ? keyspaceNames(scope) : List.of();
     };
   }
 }

@@ -1,0 +1,131 @@
+package dev.skew.rehearse.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.Report.Verdict;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.StepResult;
+import dev.skew.rehearse.simulation.TestScenarios;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Expectations that would be met whatever the system does, each beside its sound twin. */
+class VacuousChecksIT {
+
+  private static final String SHOP =
+      """
+      name: shop
+      duration: 3m
+      topology: { nodes: [{ role: service, service: web }, { role: service, service: pay }] }
+      services: { graph: [{ name: web }, { name: pay }], edges: [{ from: web, to: pay }] }
+      workloads: [{ name: users, target: services, start: 1s, open: { rate: 2/s } }]
+      """;
+  private static final String CRASH =
+      "timeline: [{ id: down, at: 1m, for: 70s, fault: chaos node crash --nodes pay-0 }]\n";
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          up == 0 | measure: longest-unpaged-outage, comparator: at-most, value: 1m | PASSED
+          up == 1 | measure: longest-unpaged-outage, comparator: at-most, value: 1m | FAILED
+          up == 0 | alert: Down                                                     | PASSED
+          up >= 0 | alert: Down                                                     | UNDECIDED
+          up == 0 | measure: alerts-paged, comparator: at-least, value: 1           | PASSED
+          up >= 0 | measure: alerts-paged, comparator: at-least, value: 1           | UNDECIDED
+          up == 0 | alert: Down, comparator: equal, value: 0, start: 170s           | PASSED
+          up == 0 | alert: Down, comparator: equal, value: 0, start: 110s           | UNDECIDED
+          """)
+  void anAlertThatAlreadyFiresProvesNothing(String rule, String expectation, Verdict verdict)
+      throws Exception {
+    assertThat(run(SHOP + CRASH + expect(expectation), rule).verdict()).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"up == 0, EMERGED", "up == bool 0, NOT_CHECKED"})
+  void aStepDoesNotEmergeFromWhatHeldBeforeTheFault(String query, StepResult.Status status) {
+    String step = ", { after: down, when: { metric: %s } }]".formatted(query);
+
+    Report report = TestScenarios.simulate(SHOP + CRASH.replace("]\n", step));
+
+    assertThat(report.steps().get(1).status()).isEqualTo(status);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"alertmanager, FAILED", "prometheus, UNDECIDED"})
+  void aStoppedPrometheusMeetsNoExpectationOnAMetric(String server, Verdict verdict) {
+    String stop = ", { at: 50s, fault: chaos monitoring stop --server %s }]\n".formatted(server);
+    String allUp = "metric: up, comparator: equal, value: 1, start: 1m, continuous: true";
+
+    assertThat(verdictOf(SHOP + CRASH.replace("]\n", stop) + expect(allUp))).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          start: 1s                         | start: 1s            | FAILED
+          start: 1s                         | start: 1s, stop: 30s | UNDECIDED
+          'edges: [{ from: web, to: pay }]' | 'edges: []'          | UNDECIDED
+          """)
+  void aFaultThatNoRequestMeetsIsNotSurvived(String from, String to, Verdict verdict) {
+    String succeeds = expect("measure: request-success, comparator: at-least, value: 99%");
+
+    assertThat(verdictOf(SHOP.replace(from, to) + CRASH + succeeds)).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1m, 30s, PASSED", "150s, 1h, UNDECIDED", "1m, 1h, FAILED"})
+  void anOutageThatOutlastsTheRunHasNoUpperBound(String at, String length, Verdict verdict) {
+    String timeline =
+        "timeline: [{ at: %s, for: %s, fault: chaos service fail --service web }]\n"
+            .formatted(at, length);
+    String isShort = expect("measure: longest-outage, comparator: at-most, value: 1m");
+
+    assertThat(verdictOf(SHOP + timeline + isShort)).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"service-dead-lettered, PASSED", "replica-promoted, UNDECIDED"})
+  void anEventOfAnAbsentSystemIsNotCountedAsZero(String event, Verdict verdict) {
+    String never = expect("event: %s, comparator: equal, value: 0".formatted(event));
+
+    assertThat(verdictOf(SHOP + CRASH + never)).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1m, PASSED", "1h, FAILED"})
+  void aRecoveryThatReachesIntoAWindowCountsWithItsFullLength(String length, Verdict verdict) {
+    String timeline =
+        "timeline: [{ at: 30s, for: %s, fault: chaos service fail --service web }]\n"
+            .formatted(length);
+    String recovers = expect("measure: recovery-time, comparator: at-most, value: 30s, end: 1m");
+
+    assertThat(verdictOf(SHOP + timeline + recovers)).isEqualTo(verdict);
+  }
+
+  private static String expect(String keys) {
+    return "expect: [{ " + keys + " }]\n";
+  }
+
+  private static Verdict verdictOf(String scenario) {
+    return TestScenarios.simulate(scenario).verdict();
+  }
+
+  private static Report run(String text, String expression) throws Exception {
+    Scenario scenario = TestScenarios.read(text);
+    String rules =
+        "groups: [{ name: own, interval: 15s, rules: [{ alert: Down, expr: %s, labels: { severity: page } }] }]"
+            .formatted(expression);
+    AlertingConfig alerting =
+        AlertingConfig.of(RuleFile.read("rules.yml", rules, RuleFile.Dialect.DEFAULT).groups());
+    return new Simulation().run(RunRequest.of(scenario, 1), alerting);
+  }
+}
