@@ -7,9 +7,10 @@ import dev.skew.world.fault.NetworkFault;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.OptionalLong;
 
-/** When the commands of a run first disturbed it, and when its latest fault started. */
+/** When the first and the latest fault of a run started. */
 public final class FaultStarts {
 
+  private boolean hadCommand;
   private OptionalLong firstNanos = OptionalLong.empty();
   private OptionalLong lastNanos = OptionalLong.empty();
 
@@ -20,12 +21,14 @@ public final class FaultStarts {
   }
 
   private void onInjected(long atNanos, Fault fault) {
-    if (firstNanos.isEmpty() && !fault.isTelemetryOnly()) {
-      firstNanos = OptionalLong.of(atNanos);
+    if (fault.isTelemetryOnly()) {
+      return;
     }
     if (isDisruptive(fault)) {
       lastNanos = OptionalLong.of(atNanos);
+      firstNanos = hadCommand ? firstNanos : lastNanos;
     }
+    hadCommand = true;
   }
 
   /** False for a repair, and for a command that only ends other faults. */
@@ -36,7 +39,10 @@ public final class FaultStarts {
         && !(fault instanceof EndFault);
   }
 
-  /** The first command that changed the cluster. An operator action can cause an outage too. */
+  /**
+   * Until when the system was healthy. Empty if the first command is an operator's: it may repair
+   * something that the scenario's settings have broken, or cause an outage itself.
+   */
   public OptionalLong firstNanos() {
     return firstNanos;
   }
