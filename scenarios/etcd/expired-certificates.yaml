@@ -29,7 +29,7 @@ timeline:
 
 expect:
   - { measure: operations-failed, comparator: equal, value: 0, end: 89s }
-  - { alert: EtcdCertificateExpired, comparator: equal, value: 1 }
+  - { alert: EtcdCertificateExpired, comparator: equal, value: 1, end: 89s }
   - { metric: sum(etcd_server_has_leader), comparator: equal, value: 2, start: 2m, end: 3m }
   - { metric: sum(etcd_server_has_leader), comparator: equal, value: 3, start: 3m30s }
   - invariant: linearizability

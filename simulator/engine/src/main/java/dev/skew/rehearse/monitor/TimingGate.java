@@ -13,14 +13,15 @@ import java.util.Optional;
  */
 record TimingGate(Monitoring monitoring, long fromNanos, long toNanos) {
 
-  private static final String CORRECT_RULE = "correct its rule, or start the first fault sooner";
+  private static final String CORRECT_RULE =
+      "correct its rule, or end the window before that fault if you expect this";
 
   /** Checks an expectation on the number of times that an alert starts to fire. */
   Optional<Caveat> alert(String alert, Condition condition, double count) {
     AlertTiming timing = new AlertTiming(monitoring);
     if (!condition.holds(0)) {
       return Optional.of(Caveat.inconclusive(precedesFaults(alert), CORRECT_RULE))
-          .filter(caveat -> timing.precedesFaults(alert) && !condition.holds(count - 1));
+          .filter(caveat -> isStanding(alert) && !condition.holds(count - 1));
     }
     if (count == 0 && timing.isFiringAt(alert, fromNanos)) {
       return Optional.of(
@@ -70,7 +71,13 @@ record TimingGate(Monitoring monitoring, long fromNanos, long toNanos) {
   }
 
   private List<String> standingAmong(List<String> alerts) {
-    return alerts.stream().filter(new AlertTiming(monitoring)::precedesFaults).toList();
+    return alerts.stream().filter(this::isStanding).toList();
+  }
+
+  /** A window that ends before the first fault is about what the scenario's settings cause. */
+  private boolean isStanding(String alert) {
+    return monitoring.cluster().faultStarts().firstNanos().orElse(toNanos) < toNanos
+        && new AlertTiming(monitoring).precedesFaults(alert);
   }
 
   private static String precedesFaults(String alert) {
