@@ -24,7 +24,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.skew</groupId>
-      <artifactId>skew-server</artifactId>
+      <artifactId>skew-cli</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

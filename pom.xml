@@ -23,6 +23,7 @@
     <module>simulator/world</module>
     <module>simulator/observe</module>
     <module>simulator/engine</module>
+    <module>simulator/ports</module>
     <module>simulator/shell</module>
     <module>simulator/systems/host</module>
     <module>simulator/systems/etcd</module>
@@ -42,7 +43,10 @@
     <module>simulator/jobs/alerts</module>
     <module>simulator/jobs/setup</module>
     <module>simulator/jobs/incidents</module>
-    <module>simulator/server</module>
+    <module>simulator/hosting</module>
+    <module>simulator/http</module>
+    <module>simulator/mcp</module>
+    <module>simulator/cli</module>
     <module>simulator</module>
     <module>lint.pom.xml</module>
     <module>simulator/testkit</module>

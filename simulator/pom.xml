@@ -41,6 +41,11 @@
     </dependency>
     <dependency>
       <groupId>dev.skew</groupId>
+      <artifactId>skew-ports</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
       <artifactId>skew-shell</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -96,7 +101,22 @@
     </dependency>
     <dependency>
       <groupId>dev.skew</groupId>
-      <artifactId>skew-server</artifactId>
+      <artifactId>skew-hosting</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-http</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-mcp</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-cli</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -496,6 +516,13 @@
         </dependency>
         <dependency>
           <groupId>dev.skew</groupId>
+          <artifactId>skew-ports</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
           <artifactId>skew-shell</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
@@ -622,7 +649,28 @@
         </dependency>
         <dependency>
           <groupId>dev.skew</groupId>
-          <artifactId>skew-server</artifactId>
+          <artifactId>skew-hosting</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-http</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-mcp</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-cli</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -26,7 +26,7 @@ const { values: options, positionals } = parseArgs({
   allowPositionals: true,
 });
 const OUTPUT = positionals[0] ?? "target/classes";
-const CONTRACT = "../simulator/server/src/main/resources/openapi.yaml";
+const CONTRACT = "../simulator/http/src/main/resources/openapi.yaml";
 const SOURCES = ["src", "index.html", "package.json", "vite.config.ts", "bundle.mjs", CONTRACT];
 const MANUAL = [
   "manual/pages.mjs",

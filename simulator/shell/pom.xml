@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.skew</groupId>
-      <artifactId>skew-engine</artifactId>
+      <artifactId>skew-ports</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -11,7 +11,7 @@
 
   <artifactId>skew-systems</artifactId>
   <packaging>pom</packaging>
-  <description>All built-in systems as one dependency, for the tests of the jobs and the server.</description>
+  <description>All built-in systems as one dependency, for the tests of the jobs and the front ends.</description>
 
   <dependencies>
     <dependency>

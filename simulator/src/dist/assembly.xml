@@ -97,7 +97,7 @@
         <include>simulator/*/*/README.md</include>
         <include>simulator/src/test/resources/system-names.txt</include>
         <include>simulator/jobs/incidents/src/main/resources/**/draft/vocabulary.yaml</include>
-        <include>simulator/server/src/main/resources/openapi.yaml</include>
+        <include>simulator/http/src/main/resources/openapi.yaml</include>
         <include>visualizer/README.md</include>
         <include>visualizer/grafana/**</include>
       </includes>

@@ -55,6 +55,13 @@
         </dependency>
         <dependency>
           <groupId>dev.skew</groupId>
+          <artifactId>skew-ports</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
           <artifactId>skew-shell</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
