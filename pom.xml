@@ -35,9 +35,10 @@
     <module>simulator/systems</module>
     <module>simulator/jobs/runs</module>
     <module>simulator/jobs/monitoring</module>
-    <module>simulator/jobs/training</module>
     <module>simulator/jobs/judge</module>
     <module>simulator/jobs/audit</module>
+    <module>simulator/jobs/project</module>
+    <module>simulator/jobs/training</module>
     <module>simulator/jobs/history</module>
     <module>simulator/jobs/map</module>
     <module>simulator/jobs/alerts</module>

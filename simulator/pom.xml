@@ -76,6 +76,11 @@
     </dependency>
     <dependency>
       <groupId>dev.skew</groupId>
+      <artifactId>skew-project</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
       <artifactId>skew-history</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -608,6 +613,13 @@
         <dependency>
           <groupId>dev.skew</groupId>
           <artifactId>skew-audit</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-project</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

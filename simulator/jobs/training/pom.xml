@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.skew</groupId>
-      <artifactId>skew-monitoring</artifactId>
+      <artifactId>skew-project</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

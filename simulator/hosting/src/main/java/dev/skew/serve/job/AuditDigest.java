@@ -1,9 +1,9 @@
 package dev.skew.serve.job;
 
-import dev.skew.alerts.report.WiringReport;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.kernel.text.Sha256;
 import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.project.WiringReport;
 import java.util.List;
 
 /**

@@ -1,13 +1,13 @@
 package dev.skew.alerts;
 
 import dev.skew.alerts.report.CheckedRules;
-import dev.skew.alerts.report.WiringReport;
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.LintContext;
 import dev.skew.observe.lint.RuleLint;
+import dev.skew.project.WiringReport;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;

@@ -1,11 +1,11 @@
 package dev.skew.alerts;
 
 import dev.skew.alerts.report.CheckedRules;
-import dev.skew.alerts.report.WiringReport;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.pager.Routing;
+import dev.skew.project.WiringReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

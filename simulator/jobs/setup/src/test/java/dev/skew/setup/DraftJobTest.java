@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.project.Project;
 import dev.skew.rehearse.scenario.SourceText;
-import dev.skew.setup.project.Project;
 import dev.skew.setup.source.Rendering;
 import dev.skew.setup.source.Source;
 import dev.skew.setup.source.Uploads;

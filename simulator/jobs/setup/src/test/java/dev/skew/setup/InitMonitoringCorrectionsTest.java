@@ -3,13 +3,13 @@ package dev.skew.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.skew.alerts.report.WiringReport;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.pager.PagingPolicy;
+import dev.skew.project.Project;
+import dev.skew.project.WiringReport;
 import dev.skew.rehearse.init.Decision;
 import dev.skew.setup.draft.Corrections;
-import dev.skew.setup.project.Project;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.project.Project;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.scenario.MonitoringProfile;
-import dev.skew.setup.project.Project;
 import dev.skew.setup.read.Renderer;
 import dev.skew.setup.read.SourceFile;
 import dev.skew.setup.source.Rendering;

@@ -2,11 +2,11 @@ package dev.skew.serve.cli.alert;
 
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.pager.PagerComments;
+import dev.skew.project.Project;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.result.DisplayText;
-import dev.skew.setup.project.Project;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,6 @@ package dev.skew.serve.cli.alert;
 
 import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneTarget;
-import dev.skew.alerts.report.WiringReport;
 import dev.skew.judge.gate.Gate;
 import dev.skew.judge.gate.Requirement;
 import dev.skew.kernel.text.JsonObject;
@@ -15,6 +14,7 @@ import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleRedaction;
 import dev.skew.observe.alert.RuleSource;
+import dev.skew.project.WiringReport;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.SourceText;

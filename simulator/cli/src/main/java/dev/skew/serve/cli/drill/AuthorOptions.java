@@ -1,10 +1,10 @@
 package dev.skew.serve.cli.drill;
 
+import dev.skew.project.Project;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.scenario.InitInputs;
 import dev.skew.setup.DraftRequest;
-import dev.skew.setup.project.Project;
 import dev.skew.setup.source.Source;
 import java.nio.file.Files;
 import java.nio.file.Path;

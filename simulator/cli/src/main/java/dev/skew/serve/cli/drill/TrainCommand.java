@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.drill;
 
 import dev.skew.incidents.document.DrillScenarios;
+import dev.skew.project.Project;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
@@ -10,7 +11,6 @@ import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.server.RemoteOptions;
-import dev.skew.setup.project.Project;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;

@@ -1,9 +1,10 @@
 package dev.skew.serve.cli.input;
 
-import dev.skew.alerts.report.WiringReport;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.UnsentRules;
+import dev.skew.project.Project;
+import dev.skew.project.WiringReport;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Measure;
@@ -16,7 +17,6 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.RunOptions;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.setup.project.Project;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.skew.serve.cli.input;
 
 import dev.skew.kernel.text.ControlCharacters;
+import dev.skew.project.Project;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;
-import dev.skew.setup.project.Project;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

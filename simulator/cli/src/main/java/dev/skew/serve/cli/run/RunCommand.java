@@ -2,6 +2,7 @@ package dev.skew.serve.cli.run;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.monitoring.input.RuleFiles;
+import dev.skew.project.Project;
 import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertHistory;
@@ -43,7 +44,6 @@ import dev.skew.serve.cli.input.AlertAndExportOptions;
 import dev.skew.serve.cli.input.FaultOption;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
-import dev.skew.setup.project.Project;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

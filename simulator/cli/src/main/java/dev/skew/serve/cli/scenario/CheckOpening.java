@@ -2,13 +2,13 @@ package dev.skew.serve.cli.scenario;
 
 import dev.skew.alerts.CheckReport;
 import dev.skew.alerts.report.CheckedRules;
-import dev.skew.alerts.report.WiringReport;
 import dev.skew.judge.ValidationStep;
 import dev.skew.kernel.text.Listing;
 import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.kernel.text.Problem;
 import dev.skew.observe.lint.Finding;
+import dev.skew.project.WiringReport;
 import dev.skew.rehearse.meter.Sentences;
 import java.nio.file.Path;
 import java.util.Comparator;

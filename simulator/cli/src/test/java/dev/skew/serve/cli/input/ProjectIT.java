@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.monitoring.input.FileKind;
+import dev.skew.project.Project;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.setup.InitProject;
-import dev.skew.setup.project.Project;
 import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.project.Project;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.http.RunningServer;
-import dev.skew.setup.project.Project;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package dev.skew.serve.http.job;
 
-import dev.skew.alerts.report.WiringReport;
 import dev.skew.audit.Audit;
 import dev.skew.audit.AuditJob;
 import dev.skew.audit.AuditRequest;
 import dev.skew.monitoring.repository.MemoryNeed;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.promql.Durations;
+import dev.skew.project.WiringReport;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.ClientSockets;
 import dev.skew.serve.http.routing.HttpProblem;

@@ -18,6 +18,7 @@ import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.pager.Routing;
+import dev.skew.project.WiringReport;
 import dev.skew.rehearse.adopt.AssumedBinding;
 import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.monitor.ReferenceSeries;

@@ -8,6 +8,7 @@ import dev.skew.judge.verdict.Verdict.Kind;
 import dev.skew.map.coverage.CoverageMap;
 import dev.skew.map.coverage.FaultResult;
 import dev.skew.map.report.MapText;
+import dev.skew.project.WiringReport;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Assumptions;
 import java.util.ArrayList;

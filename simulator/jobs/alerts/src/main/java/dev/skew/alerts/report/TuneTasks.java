@@ -15,6 +15,7 @@ import dev.skew.map.coverage.CoverageMap;
 import dev.skew.map.coverage.Failure;
 import dev.skew.map.report.FailureText;
 import dev.skew.map.report.MapAction;
+import dev.skew.project.WiringReport;
 import dev.skew.rehearse.adopt.AssumedBinding;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.runs.document.Text;

@@ -7,6 +7,7 @@ import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.UnsentRules;
+import dev.skew.project.WiringReport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

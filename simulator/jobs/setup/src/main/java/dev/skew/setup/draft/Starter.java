@@ -5,6 +5,7 @@ import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
+import dev.skew.project.Project;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.adopt.AlertGroup;
 import dev.skew.rehearse.assume.ComponentNames;
@@ -42,7 +43,7 @@ import java.util.stream.Stream;
  */
 public record Starter(String scenario, String profile, DraftGraph graph, boolean isHealthy) {
 
-  public static final String SCENARIO_FILE = "scenario.yaml";
+  public static final String SCENARIO_FILE = Project.SCENARIO_FILE;
   public static final String PROFILE_FILE = "profile.yml";
 
   public static final String CORRECTIONS_FILE = "corrections.txt";

@@ -3,6 +3,7 @@ package dev.skew.setup.project;
 import dev.skew.monitoring.files.FileTree;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.DefaultRouting;
+import dev.skew.project.Project;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;

@@ -1,5 +1,6 @@
 package dev.skew.setup.project;
 
+import dev.skew.project.Project;
 import dev.skew.rehearse.assume.SettingEdits;
 import dev.skew.rehearse.assume.SettingValue;
 import dev.skew.rehearse.catalog.ScenarioBase;

@@ -1,6 +1,7 @@
 package dev.skew.setup.project;
 
 import dev.skew.kernel.text.LineMerge;
+import dev.skew.project.Project;
 import dev.skew.rehearse.scenario.ScenarioSchema;
 import dev.skew.runs.file.OutputException;
 import dev.skew.runs.file.OutputFile;

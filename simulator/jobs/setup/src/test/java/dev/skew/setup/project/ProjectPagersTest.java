@@ -3,6 +3,7 @@ package dev.skew.setup.project;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.project.ProjectPagers;
 import dev.skew.rehearse.scenario.SourceText;
 import java.util.List;
 import org.junit.jupiter.api.Test;

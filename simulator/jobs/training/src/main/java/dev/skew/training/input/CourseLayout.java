@@ -1,15 +1,15 @@
 package dev.skew.training.input;
 
-import dev.skew.kernel.text.Keyword;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.monitoring.files.FileTree;
 import dev.skew.observe.pager.PagerComments;
+import dev.skew.project.FileLayout;
+import dev.skew.project.FilePart;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public record CourseLayout(
     Path root,
     String name,
     String title,
-    Map<Part, List<Path>> shared,
+    Map<FilePart, List<Path>> shared,
     List<CourseManifest> manifests,
     Optional<CourseProject> project) {
 
@@ -45,29 +45,6 @@ public record CourseLayout(
   private static final Pattern NAME = Pattern.compile("(?m)^name: *[\"']?([^\\s\"']+)");
   private static final YamlTree.Kind KIND = new YamlTree.Kind("a course", "name or title");
   private static final int MAX_NAME_LENGTH = 80;
-
-  /** A kind of file, with the names by which it is found. */
-  public enum Part implements Keyword {
-    RULES("rules|alerts|(.*[.-])?(rules|alerts)\\.ya?ml"),
-    ROUTING("(alertmanager|routing)\\.ya?ml"),
-    PROFILE("profile\\.ya?ml"),
-    RUNBOOKS("runbooks"),
-    DASHBOARDS("dashboards");
-
-    private final Pattern usualName;
-
-    Part(String usualName) {
-      this.usualName = Pattern.compile(usualName, Pattern.CASE_INSENSITIVE);
-    }
-
-    public boolean hasUsualName(String fileName) {
-      return usualName.matcher(fileName).matches();
-    }
-
-    public boolean isSingle() {
-      return this == ROUTING || this == PROFILE;
-    }
-  }
 
   /**
    * The directory of the course that contains a drill: its own, or the one above {@code drills/}.
@@ -94,25 +71,16 @@ public record CourseLayout(
     return rootOf(file).equals(own) ? own.resolve(DRILLS) : own;
   }
 
-  /** The files in a directory that have the usual names of some parts. */
-  public static List<Path> usualFiles(Path root, Set<Part> parts) {
-    List<Path> children = children(root);
-    return parts.stream()
-        .flatMap(part -> named(children, part.usualName).stream())
-        .filter(each -> !isDrill(each))
-        .toList();
-  }
-
   /**
    * The caller must report its {@link #problems}.
    *
    * @param parts those to look for
    */
-  static CourseLayout of(Path root, Set<Part> parts, Optional<CourseProject> project) {
-    Map<Part, List<Path>> shared = new EnumMap<>(Part.class);
-    for (Part part : parts) {
+  static CourseLayout of(Path root, Set<FilePart> parts, Optional<CourseProject> project) {
+    Map<FilePart, List<Path>> shared = new EnumMap<>(FilePart.class);
+    for (FilePart part : parts) {
       List<Path> ofProject = project.map(each -> each.paths(part)).orElse(List.of());
-      shared.put(part, ofProject.isEmpty() ? usualFiles(root, Set.of(part)) : ofProject);
+      shared.put(part, ofProject.isEmpty() ? part.usualFilesIn(root) : ofProject);
     }
     Map<String, String> texts = new HashMap<>();
     List<CourseManifest> manifests =
@@ -127,7 +95,7 @@ public record CourseLayout(
   }
 
   private static void readManifest(
-      Path file, YamlValue manifest, Map<String, String> texts, Map<Part, List<Path>> shared) {
+      Path file, YamlValue manifest, Map<String, String> texts, Map<FilePart, List<Path>> shared) {
     Map<String, YamlValue> fields =
         manifest.fields(
             "name", "title", "rules", "routing", "profile", "runbooks", "dashboards", "skills");
@@ -184,35 +152,23 @@ public record CourseLayout(
   static List<Path> candidates(Path root) {
     Path drills = root.resolve(DRILLS);
     return Stream.concat(
-            children(root).stream()
+            FileLayout.children(root).stream()
                 .filter(file -> YAML.matcher(fileName(file)).find() && !Files.isDirectory(file))
                 .filter(file -> !MANIFEST.matcher(fileName(file)).matches()),
             Files.isDirectory(drills) ? FileTree.files(drills, YAML).stream() : Stream.of())
         .toList();
   }
 
-  /** Whether a file has a {@code drill} section, even if it has errors. */
-  static boolean isDrill(Path file) {
-    if (!Files.isRegularFile(file)) {
-      return false;
-    }
-    String text = InputFiles.anyText(file);
-    YamlValue root = YamlValue.read(text, KIND, new Problems(""));
-    return root == null
-        ? Pattern.compile("(?m)^\\W?drill *:").matcher(text).find()
-        : root.at("drill") != null;
-  }
-
   /**
    * The paths for one scenario. Its {@code monitoring} key replaces the shared profile, unless the
    * project names that.
    */
-  Map<Part, List<Path>> pathsOf(ScenarioFile scenario) {
-    Map<Part, List<Path>> paths = new EnumMap<>(shared);
+  Map<FilePart, List<Path>> pathsOf(ScenarioFile scenario) {
+    Map<FilePart, List<Path>> paths = new EnumMap<>(shared);
     Problems problems = new Problems(scenario.file().toString());
     YamlValue root = Objects.requireNonNull(YamlValue.read(scenario.text(), KIND, problems));
     if (root.at("monitoring") != null && !hasProfileOfProject()) {
-      paths.replace(Part.PROFILE, List.of());
+      paths.replace(FilePart.PROFILE, List.of());
     }
     YamlValue drill = root.at("drill");
     if (drill != null) {
@@ -224,8 +180,8 @@ public record CourseLayout(
 
   private boolean hasProfileOfProject() {
     return project
-        .map(each -> each.manifest().named(Part.PROFILE))
-        .filter(named -> named.equals(shared.get(Part.PROFILE)))
+        .map(each -> each.manifest().named(FilePart.PROFILE))
+        .filter(named -> named.equals(shared.get(FilePart.PROFILE)))
         .isPresent();
   }
 
@@ -243,31 +199,22 @@ public record CourseLayout(
     Path beside =
         drill.file().resolveSibling(YAML.matcher(fileName(drill.file())).replaceFirst("") + ".sh");
     Optional<Path> script =
-        named == null ? Optional.of(beside).filter(Files::exists) : resolve(drill.file(), named);
+        named == null
+            ? Optional.of(beside).filter(Files::exists)
+            : FileLayout.resolve(drill.file(), named);
     throwIfAny(problems);
     return script;
   }
 
-  private static void override(Map<Part, List<Path>> paths, Path file, YamlValue keys) {
-    for (Part part : List.copyOf(paths.keySet())) {
+  private static void override(Map<FilePart, List<Path>> paths, Path file, YamlValue keys) {
+    for (FilePart part : List.copyOf(paths.keySet())) {
       YamlValue value = keys.at(part.label());
       if (value != null && !value.isEmpty()) {
         List<YamlValue> names = value.isList() && !part.isSingle() ? value.items() : List.of(value);
-        paths.put(part, names.stream().flatMap(name -> resolve(file, name).stream()).toList());
+        paths.put(
+            part, names.stream().flatMap(name -> FileLayout.resolve(file, name).stream()).toList());
       }
     }
-  }
-
-  public static Optional<Path> resolve(Path file, YamlValue value) {
-    String name = value.text().strip().replace('\\', '/');
-    if (name.matches("\\P{Cc}+") && Files.exists(file.resolveSibling(name))) {
-      return Optional.of(file.resolveSibling(name).normalize());
-    }
-    if (value.isScalar()) {
-      value.reject(
-          "no such file or directory: '%s'; give a path relative to this file".formatted(name));
-    }
-    return Optional.empty();
   }
 
   /** YAML with an entry for the level of a drill that has none. */
@@ -282,19 +229,7 @@ public record CourseLayout(
     }
   }
 
-  private static List<Path> named(List<Path> files, Pattern name) {
-    return files.stream().filter(file -> name.matcher(fileName(file)).matches()).toList();
-  }
-
   static String fileName(Path file) {
     return String.valueOf(file.getFileName());
-  }
-
-  private static List<Path> children(Path directory) {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.filter(file -> !fileName(file).startsWith(".")).sorted().toList();
-    } catch (IOException e) {
-      throw new BadInputException(directory + ": cannot list the directory");
-    }
   }
 }

@@ -1,7 +1,8 @@
 package dev.skew.training.input;
 
+import dev.skew.project.FilePart;
+import dev.skew.project.ProjectManifest;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.training.input.CourseLayout.Part;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +12,8 @@ import java.util.Set;
 /** The project whose system is in the directory of a course, and whose alerts page its drills. */
 record CourseProject(Path directory, ProjectManifest<Path> manifest) {
 
-  private static final Set<Part> PARTS = Set.of(Part.RULES, Part.ROUTING, Part.PROFILE);
+  private static final Set<FilePart> PARTS =
+      Set.of(FilePart.RULES, FilePart.ROUTING, FilePart.PROFILE);
 
   /** The project in the directory of a course, or one above it whose system is there. */
   static Optional<CourseProject> of(Path root) {
@@ -51,16 +53,14 @@ record CourseProject(Path directory, ProjectManifest<Path> manifest) {
   }
 
   /** The paths that the manifest names, or else those beside it that have the usual names. */
-  List<Path> paths(Part part) {
+  List<Path> paths(FilePart part) {
     List<Path> named = manifest.named(part);
-    return named.isEmpty() && PARTS.contains(part)
-        ? CourseLayout.usualFiles(directory, Set.of(part))
-        : named;
+    return named.isEmpty() && PARTS.contains(part) ? part.usualFilesIn(directory) : named;
   }
 
   /** The receivers that count as pagers; none for a routing that is not the project's. */
   List<String> pagersIn(Path routing) {
-    return paths(Part.ROUTING).stream().anyMatch(each -> isSame(each, routing))
+    return paths(FilePart.ROUTING).stream().anyMatch(each -> isSame(each, routing))
         ? manifest.pagers()
         : List.of();
   }

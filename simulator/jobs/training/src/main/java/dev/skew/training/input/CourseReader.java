@@ -8,6 +8,8 @@ import dev.skew.monitoring.input.FoundRouting;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.monitoring.input.ScenarioRules;
 import dev.skew.observe.pager.Routing;
+import dev.skew.project.FileLayout;
+import dev.skew.project.FilePart;
 import dev.skew.rehearse.catalog.ScenarioBase;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.TeamRunbooks;
@@ -30,7 +32,6 @@ import dev.skew.training.course.DrillFiles;
 import dev.skew.training.course.GrafanaDashboard;
 import dev.skew.training.course.Responder;
 import dev.skew.training.course.Skill;
-import dev.skew.training.input.CourseLayout.Part;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ public final class CourseReader {
   /** Shared files are read once. */
   private final Map<FilesKey, DrillFiles> loaded = new HashMap<>();
 
-  private record FilesKey(Map<Part, List<Path>> paths, MonitoringProfile profile) {}
+  private record FilesKey(Map<FilePart, List<Path>> paths, MonitoringProfile profile) {}
 
   private CourseReader(
       Path root, Optional<CourseProject> project, FileOverrides overrides, InputMessages messages) {
@@ -135,7 +136,7 @@ public final class CourseReader {
     }
     ScenarioFile file;
     try {
-      file = CourseLayout.isDrill(path) ? ScenarioFile.read(path, model) : null;
+      file = FileLayout.isDrill(path) ? ScenarioFile.read(path, model) : null;
     } catch (BadInputException invalid) {
       return false;
     }
@@ -171,7 +172,7 @@ public final class CourseReader {
     }
     if (ModelFeature.FILES_BESIDE_DRILLS.isIn(file.scenario().model())) {
       // An option replaces a file, but must not change how the drill is scored.
-      return !filesBeside(file, EnumSet.allOf(Part.class)).isEmpty()
+      return !filesBeside(file, EnumSet.allOf(FilePart.class)).isEmpty()
           && !BuiltIns.isScenario(file.file());
     }
     List<Path> unused = filesBeside(file, overrides.partsOfCourse());
@@ -183,12 +184,14 @@ public final class CourseReader {
     return false;
   }
 
-  private static List<Path> filesBeside(ScenarioFile file, Set<Part> parts) {
+  private static List<Path> filesBeside(ScenarioFile file, Set<FilePart> parts) {
     if (file.scenario().drill().isEmpty() || !Files.isRegularFile(file.file())) {
       return List.of();
     }
     try {
-      return CourseLayout.usualFiles(CourseLayout.rootOf(file.file()), parts);
+      return parts.stream()
+          .flatMap(part -> part.usualFilesIn(CourseLayout.rootOf(file.file())).stream())
+          .toList();
     } catch (BadInputException unreadable) {
       return List.of();
     }
@@ -226,7 +229,7 @@ public final class CourseReader {
     for (Path path : candidates) {
       attempt(
           () -> {
-            if (CourseLayout.isDrill(path)) {
+            if (FileLayout.isDrill(path)) {
               used.add(path.normalize());
               ScenarioFile file = ScenarioFile.read(path, model);
               Path other = names.put(file.scenario().name(), path);
@@ -240,7 +243,7 @@ public final class CourseReader {
           });
       if (used.contains(path.normalize())
           && !drills.containsKey(path)
-          && CourseLayout.isDrill(path)) {
+          && FileLayout.isDrill(path)) {
         unreadable.add(CourseLayout.intendedName(path));
       }
     }
@@ -341,30 +344,33 @@ public final class CourseReader {
   }
 
   private DrillFiles files(ScenarioFile file) {
-    Map<Part, List<Path>> paths = layout.pathsOf(file);
+    Map<FilePart, List<Path>> paths = layout.pathsOf(file);
     paths.values().forEach(each -> each.forEach(path -> used.add(path.normalize())));
     return loaded.computeIfAbsent(
         new FilesKey(paths, file.scenario().monitoring()),
         key -> load(part -> paths.getOrDefault(part, List.of()), file.scenario()));
   }
 
-  private DrillFiles load(Function<Part, List<Path>> paths, Scenario scenario) {
+  private DrillFiles load(Function<FilePart, List<Path>> paths, Scenario scenario) {
     MonitoringProfile profile =
         overrides
             .profile()
-            .or(() -> each(paths.apply(Part.PROFILE), InputFiles::profile).stream().findFirst())
+            .or(() -> each(paths.apply(FilePart.PROFILE), InputFiles::profile).stream().findFirst())
             .orElse(null);
     Scenario monitored = profile == null ? scenario : scenario.withMonitoring(profile);
     List<SourceText> rules = new ArrayList<>();
-    attempt(() -> rules.addAll(rules(paths.apply(Part.RULES), monitored)));
+    attempt(() -> rules.addAll(rules(paths.apply(FilePart.RULES), monitored)));
     return new DrillFiles(
         rules,
-        String.join("", each(paths.apply(Part.ROUTING), this::routing)),
+        String.join("", each(paths.apply(FilePart.ROUTING), this::routing)),
         profile == null ? "" : profile.source().orElseThrow().text(),
         texts(
-            paths.apply(Part.RUNBOOKS), "runbooks", CourseReader::isRunbook, CourseReader::runbook),
+            paths.apply(FilePart.RUNBOOKS),
+            "runbooks",
+            CourseReader::isRunbook,
+            CourseReader::runbook),
         texts(
-            paths.apply(Part.DASHBOARDS),
+            paths.apply(FilePart.DASHBOARDS),
             "dashboards in JSON",
             CourseReader::isDashboard,
             CourseReader::dashboard));

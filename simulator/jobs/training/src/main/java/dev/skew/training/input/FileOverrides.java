@@ -4,6 +4,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.monitoring.input.FoundRouting;
 import dev.skew.monitoring.input.ScenarioRules;
 import dev.skew.observe.pager.Routing;
+import dev.skew.project.FilePart;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
@@ -11,7 +12,6 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputMessages;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.DrillFiles;
-import dev.skew.training.input.CourseLayout.Part;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -40,16 +40,16 @@ public record FileOverrides(
   }
 
   /** The parts that are still read from the course. */
-  Set<Part> partsOfCourse() {
-    Set<Part> parts = EnumSet.of(Part.RUNBOOKS, Part.DASHBOARDS);
+  Set<FilePart> partsOfCourse() {
+    Set<FilePart> parts = EnumSet.of(FilePart.RUNBOOKS, FilePart.DASHBOARDS);
     if (rules.isEmpty()) {
-      parts.add(Part.RULES);
+      parts.add(FilePart.RULES);
     }
     if (routing.isEmpty()) {
-      parts.add(Part.ROUTING);
+      parts.add(FilePart.ROUTING);
     }
     if (profile.isEmpty()) {
-      parts.add(Part.PROFILE);
+      parts.add(FilePart.PROFILE);
     }
     return parts;
   }

@@ -7,6 +7,7 @@ import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.monitoring.files.FileTree;
 import dev.skew.monitoring.input.FileKind;
+import dev.skew.project.FileLayout;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
@@ -59,7 +60,7 @@ final class LessonFiles {
       YamlValue root =
           Objects.requireNonNull(
               YamlValue.read(text, new YamlTree.Kind("a lesson", "system"), problems));
-      Optional<Path> path = CourseLayout.resolve(file, Objects.requireNonNull(root.at("system")));
+      Optional<Path> path = FileLayout.resolve(file, Objects.requireNonNull(root.at("system")));
       if (!lesson.drill().isEmpty() && !drills.contains(lesson.drill())) {
         Objects.requireNonNull(root.at("drill"))
             .reject("is not a drill of this course" + Suggestions.hint(lesson.drill(), drills));

@@ -1,4 +1,4 @@
-package dev.skew.alerts.report;
+package dev.skew.project;
 
 import dev.skew.audit.Audit;
 import dev.skew.audit.Auditor;

@@ -1,11 +1,9 @@
-package dev.skew.setup.project;
+package dev.skew.project;
 
 import dev.skew.monitoring.repository.FileNames;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.pager.PagerComments;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.training.input.CourseLayout.Part;
-import dev.skew.training.input.ProjectManifest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -91,7 +89,7 @@ public final class ProjectPagers {
 
     private boolean isUsualRouting(String file) {
       return FileNames.directory(file).equals(FileNames.directory(name))
-          && Part.ROUTING.hasUsualName(FileNames.last(file));
+          && FilePart.ROUTING.hasUsualName(FileNames.last(file));
     }
   }
 }

@@ -1,4 +1,4 @@
-package dev.skew.setup.project;
+package dev.skew.project;
 
 import dev.skew.kernel.text.YamlText;
 import dev.skew.monitoring.input.FileKind;
@@ -7,10 +7,6 @@ import dev.skew.observe.pager.PagerComments;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
-import dev.skew.setup.draft.Starter;
-import dev.skew.training.input.CourseLayout;
-import dev.skew.training.input.CourseLayout.Part;
-import dev.skew.training.input.ProjectManifest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +30,7 @@ public record Project(
     Optional<Path> routing,
     List<Path> monitoring,
     List<String> pagers) {
+  public static final String SCENARIO_FILE = "scenario.yaml";
   public static final String MANIFEST = ProjectManifest.NAME;
 
   /**
@@ -48,7 +45,7 @@ public record Project(
       return Optional.of(read(manifest));
     }
     // Other tools also have a scenario.yaml.
-    Path system = directory.resolve(Starter.SCENARIO_FILE);
+    Path system = directory.resolve(SCENARIO_FILE);
     Set<String> keys = FileKind.keysOf(system);
     return FileKind.isSystem(keys)
         ? Optional.of(complete(directory, system, keys, List.of(), List.of(), List.of(), List.of()))
@@ -71,19 +68,19 @@ public record Project(
   /** Reads a manifest, and reports all of its problems. */
   public static Project read(Path manifest) {
     ProjectManifest<Path> named = ProjectManifest.read(manifest);
-    Path scenario = named.system().orElse(manifest.resolveSibling(Starter.SCENARIO_FILE));
+    Path scenario = named.system().orElse(manifest.resolveSibling(SCENARIO_FILE));
     if (!Files.exists(scenario)) {
       throw new BadInputException(
           "%s: there is no %s beside it; set system to the path of your scenario"
-              .formatted(manifest, Starter.SCENARIO_FILE));
+              .formatted(manifest, SCENARIO_FILE));
     }
     return complete(
             manifest.resolveSibling(""),
             scenario,
             FileKind.keysOf(scenario),
-            named.named(Part.PROFILE),
+            named.named(FilePart.PROFILE),
             named.rules(),
-            named.named(Part.ROUTING),
+            named.named(FilePart.ROUTING),
             named.monitoring())
         .withPagers(named.pagers());
   }
@@ -105,15 +102,15 @@ public record Project(
         system,
         profile.isEmpty() && systemKeys.contains("monitoring")
             ? Optional.empty()
-            : orUsual(profile, directory, Part.PROFILE).stream().findFirst(),
-        orUsual(rules, directory, Part.RULES),
-        orUsual(routing, directory, Part.ROUTING).stream().findFirst(),
+            : orUsual(profile, directory, FilePart.PROFILE).stream().findFirst(),
+        orUsual(rules, directory, FilePart.RULES),
+        orUsual(routing, directory, FilePart.ROUTING).stream().findFirst(),
         monitoring,
         List.of());
   }
 
-  private static List<Path> orUsual(List<Path> named, Path directory, Part part) {
-    List<Path> paths = named.isEmpty() ? CourseLayout.usualFiles(directory, Set.of(part)) : named;
+  private static List<Path> orUsual(List<Path> named, Path directory, FilePart part) {
+    List<Path> paths = named.isEmpty() ? part.usualFilesIn(directory) : named;
     if (part.isSingle() && paths.size() > 1) {
       throw new BadInputException(
           "%s: a project has one %s; remove one, or set %2$s in %s"
@@ -127,7 +124,7 @@ public record Project(
       List<Path> rules, Optional<Path> routing, List<Path> monitoring, List<String> pagers) {
     StringBuilder text =
         new StringBuilder("# The files that skew uses in this directory, relative to it.\n")
-            .append("system: " + Starter.SCENARIO_FILE + "\n")
+            .append("system: " + SCENARIO_FILE + "\n")
             .append(rules.isEmpty() ? "" : "rules:\n");
     rules.forEach(each -> text.append("  - " + value(each) + "\n"));
     routing.ifPresent(each -> text.append("routing: " + value(each) + "\n"));

@@ -1,4 +1,4 @@
-package dev.skew.setup.project;
+package dev.skew.project;
 
 import dev.skew.monitoring.files.FileTree;
 import dev.skew.monitoring.repository.RepositoryFile;

@@ -1,11 +1,10 @@
-package dev.skew.training.input;
+package dev.skew.project;
 
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
-import dev.skew.training.input.CourseLayout.Part;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +43,7 @@ public record ProjectManifest<P>(
         file.toString(),
         InputFiles.text(file, "a project"),
         (value, allowsDirectory) -> {
-          Optional<Path> path = CourseLayout.resolve(file, value);
+          Optional<Path> path = FileLayout.resolve(file, value);
           if (!allowsDirectory && path.filter(Files::isDirectory).isPresent()) {
             value.reject("is a directory; name one file");
           }
@@ -102,7 +101,7 @@ public record ProjectManifest<P>(
   }
 
   /** The paths that it names for a part. */
-  public List<P> named(Part part) {
+  public List<P> named(FilePart part) {
     return switch (part) {
       case RULES -> rules;
       case ROUTING -> routing.stream().toList();
