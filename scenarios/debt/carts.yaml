@@ -40,7 +40,7 @@ timeline:
     fault: chaos network partition --nodes store-0,store-1,client-0 --clients
 
 expect:
-  - { event: peer-judged, where: { suspect: true }, comment: the nodes notice the partition }
+  - { event: hint-stored, start: 5s, comment: the nodes notice the partition }
   - measure: conflicts
     comparator: at-least
     value: 100

@@ -55,7 +55,8 @@ public final class EventValues {
 
   private static boolean namesNode(String kind, String field) {
     boolean isTimeSource = kind.equals("chronyd-logged") && field.equals("source");
-    return (NODES.contains(field) && !isTimeSource)
+    boolean isMemberId = kind.contains("-alarm-") && field.equals("peer");
+    return (NODES.contains(field) && !isTimeSource && !isMemberId)
         || (MESSAGES.contains(kind) && (field.equals("from") || field.equals("to")));
   }
 

@@ -277,7 +277,7 @@ public final class KubernetesSystem
       case "kube-event namespace" -> ofContainers(scope, use -> use.workload().key().namespace());
       case "kube-event reason" -> Event.REASONS;
       case "container-exited container" -> ofContainers(scope, use -> use.container().name());
-      case "container-exited reason" -> List.of("Completed", "Error", "OOMKilled");
+      case "container-exited reason" -> List.of("Completed", "Error", "OOMKilled", "Unknown");
       default -> List.of();
     };
   }
