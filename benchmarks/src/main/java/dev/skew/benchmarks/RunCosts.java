@@ -41,7 +41,7 @@ final class RunCosts {
   }
 
   /**
-   * @param arguments those of the program: the number of rounds, or none
+   * @param arguments the command line: the number of rounds, or none
    */
   void publish(String name, String[] arguments) throws IOException {
     int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : DEFAULT_ROUNDS;

@@ -104,7 +104,9 @@ class DocumentedRepairsIT {
     return Files.readAllLines(Rig.ROOT.resolve(system).resolve("changes"));
   }
 
-  /** Those of all systems, because a transcript can repair a system that its own depends on. */
+  /**
+   * The commands of all systems, because a transcript can repair a system that its own depends on.
+   */
   private static String commands() throws IOException {
     return Transcript.matching("").stream()
         .flatMap(transcript -> transcript.steps().stream())

@@ -59,7 +59,7 @@ record Fault(String name, int seconds, Action begin, Action end, List<Entry> tim
     }
   }
 
-  /** Those whose name matches the regular expression {@code -Dfaults}, or else this one. */
+  /** The faults whose name matches the regular expression {@code -Dfaults}, or else this one. */
   static List<Fault> selected(Stack stack, String otherwise) {
     Pattern pattern = Pattern.compile(System.getProperty("faults", otherwise));
     return all(stack).stream().filter(each -> pattern.matcher(each.name()).find()).toList();

@@ -45,7 +45,7 @@ enum Stack {
     this.restartSeconds = restartSeconds;
   }
 
-  /** Those whose name matches the regular expression {@code -Dstacks}; by default all. */
+  /** The stacks whose name matches the regular expression {@code -Dstacks}; by default all. */
   static List<Stack> selected() {
     Pattern pattern = Pattern.compile(System.getProperty("stacks", ""));
     return Stream.of(values()).filter(each -> pattern.matcher(each.toString()).find()).toList();

@@ -9,7 +9,7 @@ import java.util.List;
  * Something that a fault can be aimed at, in a small system under load.
  *
  * @param system the name of a file in the resource folder {@code effects}
- * @param role that of its node
+ * @param role the role of its node
  * @param nodes the selector of its node
  * @param name its name as a service, as a host and as the object of a workload
  * @param kind the kind of that object

@@ -23,7 +23,7 @@ final class AuditTrail {
    * The result of a comparison.
    *
    * @param started faults and commands that started
-   * @param ended those of them that ended
+   * @param ended started faults and commands that ended
    * @param refused commands that were rejected
    * @param missing executed or requested actions that the trace lacks or records differently
    * @param spurious trace events without an executed action

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
  * The state of a target in each second.
  *
  * @param active the seconds in which it had clients
- * @param affected those that are failed or degraded
+ * @param affected the seconds that are failed or degraded
  */
 record OutageSeconds(BitSet active, BitSet affected, BitSet failed) {
 

@@ -28,7 +28,7 @@ public final class ResponseLog {
   /**
    * The completed operations of one role in a time range.
    *
-   * @param failed those that failed or took longer than a second
+   * @param failed the operations that failed or took longer than a second
    */
   public record Count(String role, long total, long failed) {
 

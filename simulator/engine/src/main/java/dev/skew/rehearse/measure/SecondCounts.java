@@ -48,7 +48,7 @@ final class SecondCounts {
     return second < length ? inFlight[second] - served[second] : 0;
   }
 
-  /** Those that failed or were late. */
+  /** The number of operations that failed or were late. */
   int affected(int second) {
     return second < length ? inFlight[second] - inTime[second] : 0;
   }

@@ -17,7 +17,7 @@ public final class RequestCounts {
   /**
    * The requests of a time range.
    *
-   * @param slow those that succeeded, but took more than a second
+   * @param slow the requests that succeeded, but took more than a second
    */
   public record Count(long total, long failed, long slow) {
     public Count plus(Count other) {

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * @param runs the run at the scenario's start time, then any at the extremes of its daily curve, or
  *     longer ones if requests are rare; empty if one did not finish
  * @param warnings why the history may not be realistic
- * @param requests those of users in the first run
+ * @param requests the requests of users in the first run
  * @param isSteady whether the runs finished, and showed a system that stays as it started
  */
 public record Calibration(
@@ -286,7 +286,7 @@ public record Calibration(
                 open.fullUpTo()));
   }
 
-  /** Those of the times that have the lowest and the highest load. */
+  /** The times that have the lowest and the highest load. */
   private static List<Long> extremes(List<Workload.Arrival.Open> arrivals, List<Long> times) {
     Comparator<Long> byLoad = Comparator.comparingDouble(millis -> load(arrivals, millis));
     return Stream.of(Collections.min(times, byLoad), Collections.max(times, byLoad))

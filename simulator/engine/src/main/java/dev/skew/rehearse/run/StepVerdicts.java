@@ -32,7 +32,7 @@ final class StepVerdicts {
   private final Optional<String> violated;
   private final List<StepResult> steps = new ArrayList<>();
 
-  /** Those of the step that is being decided. */
+  /** The expectation results of the step that is being decided. */
   private final List<ExpectationResult> expectations = new ArrayList<>();
 
   /**

@@ -29,8 +29,8 @@ public final class Assumptions {
   }
 
   /**
-   * Those that hold when the faults of a scenario are replaced. Any sentence can be about the old
-   * faults, so a reference takes the place of all of them.
+   * The assumptions that hold when the faults of a scenario are replaced. Any sentence can be about
+   * the old faults, so a reference takes the place of all of them.
    */
   public static List<String> withoutTimeline(Scenario scenario) {
     return scenario.assumptions().isEmpty() || scenario.timeline().isEmpty()

@@ -14,7 +14,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /**
  * Checks that the stakeholders and diagnoses of a drill refer to its timeline.
  *
- * @param node that of the {@code drill} section, which is at {@code place}
+ * @param node the YAML node of the {@code drill} section, which is at {@code place}
  */
 record DrillReferences(List<TimelineEntry> timeline, Node node, Place place) {
 

@@ -43,7 +43,7 @@ public record MetricSettings(List<Entry> entries, List<String> absent, List<Stri
    * A preset, or one binding of the profile itself. The preset of an exporter has no bindings.
    *
    * @param preset its name; empty for an own binding
-   * @param services those that it applies to; empty for all
+   * @param services the services that it applies to; empty for all
    * @param isAssumed whether nobody has confirmed that the metric means the signal
    */
   public record Entry(

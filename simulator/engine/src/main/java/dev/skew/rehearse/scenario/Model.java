@@ -228,7 +228,7 @@ public enum Model {
         .filter(entry -> !entry.fileName().equals(RulePack.AS_PRINTED.fileName()));
   }
 
-  /** Those of its {@linkplain #ruleFiles rule files} that {@link RulePack} names. */
+  /** The {@linkplain #ruleFiles rule files} of this model that {@link RulePack} names. */
   public List<RulePack> rulePacks() {
     List<String> names = ruleFiles().stream().map(RuleSource::name).toList();
     return Stream.of(RulePack.values()).filter(pack -> names.contains(pack.fileName())).toList();

@@ -62,7 +62,7 @@ public record Placed(String program, String namespace, String workload, int repl
         .toList();
   }
 
-  /** Those of one system, with one entry for each program. */
+  /** The placed servers of one system, with one entry for each program. */
   public static List<Placed> ofRole(String role, FaultScope scope) {
     List<Placed> wanted =
         Plugins.of(Host.class).stream().flatMap(each -> each.programs(scope).stream()).toList();

@@ -69,7 +69,7 @@ public record ScrapeJob(
         : List.of(new ScrapeJob(role, system.metricsPort(), system.jobPattern()));
   }
 
-  /** Those of them that a scenario has. */
+  /** The jobs of a role that a scenario has. */
   public static List<ScrapeJob> ofRole(String role, Scenario scenario) {
     return ofRole(role).stream()
         .filter(

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  */
 public record Story(List<StoryStep> steps, List<StoryStep> traineeSteps) {
 
-  /** That of a timeline which only lists commands at times. */
+  /** The story of a timeline which only lists commands at times. */
   public static final Story NONE = new Story(List.of());
 
   public Story {

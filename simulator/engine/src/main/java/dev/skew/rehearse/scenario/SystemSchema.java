@@ -78,7 +78,7 @@ public interface SystemSchema extends UnitNamed {
     return List.of();
   }
 
-  /** Those that others operate, for which a scenario need not list nodes. */
+  /** The services that others operate, for which a scenario need not list nodes. */
   default List<String> externalServices(FaultScope scope) {
     return List.of();
   }

@@ -381,7 +381,7 @@ public final class Cluster {
     return membership.cordoned();
   }
 
-  /** Those of the nodes that a load balancer may choose, or all of them if none qualifies. */
+  /** The given nodes that a load balancer may choose, or all of them if none qualifies. */
   public List<NodeId> balanced(List<NodeId> nodes) {
     return membership.balanced(nodes);
   }

@@ -34,7 +34,7 @@ public final class Guests {
   /**
    * Creates an address on a machine, whose clock it shares.
    *
-   * @param role that of the server that will run there
+   * @param role the role of the server that will run there
    */
   public NodeId add(String name, NodeId machine, String role) {
     NodeId address = new NodeId(firstIndex + entries.size(), name);

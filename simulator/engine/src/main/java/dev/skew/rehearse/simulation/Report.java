@@ -22,10 +22,10 @@ import java.util.TreeMap;
  * @param measures sorted by name
  * @param timeline the notable events, in time order
  * @param model under which it ran
- * @param assumptions those of the scenario, on which the verdict rests
+ * @param assumptions the assumptions of the scenario, on which the verdict rests
  * @param warnings why the result may be wrong, such as sampled traffic or an unsimulated setting
  * @param refusals the first commands that were not executed, in time order
- * @param steps those of the scenario's story; empty if it has none
+ * @param steps the results of the steps of the scenario's story; empty if it has none
  */
 public record Report(
     String scenario,

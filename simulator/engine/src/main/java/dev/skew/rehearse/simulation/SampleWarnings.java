@@ -66,7 +66,7 @@ public final class SampleWarnings {
         : Optional.empty();
   }
 
-  /** Those of either run, each once. */
+  /** The warnings of either run, each once. */
   public static List<String> ofBoth(Report one, Report other) {
     return Stream.concat(one.warnings().stream(), other.warnings().stream()).distinct().toList();
   }

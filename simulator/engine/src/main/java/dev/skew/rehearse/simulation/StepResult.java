@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param recorded its time in the postmortem; empty if that is not known
  * @param simulated its time in the run; empty if it did not happen
  * @param detail what the run showed, or what happened instead; may be empty
- * @param expectations those of the report that come from this step
+ * @param expectations the expectation results of the report that come from this step
  */
 public record StepResult(
     String name,

@@ -19,7 +19,7 @@ final class BranchCommands {
 
   private BranchCommands() {}
 
-  /** Those that it keeps and those that it adds, in time order. */
+  /** The commands that the branch keeps or adds, in time order. */
   static List<TimedCommand> of(Fork fork) {
     List<TimedCommand> inherited = fork.base().commands();
     Map<String, String> newNames = new HashMap<>(); // never iterated

@@ -24,7 +24,7 @@ public final class Takeover {
   /**
    * The names of the responses at or after a time, and of the commands that follow them.
    *
-   * @param steps those of a run that has reached the time
+   * @param steps the step states of a run that has reached the time
    */
   public static List<String> stepsFrom(long atNanos, List<StepState> steps) {
     Set<String> left = new HashSet<>(); // never iterated

@@ -109,7 +109,7 @@ public final class Write {
     return attemptsInDoubt == 0 ? Outcome.FAILED : Outcome.UNKNOWN;
   }
 
-  /** That of the latest response; empty if there is none. */
+  /** The error of the latest response; empty if there is none. */
   String error() {
     return error;
   }

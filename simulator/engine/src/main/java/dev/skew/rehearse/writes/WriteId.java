@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * Names a write in every replay of a run, however far that goes.
  *
- * @param role that of the system's servers
+ * @param role the role of the system's servers
  * @param number its place among the writes of its key, in the order of arrival, from 1
  */
 public record WriteId(String role, int number, String key) {

@@ -54,7 +54,7 @@ class ExpectationEvaluatorTest {
   }
 
   /**
-   * @param values those of seconds 1 to 3, separated by spaces
+   * @param values the readings of seconds 1 to 3, separated by spaces
    */
   private record Readings(String values, double uncertainty) implements Meter {
     @Override

@@ -57,7 +57,7 @@ public final class TuningTask extends ComputeTask implements TuneListener {
    *
    * @param seedsDone in proportion to the number of seeds; never falls, although {@code runs} can
    *     grow
-   * @param gaps those that are final, the most harmful first
+   * @param gaps the coverage gaps that are final, the most harmful first
    */
   private record Counts(int runs, int runsDone, long seedsDone, List<Gap> gaps) {}
 

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param commands in time order; future ones are executed when they are due
  * @param reachedNanos the virtual time to which it is replayed immediately
- * @param checkpoints those of the original run, for verification
+ * @param checkpoints the checkpoints of the original run, for verification
  */
 public record InheritedHistory(
     List<TimedCommand> commands, long reachedNanos, List<Checkpoint> checkpoints) {

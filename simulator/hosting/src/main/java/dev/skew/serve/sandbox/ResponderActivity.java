@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stored activity of a sandbox's responders.
  *
- * @param silences those of a frozen model, in order of creation; other runs have commands for them
+ * @param silences the silences of a frozen model, in order of creation; other runs have commands
+ *     for them
  * @param acknowledged the acknowledgments by alert fingerprint
  * @param sayings claims and hint requests, in time order
  * @param ticks runbook steps completed manually, in time order

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
  * @param count how many withdrawals there have been
  * @param firstToken whether they include the on-call token with which the sandbox was created
  * @param tokenHashes the latest withdrawn tokens, whose holders are told why they are refused
- * @param participants those who have not been given a link since
+ * @param participants the people whose links were withdrawn, and who have not been given a link
+ *     since
  */
 public record Withdrawals(
     int count, boolean firstToken, List<String> tokenHashes, List<String> participants) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * The answers for one alert, on the best of its ways.
  *
- * @param receivers those that it can reach and that have an integration
+ * @param receivers the receivers that it can reach and that have an integration
  */
 public record AlertPath(
     AlertName alert,

@@ -76,7 +76,7 @@ public record Audit(
     return baseline.map(each -> each.isNew(finding)).orElse(true);
   }
 
-  /** Those alerts of a finding that cannot fire, at a stage that the finding breaks. */
+  /** The alerts of a finding that cannot fire, at a stage that the finding breaks. */
   public List<AlertName> unableToFireBy(AuditFinding finding) {
     List<Stage> stages =
         Checks.ALL.stream()

@@ -156,7 +156,7 @@ public record DraftReport(
         Items.of(Items.Style.LINES, draft.graph().lines()));
   }
 
-  /** Those that the user has stated come first. */
+  /** Lists the sources of the calls. Calls that the user has stated come first. */
   private Section sources() {
     List<String> all =
         draft.graph().edges().stream()

@@ -121,7 +121,7 @@ public final class AgentTools implements ToolSet, AutoCloseable {
   private static Stream<JsonNode> updateWords(JsonNode arguments) {
     ObjectNode facts = arguments.deepCopy();
     JsonNode text = facts.remove("text");
-    facts.properties().removeIf(each -> !each.getValue().isTextual()); // those left out
+    facts.properties().removeIf(each -> !each.getValue().isTextual()); // omitted arguments
     return Stream.concat(options(facts), Stream.of(TextNode.valueOf("--"), text));
   }
 

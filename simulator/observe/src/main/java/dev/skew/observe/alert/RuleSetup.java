@@ -10,7 +10,8 @@ import dev.skew.observe.template.TemplateFacts.Server;
  * @param source all series, including those written by rules
  * @param sink receives the output of rules
  * @param server the server details that templates can read
- * @param downtime that of a finished run, whose rules are not evaluated while Prometheus was down
+ * @param downtime the Prometheus downtime of a finished run, whose rules are not evaluated while
+ *     Prometheus was down
  */
 public record RuleSetup(
     PromqlEngine engine,

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The names of the metrics of well-known exporters. */
 public final class ExporterMetrics {
-  /** Those of current versions, sorted. */
+  /** The metric names of current versions, sorted. */
   public static final List<String> CURRENT = KnownMetrics.realNames();
 
   private ExporterMetrics() {}

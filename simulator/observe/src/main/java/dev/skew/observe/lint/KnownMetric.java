@@ -51,7 +51,8 @@ record KnownMetric(
    * A label of the exporter.
    *
    * @param usual the values of a default installation; empty if they are not known
-   * @param possible those and the values of other platforms and versions; empty if any can occur
+   * @param possible the usual values and the values of other platforms and versions; empty if any
+   *     can occur
    * @param impossible values that cannot occur, for a label without a closed set
    * @param text the usual values as they were written
    */

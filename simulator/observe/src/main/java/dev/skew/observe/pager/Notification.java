@@ -9,7 +9,7 @@ import java.util.Map;
  * A message of Alertmanager, with the reason for which it was sent.
  *
  * @param subjects the firings that it announces or repeats; none if it only reports a resolution
- * @param paging those of the subjects for which it is a page
+ * @param paging the subjects for which it is a page
  * @param serial the same for the copies of one message to several receivers, which count once
  */
 public record Notification(

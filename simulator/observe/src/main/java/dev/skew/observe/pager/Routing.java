@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param root the route that every alert takes
  * @param receivers by name, in the order of the file
  * @param notes warnings about the file
- * @param externalLabels those that Prometheus adds to the alerts that lack them
+ * @param externalLabels the labels that Prometheus adds to the alerts that lack them
  * @param unsent the rules that Prometheus does not load, or whose alerts it does not send
  */
 public record Routing(
@@ -189,7 +189,7 @@ public record Routing(
    * Alerts that are notified together.
    *
    * @param route the ID of their route
-   * @param labels those by which the route groups
+   * @param labels the labels by which the route groups
    * @param mutedBy the time intervals that mute the route
    */
   public record Group(int route, String receiver, Labels labels, List<String> mutedBy) {}

@@ -32,7 +32,7 @@ public final class RoutingBranches {
    * Where the routes of branches go among the children of the root, and whether they must continue.
    */
   public enum Order {
-    /** That of the Prometheus Operator. */
+    /** The order of the Prometheus Operator. */
     FIRST_AND_CONTINUED,
     /** The default of the VictoriaMetrics operator. */
     LAST_AND_CONTINUED,

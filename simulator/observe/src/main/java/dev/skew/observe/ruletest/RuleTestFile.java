@@ -42,7 +42,7 @@ public record RuleTestFile(
   /**
    * Runs all tests. A check of a skipped alert fails, even if it expects no alert.
    *
-   * @param groups those of its rule files, in order
+   * @param groups the rule groups of its rule files, in order
    */
   public RuleTestReport run(List<RuleGroup> groups, List<SkippedRule> skipped) {
     return new RuleTestRunner(this, groups, skipped).run();

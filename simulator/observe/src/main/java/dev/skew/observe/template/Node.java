@@ -45,7 +45,7 @@ sealed interface Node {
   /**
    * A sequence of commands, each of which receives the previous result as its last argument.
    *
-   * @param variables those assigned the result; a {@code range} can have two
+   * @param variables the variables that are assigned the result; a {@code range} can have two
    * @param isDeclaration whether the variables are new
    */
   record Pipeline(List<String> variables, boolean isDeclaration, List<Command> commands) {}

@@ -52,7 +52,7 @@ record BindingDraft(MetricGuess guess, List<Selection> uses, List<Double> extraB
   }
 
   /**
-   * @param services those that export it; empty for all
+   * @param services the services that export it; empty for all
    */
   YamlFlow entry(List<String> services) {
     YamlFlow entry = new YamlFlow().put("name", guess.name()).put("signal", lower(guess.signal()));

@@ -55,8 +55,8 @@ final class MetricChoice {
 
   /**
    * @param known the series under the declared profile
-   * @param reference those of the reference cluster, which tell whose a metric is that a system
-   *     lacks
+   * @param reference the series of the reference cluster, which tell whose a metric is that a
+   *     system lacks
    * @param isMisspelled whether the name of a metric is probably a mistake
    */
   MetricChoice(

@@ -15,7 +15,7 @@ import java.util.Set;
  *     them
  * @param signal empty unless the metric is bound to one
  * @param series as exported, before any renaming
- * @param services those whose targets export the series, in order
+ * @param services the services whose targets export the series, in order
  */
 public record Reading(
     VectorSelector selector,

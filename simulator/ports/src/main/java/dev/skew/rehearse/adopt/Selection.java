@@ -11,7 +11,7 @@ import java.util.Set;
  *
  * @param matchers its own, and those that apply to it through recording rules
  * @param groupings the labels by which its series are aggregated or joined
- * @param functions those that are applied to it
+ * @param functions the functions that are applied to it
  */
 record Selection(
     VectorSelector selector,

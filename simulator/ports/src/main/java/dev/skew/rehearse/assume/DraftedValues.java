@@ -27,7 +27,7 @@ record DraftedValues(List<String> texts) {
         : new DraftedValues(DraftFacts.of(services.scenario).assumed());
   }
 
-  /** Those of a draft that nobody has edited yet. */
+  /** The drafted values of a draft that nobody has edited yet. */
   static DraftedValues ofNewDraft(ServiceEntries services) {
     Stream<String> defaults =
         OF_DEFAULT_EDGE.stream()

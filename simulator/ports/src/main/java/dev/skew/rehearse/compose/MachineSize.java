@@ -5,7 +5,7 @@ import dev.skew.world.host.HostSpec;
 /** Chooses the CPUs of drafted machines, whose services must stay healthy. */
 public final class MachineSize {
 
-  /** Those of a machine for which a scenario states none. */
+  /** The cores of a machine for which a scenario states none. */
   public static final int DEFAULT_CORES = HostSpec.DEFAULT.cores();
 
   public static final int MAX_CORES = 128;

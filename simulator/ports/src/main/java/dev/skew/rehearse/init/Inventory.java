@@ -20,7 +20,7 @@ public final class Inventory {
    *
    * @param host empty for any
    * @param backend a host name in the namespace
-   * @param name that of the object that defines it, as its metrics have it; may be empty
+   * @param name the name of the object that defines it, as its metrics have it; may be empty
    * @param controller the same for the routes that one proxy serves, such as their ingress class
    */
   public record Route(

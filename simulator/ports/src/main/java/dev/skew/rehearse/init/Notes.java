@@ -28,7 +28,7 @@ public final class Notes {
    *
    * @param weight how much it changes them, from 0 to 100
    * @param remedy the option or the edit that corrects it
-   * @param decisions those of its items that a correction can settle
+   * @param decisions the items that a correction can settle
    */
   public record Question(int weight, String text, String remedy, List<Decision> decisions) {}
 

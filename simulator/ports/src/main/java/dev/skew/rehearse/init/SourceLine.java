@@ -8,7 +8,7 @@ import dev.skew.kernel.text.YamlValue;
  * @param line from 1; 0 if only the file is known
  */
 public record SourceLine(String file, int line) {
-  /** That of a value's key. */
+  /** The line of a value's key. */
   public static SourceLine of(YamlValue value) {
     return new SourceLine(value.problem(0, "").file(), value.line());
   }

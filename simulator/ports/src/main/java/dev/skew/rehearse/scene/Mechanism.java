@@ -38,7 +38,7 @@ public interface Mechanism {
     /**
      * Compares it with the state after the input; empty if there is nothing to explain.
      *
-     * @param events those that the server has emitted meanwhile
+     * @param events the events that the server has emitted meanwhile
      */
     Optional<Explanation> explain(List<TraceEvent> events);
   }

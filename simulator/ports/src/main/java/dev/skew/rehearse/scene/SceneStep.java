@@ -10,7 +10,7 @@ import java.util.Optional;
  * One input that a server has handled, and its group immediately afterwards.
  *
  * @param sender empty for a local input, and if the link has been cut since the message was sent
- * @param links those of the group's servers that faults affect
+ * @param links the links of the group's servers that faults affect
  */
 public record SceneStep(
     NodeId node,

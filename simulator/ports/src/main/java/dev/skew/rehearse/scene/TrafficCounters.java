@@ -30,8 +30,8 @@ public interface TrafficCounters {
   /**
    * The pods of a component.
    *
-   * @param ready those that receive traffic
-   * @param started those whose container has started, and that have not stopped for good
+   * @param ready the pods that receive traffic
+   * @param started the pods whose container has started, and that have not stopped for good
    */
   record Pods(int ready, int started) {}
 
@@ -44,10 +44,10 @@ public interface TrafficCounters {
     /**
      * Reports calls that have ended since the process started.
      *
-     * @param durations those that were sent; the same object for as long as the process lives, with
-     *     the bounds of {@link Histogram#ofRequests}
-     * @param unsent those that the caller rejected itself
-     * @param errors those of both kinds that did not succeed
+     * @param durations the durations of the calls that were sent; the same object for as long as
+     *     the process lives, with the bounds of {@link Histogram#ofRequests}
+     * @param unsent the calls that the caller rejected itself
+     * @param errors the sent and unsent calls that did not succeed
      */
     void calls(Edge edge, Histogram durations, long unsent, long errors);
   }

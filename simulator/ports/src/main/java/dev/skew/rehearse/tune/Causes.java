@@ -22,7 +22,7 @@ public final class Causes {
   private static final List<CatalogEntry> OF_INCIDENTS =
       SOURCES.stream().flatMap(each -> each.causes().stream()).toList();
 
-  /** Those that say which metrics they move. */
+  /** The causes that say which metrics they move. */
   static final List<CatalogEntry> AIMED =
       OF_INCIDENTS.stream()
           .filter(each -> each.fault().use().filter(use -> !use.aims().isEmpty()).isPresent())

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * One scenario of an automatic plan.
  *
  * @param topology the scenario sections that define the cluster and its load
- * @param timing that of its longest fault
+ * @param timing the timing of its longest fault
  * @param faultMillis by name, the length of the faults that are shorter
  * @param description what a reader must know about its load; may be empty
  */

@@ -52,7 +52,7 @@ public record SystemRhythm(
    * Reads the times from the settings of a system.
    *
    * @param system with the workloads that run
-   * @param faults those that apply to it, which name its jobs
+   * @param faults the faults that apply to it, which name its jobs
    */
   public static SystemRhythm of(Scenario system, List<ApplicableFault> faults) {
     boolean hasServices =

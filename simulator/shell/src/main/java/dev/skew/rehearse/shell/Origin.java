@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Where the connections of a tool start.
  *
  * @param machine null for the bastion
- * @param namespace that of its pod; empty outside a pod
- * @param address that of its pod; empty if the pod runs no server
+ * @param namespace the namespace of its pod; empty outside a pod
+ * @param address the address of its pod; empty if the pod runs no server
  */
 public record Origin(@Nullable NodeId machine, String namespace, String address) {
   /** Passes the origin to the programs in a pod, as {@code MACHINE/NAMESPACE/ADDRESS}. */

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param endNanos in virtual time
  * @param startWallNanos since the epoch, by the clock of its node
  * @param attempt from 1
- * @param context that of a received request, or the one that a call passed on
- * @param calls those that were made for a received request
+ * @param context the trace context of a received request, or the one that a call passed on
+ * @param calls the calls that were made for a received request
  */
 public record Span(
     long id,
@@ -78,7 +78,7 @@ public record Span(
       return trace;
     }
 
-    /** That of the first request of its trace. */
+    /** The context of the first request of its trace. */
     public Context root() {
       return root == null ? this : root;
     }

@@ -13,7 +13,7 @@ final class Horizon {
   /** The start times of operations that observe values: reads and conditional writes. */
   private final long[] readers;
 
-  /** Those, and the start times of open overwrites. */
+  /** The start times of readers, and the start times of open overwrites. */
   private final long[] all;
 
   private Horizon(long[] readers, long[] all) {

@@ -23,7 +23,7 @@ public final class Activity {
    * The threads of the server that work on requests.
    *
    * @param cpus the CPU time that they used in a second
-   * @param waiting those that wait for a CPU
+   * @param waiting the number of threads that wait for a CPU
    */
   record Workers(double cpus, long waiting) {
     static final Workers NONE = new Workers(0, 0);

@@ -107,7 +107,7 @@ public final class Neighbor {
         : 0;
   }
 
-  /** Those of its connections that stay open. The others are tracked as closed ones. */
+  /** The connections that stay open. The others are tracked as closed ones. */
   int lastingConnections() {
     return isProcess() ? agent.connections() : 0;
   }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param audited the project whose monitoring is audited, unless options replace its rules or
  *     routing
- * @param pagers those of the project that has given the routing
+ * @param pagers the paging receivers of the project that gave the routing
  * @param isWholeProject whether the project gave all inputs
  */
 record TuneFiles(

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * Says what {@code --write} has written, and how to validate it.
  *
- * @param options those that a validation repeats, each with a leading space
+ * @param options the options that a validation repeats, each with a leading space
  */
 record WriteNotice(
     String program, TuneFiles files, String options, boolean hasHistory, Console console) {

@@ -80,7 +80,7 @@ public final class MonitoringOptions {
   /** Read once, because the file may be a pipe. */
   private @Nullable SourceText routingFile;
 
-  /** Those of the project that has given the routing. */
+  /** The paging receivers of the project that gave the routing. */
   private List<String> pagers = List.of();
 
   /** The rules for each scenario, read once for the same reason. */
@@ -307,7 +307,7 @@ public final class MonitoringOptions {
         + scenarioArguments();
   }
 
-  /** Those of the options that replace keys of the scenario. */
+  /** The command-line text of the options that replace keys of the scenario. */
   public String scenarioArguments() {
     return profile.argument()
         + (history == null ? "" : " --history " + Durations.format(history.toMillis()));

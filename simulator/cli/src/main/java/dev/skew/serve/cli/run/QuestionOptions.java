@@ -120,7 +120,8 @@ final class QuestionOptions {
   /**
    * Writes the {@link #files}.
    *
-   * @param runOptions those with which {@code skew run} repeats the replay, each after a space
+   * @param runOptions the options with which {@code skew run} repeats the replay, each after a
+   *     space
    * @param hasRules whether they name the team's rules
    */
   void write(IncidentReport report, String runOptions, boolean hasRules, Console console) {

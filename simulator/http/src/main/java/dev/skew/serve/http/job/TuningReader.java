@@ -45,7 +45,7 @@ public record TuningReader(
   /**
    * What to simulate.
    *
-   * @param files those of the request, and any that a project adds
+   * @param files the monitoring files of the request, and any that a project adds
    * @param reference the scenario for whose profile the rules are parsed
    */
   private record Selection(TuneTarget target, MonitoringRequest files, Scenario reference) {}

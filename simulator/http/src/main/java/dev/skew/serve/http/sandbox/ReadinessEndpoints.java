@@ -38,7 +38,9 @@ public record ReadinessEndpoints(Team team, Sandboxes sandboxes, People people, 
     return team.progress(trainee).thenApply(List::of);
   }
 
-  /** Those with progress in the course, and the trainees with an account who have none yet. */
+  /**
+   * The trainees with progress in the course, and the trainees with an account who have none yet.
+   */
   private CompletionStage<List<Progress>> everyone() {
     return team.trainees()
         .thenCombine(

@@ -7,9 +7,9 @@ import java.util.Optional;
 /**
  * A recommendation as it is written and shown, whichever evidence has led to it.
  *
- * @param annotations those that change, sorted by name
- * @param values those of a Helm chart that hold the changed settings
- * @param caveats those of the proposal, and the annotations to check
+ * @param annotations the annotations that change, sorted by name
+ * @param values the values of a Helm chart that hold the changed settings
+ * @param caveats the caveats of the proposal, and the annotations to check
  * @param obstacle why it must be made by hand
  */
 public record RuleChange(

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Finds the values of a chart that give an alert a wanted setting. It guesses each from the changed
  * numbers, and reads the template with it to verify it.
  *
- * @param index that of the alert in its template
+ * @param index the position of the alert in its template
  */
 record ValueSearch(ChartTemplate template, int index) {
   /** Nobody wants a value such as 31.38888889 hours. */

@@ -18,7 +18,7 @@ import java.util.Optional;
  * One row of the fault-by-alert matrix.
  *
  * @param group the independent group whose alerts respond; empty if there is only one
- * @param alerts those that detected the fault in any run, in file order
+ * @param alerts the alerts that detected the fault in any run, in file order
  * @param firstPage the first page of any of them, timed at its delivery
  */
 public record FaultResponse(

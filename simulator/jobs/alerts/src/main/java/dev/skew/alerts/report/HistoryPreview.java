@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /**
  * The results of a history, to be read while the runs take place.
  *
- * @param names those of the alerts, in the order of the study
+ * @param names the names of the alerts, in the order of the study
  */
 public record HistoryPreview(HistoryStudy study, List<String> names) {
   private static final Limit ROWS = new Limit(30);

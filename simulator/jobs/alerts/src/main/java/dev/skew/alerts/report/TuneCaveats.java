@@ -92,7 +92,7 @@ record TuneCaveats(TuneReport report, TuneVerdicts verdicts) {
             "Use --profile to give simulated metrics your names, or --prometheus or --history to evaluate the rules on your own history."));
   }
 
-  /** Those with a proven effect are among the changes to make. */
+  /** Lists the lint findings. Findings with a proven effect are among the changes to make. */
   Section lintFindings() {
     Set<Problem> proven =
         report.tuning().rules().stream()

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /** The sections of a tuning report on what the runs showed: missed faults and false positives. */
 record TuneOutcomes(TuneReport report, TuneVerdicts verdicts) {
 
-  /** Those with the most rules to change come first. */
+  /** Lists the independent groups. Groups with the most rules to change come first. */
   Section groups() {
     Tuning tuning = report.tuning();
     Section section = Section.of("Independent groups").counting(tuning.groups(), "group");

@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
  * @param commands empty without a map, and on a server
  * @param examples by fault of the map, the run that shows it best
  * @param wiring the audit of the monitoring files, if there is one
- * @param templates those of Helm charts from which rules were read
+ * @param templates the templates of Helm charts from which rules were read
  */
 public record TuneReport(
     String file,

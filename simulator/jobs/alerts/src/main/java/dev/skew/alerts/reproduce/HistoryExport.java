@@ -21,7 +21,7 @@ import java.util.Set;
 /**
  * The moments of a history that decided the verdict on a rule, for a file of promtool tests.
  *
- * @param name that of the rule in the report
+ * @param name the name of the rule in the report
  * @param undecided the number of its episodes that no test rests on, because nobody has marked them
  */
 public record HistoryExport(

@@ -33,7 +33,7 @@ final class CatalogKinds {
   private CatalogKinds() {}
 
   /**
-   * @param roles those on whose nodes the search tries the generic faults anyway
+   * @param roles the roles on whose nodes the search tries the generic faults anyway
    */
   static List<FaultKind> of(Scenario scenario, List<String> roles) {
     List<ApplicableFault> searched =

@@ -6,8 +6,8 @@ package dev.skew.alerts.search;
  * @param strength its flags, or the name of its size in a catalog; empty if the kind has only one
  *     strength
  * @param runs runs that included it
- * @param outages those with an SLO violation
- * @param violations those that violated a property
+ * @param outages the runs with an SLO violation
+ * @param violations the runs that violated a property
  */
 public record FaultCoverage(
     String kind, String target, String strength, int runs, int outages, int violations) {}

@@ -11,7 +11,7 @@ import java.util.List;
  * The pages of a trial.
  *
  * @param pages the paging alerts that fired, delivered or not
- * @param alarms those that were delivered
+ * @param alarms the pages that were delivered
  * @param silent the alerts that could have paged and did not
  * @param warnings about routing
  * @param failure why no alert could have paged anyone; empty if one could

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  *
  * @param scenario its name
  * @param runs the number of runs
- * @param abortedRuns those that an invariant violation ended early
+ * @param abortedRuns the runs that an invariant violation ended early
  * @param virtualMillis their total duration
  * @param overall all rules together; any of them may detect a fault
  * @param fastestRules the rule that detects each fault first
@@ -49,7 +49,7 @@ import java.util.stream.Stream;
  * @param paged the notifications that page
  * @param baseline the routine events that were run
  * @param notes about the result as a whole
- * @param assumptions those of the scenarios
+ * @param assumptions the assumptions of the scenarios
  * @param runtimes sentences on the runtimes and queues that the verdicts assume
  * @param map present if the runs were on a team's own system
  * @param oldMap the same for the earlier rules or system
@@ -118,8 +118,8 @@ public record Tuning(
   /**
    * The notifications of one rule.
    *
-   * @param notified those to any receiver
-   * @param paged those that page
+   * @param notified the notifications to any receiver
+   * @param paged the notifications that page
    * @param problems why an alert that detected a fault reached no receiver
    * @param duplicated the earlier rules whose alerts have the same labels, and are sent as one with
    *     its own

@@ -27,7 +27,7 @@ public final class MergeBase {
   /**
    * Compares findings with those at the merge base of {@code HEAD} and a reference.
    *
-   * @param paths those that were audited; at least one
+   * @param paths the paths that were audited; at least one
    * @param audit audits the copy, which is deleted afterward
    * @throws BadInputException if the paths are not in one repository, or if that lacks the commit
    */

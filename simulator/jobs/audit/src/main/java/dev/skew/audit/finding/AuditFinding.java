@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param place where to repair it
  * @param broken the parts that it stops from working. An alert that depends on one is not wired if
  *     this is an error, and unknown otherwise.
- * @param alerts those that it affects. The audit adds those that depend on a broken part.
+ * @param alerts the alerts that it affects. The audit adds those that depend on a broken part.
  * @param page explains the check; a path in the distribution
  */
 public record AuditFinding(

@@ -41,7 +41,7 @@ import java.util.stream.Collectors;
  * @param units the loaded rules, one unit for each group
  * @param failingRules the last error of each rule that has one, by its {@link RuleKey}
  * @param configuration the loaded prometheus.yml
- * @param alertmanagerUrls those to which it sends alerts
+ * @param alertmanagerUrls the Alertmanagers to which the server sends alerts
  */
 public record RunningPrometheus(
     PrometheusServer server,

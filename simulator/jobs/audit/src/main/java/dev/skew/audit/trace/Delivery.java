@@ -29,7 +29,7 @@ public record Delivery(
    */
   public record Variant(PartialLabels labels, List<Router.Match> matches, Conclusion isDelivered) {}
 
-  /** Those that it can reach and that have an integration. */
+  /** The receivers that the alert can reach and that have an integration. */
   public List<String> receivers() {
     return variants.stream()
         .flatMap(each -> router.orElseThrow().receiversOf(each.matches).stream())

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * One target of a job.
  *
- * @param seriesLabels those that its series have whatever their metric
+ * @param seriesLabels the labels that its series have whatever their metric
  */
 record Scrape(
     ScrapeConfig job,

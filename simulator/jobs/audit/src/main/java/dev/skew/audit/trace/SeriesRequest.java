@@ -17,7 +17,7 @@ import java.util.Set;
  *
  * @param isOfScrape whether Prometheus itself writes the metric for each target
  * @param exporter the one that is known to have the metric
- * @param matchers those on the labels of targets
+ * @param matchers the matchers on the labels of targets
  */
 record SeriesRequest(
     boolean isOfScrape,

@@ -53,7 +53,7 @@ record StateMetrics(PrometheusServer server, Wiring wiring) {
         evidence);
   }
 
-  /** Those of each installation that can be behind a target; none unless all are known. */
+  /** The flags of each installation that can be behind a target; none unless all are known. */
   private List<StateMetricsFlags> flagsAt(Target target) {
     List<Manifest> objects = target.workload().map(List::of).orElseGet(() -> servicesAt(target));
     List<List<StateMetricsFlags>> found =

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param range the time to report on
  * @param gaps when nothing was recorded; rules are not evaluated then
  * @param incomplete when samples may be missing; rules are evaluated but do not count as tested
- * @param incidents those that are known, whose alerts are not false positives
+ * @param incidents the incidents that are known, whose alerts are not false positives
  */
 public record History(
     String source,

@@ -19,7 +19,7 @@ import java.util.function.Function;
 /** A backtest under a team's routing. Every count of false pages on a history comes from here. */
 public final class RoutedBacktest {
 
-  /** Those firings of a rule that can inhibit the alerts of other rules. */
+  /** The firings of a rule that can inhibit the alerts of other rules. */
   private record Inhibitor(RuleResult source, List<Firing> firings) {}
 
   private final Backtest backtest;

@@ -9,7 +9,7 @@ import java.util.OptionalDouble;
 /**
  * What a team has said about some episodes of an alert.
  *
- * @param labels those that the alert must have
+ * @param labels the labels that the alert must have
  * @param during present if the answer is about the one episode at that time
  * @param likeness otherwise, what the episodes are like, including those of the future
  */

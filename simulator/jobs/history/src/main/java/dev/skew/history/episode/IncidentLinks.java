@@ -28,7 +28,7 @@ record IncidentLinks(List<Episode> listed, ScopeLabels scope) {
         .toList();
   }
 
-  /** Those of them that it did not merely last through. */
+  /** The overlapping incidents that an episode did not merely last through. */
   List<Episode> of(RuleEpisode episode) {
     return overlapping(episode).stream()
         .filter(each -> each.namesAlerts() || firesIn(episode, each) || leadsInto(episode, each))

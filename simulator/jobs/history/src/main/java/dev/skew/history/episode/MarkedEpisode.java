@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 /**
  * An episode with what it meant.
  *
- * @param incidents those that it belongs to or, if it is undecided, may belong to; the first one
- *     first
+ * @param incidents the incidents that it belongs to or, if it is undecided, may belong to; the
+ *     first one first
  * @param beganAsUsual whether it was firing for another reason before those incidents, so that only
  *     its part within them is real
  */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A group of undecided episodes, for the team to mark.
  *
  * @param description when and where they happened, and how large they were
- * @param pages those that they caused, which is what an answer decides
+ * @param pages the number of pages that the episodes caused, which is what an answer decides
  * @param pagerTitles the titles of the entries of a pager export at those times
  * @param answers for each mark that decides, what to store if the team chooses it
  */

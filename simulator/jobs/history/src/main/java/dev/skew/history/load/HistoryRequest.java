@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param from by default, one day before the end on a server, and the start of a dump
  * @param to by default, the present or the last sample
- * @param zone that of times without one; UTC by default
+ * @param zone the time zone of times without one; UTC by default
  * @param usesRecorded whether the stored output of recording rules is read instead of recomputed
  */
 public record HistoryRequest(
@@ -44,7 +44,7 @@ public record HistoryRequest(
   /**
    * The known incidents.
    *
-   * @param documented those that were read from documents
+   * @param documented the incidents that were read from documents
    * @param notes tell the user which times were read
    * @param warnings about the documents
    */

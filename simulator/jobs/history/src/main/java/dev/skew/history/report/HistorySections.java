@@ -280,7 +280,7 @@ public record HistorySections(HistoryStudy study, List<ReportedRule> rules, bool
     return Stream.concat(rule.collect(Collectors.joining("\n")).stripIndent().lines(), comments);
   }
 
-  /** Those that no rule caught come first. */
+  /** Lists the incidents. Incidents that no rule caught come first. */
   private Section incidents() {
     List<Row> rows =
         study.incidents().stream()

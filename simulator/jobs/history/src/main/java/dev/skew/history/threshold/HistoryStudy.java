@@ -18,7 +18,8 @@ import java.util.List;
  * What a history says about a set of rules.
  *
  * @param routed scores each rule by its own episodes
- * @param incidents those that are listed or that an answer calls real, if they could be caught
+ * @param incidents the incidents that are listed or that an answer calls real, if they could be
+ *     caught
  * @param rules in the order of the alerts
  * @param fired all rules together
  * @param notified the same, counting only the alerts that reached a receiver, when they did

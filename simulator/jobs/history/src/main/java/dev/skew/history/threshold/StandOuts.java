@@ -36,7 +36,7 @@ record StandOuts(List<Episode> incidents, double usual, double background, doubl
   /**
    * What a movement of the value is compared with, in the units of its levels.
    *
-   * @param magnitude that of the rule's usual value
+   * @param magnitude the magnitude of the rule's usual value
    * @param headroom the distance from there to the rule's threshold
    */
   record Yardstick(double usual, double magnitude, double headroom) {}

@@ -37,7 +37,7 @@ final class Trials {
     return known.computeIfAbsent(edit, this::evaluate);
   }
 
-  /** Those that have been evaluated so far. */
+  /** The trials that have been evaluated so far. */
   Collection<Trial> known() {
     return known.values();
   }

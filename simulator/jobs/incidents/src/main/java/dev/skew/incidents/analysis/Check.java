@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param result the label of a {@link ReplayCheck.Result}
  * @param assumptions the unconfirmed ones on which the result rests
  * @param bases one for each row, and then those of the compared series
- * @param steps those of the scenario, and the rows that none of them covers
+ * @param steps the steps of the scenario, and the rows that none of them covers
  * @param timing the label of the result for the times of the steps
  */
 public record Check(

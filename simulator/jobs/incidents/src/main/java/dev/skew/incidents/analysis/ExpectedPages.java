@@ -96,7 +96,7 @@ record ExpectedPages(ItemRun tested, SimulationRunner runner) {
     return MonitoredRun.of(Optional.empty(), tested.run().request(), fewer, runner);
   }
 
-  /** Those of the team's alerts, in order. */
+  /** The pages of the team's alerts, in order. */
   private List<Alarm> pagesOf(MonitoredRun run) {
     return pagesOfAllRules(run)
         .filter(each -> isOfTeam(each.alert()))

@@ -23,7 +23,7 @@ final class PinnedSteps {
   /**
    * A command runs when it did. An observation starts to wait, or is checked, when it was.
    *
-   * @param results those of a run of a story with the same steps
+   * @param results the step results of a run of a story with the same steps
    */
   static Story of(Story story, List<StepResult> results, Predicate<StoryStep> isSelected) {
     Map<String, StepResult.Times> times =

@@ -75,7 +75,7 @@ public record StoryCheck(
    * <p>The responses run too, so that what they cause is not attributed to the faults. If they
    * cause all the harm, a further run shows whether it takes a fault to provoke them.
    *
-   * @param rules those by which the report's expectations were judged
+   * @param rules the rule groups by which the report's expectations were judged
    */
   public static StoryCheck of(
       RunRequest request, Report report, List<RuleGroup> rules, SimulationRunner runner) {

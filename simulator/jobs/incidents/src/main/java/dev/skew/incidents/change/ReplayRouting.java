@@ -34,7 +34,7 @@ public final class ReplayRouting {
         : Optional.empty();
   }
 
-  /** Those of some alerts that the routing of a replay sends as pages. */
+  /** The given alerts that the routing of a replay sends as pages. */
   public static List<Rule.Alerting> paging(
       List<Rule.Alerting> alerts, AlertingConfig alerting, Scenario scenario) {
     Routing routing = routed(alerting, scenario).routing().orElseThrow();

@@ -117,7 +117,7 @@ public final class DrillScenarios {
    * A scenario that expects only the given things and its own invariants. Those of its steps no
    * longer require a violation.
    *
-   * @param story that of the text
+   * @param story the story that the text contains
    * @param expectations each is the content of a YAML flow mapping
    */
   public static String ofCheck(String text, Story story, List<String> expectations) {

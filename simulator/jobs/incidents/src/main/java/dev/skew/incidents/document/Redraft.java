@@ -116,7 +116,7 @@ public final class Redraft {
     return all;
   }
 
-  /** Those had fewer facts, and replayed causes and rows that now need an answer. */
+  /** Earlier releases had fewer facts, and replayed causes and rows that now need an answer. */
   private boolean isOfEarlierRelease() {
     return stored.facts().size() < Topic.values().length;
   }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isDateCertain whether the date is that in the file name
  * @param year 0 if none is given
- * @param statedZone that of a note such as "All times are UTC"; empty if there is none
+ * @param statedZone the time zone of a note such as "All times are UTC"; empty if there is none
  * @param mentionedZone the first that follows a time, or is in the file name; empty if there is
  *     none
  */

@@ -19,7 +19,7 @@ import org.commonmark.parser.Parser;
  *
  * @param level the heading level, from 1; otherwise 0
  * @param text without markup
- * @param cells those of a table row
+ * @param cells the cells of a table row
  * @param isWrapped whether it continues a sentence that the line above leaves open
  */
 record PostmortemLine(

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * The text that Slack shows for a message: its blocks or text, attachments and files.
  *
- * @param names those of users and channels, by their ID
+ * @param names the names of users and channels, by their ID
  */
 record SlackText(Map<String, String> names) {
   /** A link, channel or mention, with an optional label. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name for messages
  * @param isEncodingGuessed whether it was not Unicode, and was read as Windows-1252
- * @param channel that of a day in a Slack export; otherwise empty
+ * @param channel the channel of a day in a Slack export; otherwise empty
  */
 public record TimelineFile(String name, String text, boolean isEncodingGuessed, String channel) {
 

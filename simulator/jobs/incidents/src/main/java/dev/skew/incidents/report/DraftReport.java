@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 /**
  * A drafted scenario, with what it suggests and assumes.
  *
- * @param edits those of the request, with the answers and the fits that were added
+ * @param edits the edits of the request, with the answers and the fits that were added
  * @param trials the causes that were simulated
  * @param listsAllCauses whether the user asked for all other causes too
  * @param fit present if the metrics were fitted

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 /**
  * The steps of a story that an action item takes away.
  *
- * @param gone those that happen with every seed as it happened, and with none under the item
+ * @param gone the steps that happen with every seed as it happened, and with none under the item
  * @param consequences the names of the steps that are known to come from the faults
  * @param remaining the names of those of them that emerge with some seed under the item
  */

@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
  * How the users' requests fared in one run.
  *
  * @param incident the requests from the first fault on
- * @param delayed those of them that succeeded after more than a second
+ * @param delayed the incident's requests that succeeded after more than a second
  * @param healthy the requests in the second half of the time before that fault, when the system has
  *     started
  * @param healthyLatency the mean time of those that succeeded, in seconds

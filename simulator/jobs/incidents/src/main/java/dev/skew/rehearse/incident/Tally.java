@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The simulated requests of a period.
  *
- * @param slow those that took over half the recorded latency; null if the record has none
+ * @param slow the requests that took over half the recorded latency; null if the record has none
  * @param hasImpact whether they fared worse than before the fault
  */
 public record Tally(
@@ -32,7 +32,7 @@ public record Tally(
     return runs.stream().mapToDouble(figure).average().orElseThrow();
   }
 
-  /** Those that failed or were slow. */
+  /** The number of requests that failed or were slow. */
   public long affected() {
     return failed + (slow == null ? 0 : slow);
   }

@@ -23,7 +23,7 @@ final class UserRequests {
    * The period in which requests failed or were slow.
    *
    * @param requests the number of requests in it
-   * @param affected those of them that failed or were slow
+   * @param affected the requests in it that failed or were slow
    * @param medianNanos their median latency; empty if most of them failed
    * @param failedKind {@code reads} or {@code writes} if the other kind succeeded; otherwise empty
    * @param isOver whether requests succeeded again before the run ended
@@ -82,7 +82,7 @@ final class UserRequests {
     return own.isEmpty() ? Optional.empty() : Optional.of(new UserRequests(own, weight, latency));
   }
 
-  /** Those that needed the recorded service, or else those to the most affected target. */
+  /** The requests that needed the recorded service, or else those to the most affected target. */
   static UserRequests of(List<Request> all, Optional<Duration> latency) {
     return toService(all, latency).orElseGet(() -> ofClients(all, latency));
   }
@@ -102,7 +102,7 @@ final class UserRequests {
         all.stream().filter(each -> each.target().equals(target)).toList(), each -> 1, latency);
   }
 
-  /** Those that began from one time and before another. */
+  /** The requests that began from one time and before another. */
   UserRequests between(long fromNanos, long toNanos) {
     return new UserRequests(
         requests.stream()

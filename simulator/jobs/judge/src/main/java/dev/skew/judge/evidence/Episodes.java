@@ -54,7 +54,7 @@ public final class Episodes {
     return list.stream().filter(Episode::isHarmful).toList();
   }
 
-  /** Those whose scope includes an alert. */
+  /** The episodes whose scope includes an alert. */
   public Episodes concerning(Labels alert) {
     return new Episodes(list.stream().filter(each -> each.concerns(alert)).toList(), justified);
   }

@@ -23,7 +23,7 @@ public final class Catches {
   /**
    * Adds an alert that fired, or was delivered, at some time.
    *
-   * @param episodes those that concern the alert
+   * @param episodes the episodes that concern the alert
    */
   public void add(Episodes episodes, Firing firing, long atMillis) {
     for (Episode each : episodes.list()) {

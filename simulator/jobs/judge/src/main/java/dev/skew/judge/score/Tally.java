@@ -11,9 +11,9 @@ import java.util.Locale;
 /**
  * What alerts achieved in a period.
  *
- * @param incidents those that began in it, and that the alerts could have caught
+ * @param incidents the number of incidents that began in it, and that the alerts could have caught
  * @param catches in the order of the incidents
- * @param falsePages those that no real episode justifies
+ * @param falsePages the number of pages that no real episode justifies
  * @param undecidedPages the part of these of which nobody has said that it is noise
  * @param weeks the time for which there was data
  */

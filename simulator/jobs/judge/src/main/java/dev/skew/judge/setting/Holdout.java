@@ -34,7 +34,7 @@ public sealed interface Holdout {
   /**
    * The result once the later period of a history is known.
    *
-   * @param noisePages those in the later period
+   * @param noisePages the number of noise pages in the later period
    * @param isAsGoodAsHindsight whether the whole history supports no setting that catches more
    */
   record LaterPeriod(int noisePages, boolean isAsGoodAsHindsight) implements Holdout {

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param sentence one line for the report, without a capital letter or a final period
  * @param detected the faults or incidents that it fired for
- * @param missed those that it should have fired for
+ * @param missed the faults or incidents that it should have fired for
  */
 public record Observation(
     Behavior behavior, String sentence, List<Detected> detected, List<String> missed) {

@@ -70,7 +70,7 @@ public record Failure(
   /**
    * How a rule fired.
    *
-   * @param runs those in which it did
+   * @param runs the number of runs in which it fired
    * @param endBeforeDue whether each of its alerts resolved before its notification was due
    */
   public record Firings(int runs, boolean endBeforeDue) {}
@@ -87,7 +87,7 @@ public record Failure(
   /**
    * What the rules do in the runs of a fault.
    *
-   * @param alerts those that fired in any run, from the first to the last
+   * @param alerts the alerts that fired in any run, from the first to the last
    * @param burst the most separate pages within five minutes
    */
   public record Alerting(int runs, int pagedRuns, List<Alert> alerts, int burst) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public record OpenSetting(SettingValue assumed, List<SettingValue> others, List<Failure> failures) {
 
-  /** Those of a map, the one with the most harm at stake first. */
+  /** The open settings of a map, the one with the most harm at stake first. */
   public static List<OpenSetting> of(CoverageMap map) {
     Map<SettingValue, OpenSetting> all = new LinkedHashMap<>();
     for (Failure failure : map.failures()) {

@@ -33,7 +33,7 @@ public record SymptomRule(
   /**
    * The rules that a system can exercise, first those on the team's own metrics.
    *
-   * @param labels those that make an alert of the team page
+   * @param labels the labels that make an alert of the team page
    */
   public static List<SymptomRule> of(
       Scenario system, Adoption adoption, RuleSet team, Map<String, String> labels) {

@@ -49,7 +49,7 @@ public final class Aiming {
   /**
    * What an alert reads, and how that must change.
    *
-   * @param bindings those of one signal; a metric can combine several
+   * @param bindings the bindings of one signal; a metric can combine several
    */
   private record Target(Reading reading, Trigger trigger, List<Binding> bindings) {
 
@@ -152,8 +152,8 @@ public final class Aiming {
   }
 
   /**
-   * @param bindings those of all services
-   * @param runtime that of the planned application; empty for none
+   * @param bindings the metric bindings of all services
+   * @param runtime the runtime of the planned application; empty for none
    */
   public Aiming(AdoptedAlert alert, List<Binding> bindings, Optional<String> runtime) {
     this.runtime = runtime;
@@ -173,7 +173,7 @@ public final class Aiming {
     }
   }
 
-  /** Those of some faults that are aimed at the alert. */
+  /** The given faults that are aimed at the alert. */
   List<Hit> hits(List<PlannedFault> faults) {
     List<Hit> hits = hits(faults, Matching.STRICT);
     return hits.isEmpty() ? hits(faults, Matching.LOOSE) : hits;

@@ -49,7 +49,7 @@ final class BuiltInPlanner implements Planner {
    * A rule that can be tested.
    *
    * @param possible the systems that have its series
-   * @param monitored those of them that it is about
+   * @param monitored the possible systems that it is about
    */
   private record Placement(
       String name,

@@ -151,7 +151,7 @@ public record ReplayedFaults(Monitoring run, Adoption adoption, List<ApplicableF
   }
 
   /**
-   * Those of some selectors that the replay lowers, unless the alert waits for a rise. The catalogs
+   * The given selectors that the replay lowers, unless the alert waits for a rise. The catalogs
    * name only the series for which a fault is the best test, and a command need not be in them.
    */
   private static Set<String> lowered(

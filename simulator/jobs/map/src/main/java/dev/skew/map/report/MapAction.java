@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * One change, and the failures that it closes or decides. Each gap belongs to exactly one action. A
  * conditional failure belongs to each question that decides it.
  *
- * @param failures those that ran, the most harmful first
+ * @param failures the failures that ran, the most harmful first
  */
 public record MapAction(MapFix fix, List<Failure> failures) {
   /** An answer may show that there is no gap, so the harm at stake counts only in part. */

@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * What a coverage map says about one component.
  *
- * @param failures those that ran on it, the worst findings first
+ * @param failures the failures that ran on it, the worst findings first
  * @param like the equivalent components on which some of its faults ran instead
  * @param findings one for each of its planned faults that was not skipped, from the worst to the
  *     best

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param group its independent group; empty if it belongs to every group
  * @param names the adopted names, as {@code label="value"}
  * @param assumed the assumed bindings that it reads
- * @param signals those that its metrics are bound to, by metric name
+ * @param signals the signals that its metrics are bound to, by metric name
  * @param findings its lint findings, and those of the recording rules that it reads
  * @param isPlanned whether the runs are those of an automatic plan, whose traffic and sizes are
  *     assumptions

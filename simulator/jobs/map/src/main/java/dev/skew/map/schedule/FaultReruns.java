@@ -43,7 +43,7 @@ final class FaultReruns {
    * The runs of one variant.
    *
    * @param applied all of its alternatives, including those that the fault did not meet
-   * @param strains those of its first run, and of any variant that it builds on
+   * @param strains the strains of its first run, and of any variant that it builds on
    */
   private record Tried(List<Alternative> applied, List<FaultRun> runs, Strains strains) {
     Tried after(Tried earlier) {

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param file that contains it
  * @param reads the recording rules that it needs, in dependency order
  * @param score on the held-out seeds
- * @param faults those that it is recommended for
+ * @param faults the faults that it is recommended for
  * @param target the rule file that it belongs in
  */
 public record Addition(

@@ -54,7 +54,7 @@ public final class BuiltInRuleAdvisor {
    * Scores the built-in rules.
    *
    * @param rules their results in the same runs as the user's rules
-   * @param faults those of the automatic plan, if there is one
+   * @param faults the faults of the automatic plan, if there is one
    */
   public BuiltInRuleAdvisor(
       RuleSet builtIn, List<RuleRuns> rules, RuleSet userRules, List<PlannedFault> faults) {

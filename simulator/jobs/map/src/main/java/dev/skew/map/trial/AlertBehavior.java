@@ -12,7 +12,7 @@ import java.util.Optional;
  * What an alert did in one run, before routing.
  *
  * @param ownThreshold the index of the written threshold among the episodes
- * @param transitions those of the alert as it is written
+ * @param transitions the state transitions of the alert as it is written
  * @param episodes for each candidate threshold, the periods in which the condition was true
  * @param failure the first error of its evaluation
  */

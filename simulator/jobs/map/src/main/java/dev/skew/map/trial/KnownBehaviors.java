@@ -30,7 +30,10 @@ final class KnownBehaviors {
       new HashMap<>(); // never iterated
   private final Map<String, AlertBehavior> stored = new HashMap<>(); // never iterated
 
-  /** Those that this tuning has used. Only they are stored again, so that edits do not pile up. */
+  /**
+   * The behaviors that this tuning has used. Only they are stored again, so that edits do not pile
+   * up.
+   */
   private final Map<String, AlertBehavior> used = new TreeMap<>();
 
   static KnownBehaviors read(Packed.In in) {

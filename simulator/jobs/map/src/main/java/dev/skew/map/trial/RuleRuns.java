@@ -37,10 +37,10 @@ public record RuleRuns(
 
   public static final int BUILT_IN = 1;
 
-  /** That of the corrected versions of the rules under test. */
+  /** The index of the corrected versions of the rules under test. */
   public static final int REPAIRED = 2;
 
-  /** That of the rules to compare with, if there are any. */
+  /** The index of the rules to compare with, if there are any. */
   public static final int OLD = 3;
 
   private static final long STARTUP_MILLIS = 5 * 60_000;

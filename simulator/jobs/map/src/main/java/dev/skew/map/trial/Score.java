@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param detections per injected fault
  * @param truePositives alarms that started during a fault or its aftereffects
  * @param falsePositives all other alarms
- * @param baselineFalsePositives those in fault-free runs
+ * @param baselineFalsePositives the false positives in fault-free runs
  * @param noise the same by source
  * @param isAlwaysFiring whether most fault-free runs ended with an alarm still firing
  * @param resetSeconds from the end of a fault to the end of an alarm that outlasted it; ascending

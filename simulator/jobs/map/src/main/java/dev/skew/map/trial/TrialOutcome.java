@@ -46,7 +46,7 @@ public record TrialOutcome(
   /**
    * The runs of a fault with other settings.
    *
-   * @param changes those that had an effect
+   * @param changes the changed settings that had an effect
    * @param outcomes one for each seed that ran
    */
   public record Rerun(List<Alternative> changes, List<TrialOutcome> outcomes) {
@@ -247,7 +247,7 @@ public record TrialOutcome(
       boolean isPaging,
       boolean isRepeat) {}
 
-  /** Those of the unresolved limits that can have changed the effect of the fault. */
+  /** The unresolved limits that can have changed the effect of the fault. */
   public List<UnresolvedLimit> unresolvedInFault() {
     return unresolved.stream()
         .filter(limit -> faultWindows.stream().anyMatch(window -> window.overlaps(limit)))

@@ -27,7 +27,7 @@ public final class WaitingSteps {
   private final Map<TrialOutcome.Key, StepTimes> known = new ConcurrentHashMap<>(); // not iterated
 
   /**
-   * @param rules those under test, for whose alerts a step can wait
+   * @param rules the rules under test, for whose alerts a step can wait
    */
   public WaitingSteps(RunSources sources, List<Experiment> experiments, List<RuleGroup> rules) {
     this.sources = sources;

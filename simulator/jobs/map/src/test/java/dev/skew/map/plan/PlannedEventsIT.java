@@ -214,7 +214,7 @@ class PlannedEventsIT {
     assertThat(commands("page-cache", "hosts: { default: { disk: 20GiB } }")).isEmpty();
   }
 
-  /** Those of an event on a team's own system with one service. */
+  /** The commands of an event on a team's own system with one service. */
   private static List<String> commands(String event, String section) {
     Scenario system =
         TestScenarios.read(

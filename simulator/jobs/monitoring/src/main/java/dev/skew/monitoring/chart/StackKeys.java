@@ -17,7 +17,7 @@ final class StackKeys {
   /**
    * A map in the values.
    *
-   * @param keys those that concern wiring; the chart has many more
+   * @param keys the keys that concern wiring; the chart has many more
    * @param misplaced keys that belong to another map
    */
   private record Section(List<String> path, List<String> keys, List<String> misplaced) {}

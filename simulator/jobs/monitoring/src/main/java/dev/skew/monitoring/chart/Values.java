@@ -58,7 +58,7 @@ public final class Values {
     return given(values, keys).map(ConfigFile::text);
   }
 
-  /** Those of some keys that are {@link #given}. */
+  /** The entries of the listed keys that are {@link #given}. */
   static Mapping pick(ConfigFile values, List<String> keys) {
     Mapping picked = ConfigTree.emptyMap(values.origin());
     for (String key : keys) {

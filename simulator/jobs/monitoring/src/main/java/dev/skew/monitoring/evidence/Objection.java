@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A setting that the real program refuses or ignores, or that Skew does not understand.
  *
- * @param parts those that it stops, or whose behavior it leaves open
+ * @param parts the parts of the monitoring that it stops, or whose behavior it leaves open
  * @param message never quotes a value that can be a credential
  * @param unless why the program may get something else, such as a script that edits the file
  */

@@ -42,7 +42,7 @@ public final class FileTree {
    * A file, or something that may hide files: a broken link, or a directory that cannot be listed.
    *
    * @param path its own name
-   * @param otherNames those that symbolic links give it
+   * @param otherNames the names that symbolic links give it
    * @param problem the message that says why it cannot be opened
    */
   public record Entry(Path path, List<Path> otherNames, Optional<String> problem) {}

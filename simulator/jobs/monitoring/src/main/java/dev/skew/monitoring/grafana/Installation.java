@@ -68,7 +68,7 @@ record Installation(
         : this;
   }
 
-  /** That of each of its servers. */
+  /** The part that stands for each of its servers. */
   Part part() {
     return new Part(
         Part.Kind.SERVER, origin, container.map(each -> each.origin().toString()).orElse(""));

@@ -11,7 +11,7 @@ import java.util.Optional;
  * A setting with which Grafana cannot evaluate or deliver an alert.
  *
  * @param isReal yes if the files show it, possibly under an assumption; otherwise unknown
- * @param parts those that it stops
+ * @param parts the parts of the monitoring that it stops
  * @param rule the title of the rule at {@code place}, if it stops only that one
  */
 public record ProvisioningDefect(

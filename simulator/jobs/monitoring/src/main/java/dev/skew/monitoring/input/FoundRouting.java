@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * A routing that an audit finds, as a text that {@link #read} takes.
  *
- * @param text that of the file, unless the routing is compiled
+ * @param text the text of the file, unless the routing is compiled
  * @param isCompiled whether the file alone does not give this tree
  * @param router empty if the file is invalid, or is for no Alertmanager that the audit knows
  */

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /**
  * The rules that an audit finds in one file, as a text that {@link RuleFile#read} takes.
  *
- * @param text that of the file, unless the rules are extracted
+ * @param text the text of the file, unless the rules are extracted
  * @param isExtracted whether the rules had to be decoded or assembled, so that the file cannot be
  *     edited
  * @param problems the errors of extracted rules; those of others are found by reading the text

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /**
  * What the values of a Helm chart determine of the rules in its templates.
  *
- * @param files those that the templates and notes account for
+ * @param files the files that the templates and notes account for
  */
 record NamedChart(List<ChartTemplate> templates, List<String> notes, Set<Path> files) {
   private static final Pattern TEMPLATE = Pattern.compile("(?i)\\.(ya?ml|tpl)$");

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * An object on its way through kustomizations.
  *
- * @param patches those that were applied, in order
+ * @param patches the patches that were applied, in order
  * @param unapplied the changes that could not be applied
  */
 record Resource(

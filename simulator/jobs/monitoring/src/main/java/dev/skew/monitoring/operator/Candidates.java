@@ -85,12 +85,12 @@ final class Candidates {
     words = new Vocabulary(byWord.keySet());
   }
 
-  /** Those with a name or a label value that equals a word, or that the word misspells. */
+  /** The candidates with a name or a label value that equals a word, or that the word misspells. */
   List<Candidate> mentioning(String word) {
     return byWord.getOrDefault(words.correct(word).orElse(word), List.of());
   }
 
-  /** Those of any namespace whose labels can match. */
+  /** The candidates of any namespace whose labels can match. */
   List<Candidate> matching(LabelSelector selector) {
     return selector.requiredLabels().known().entrySet().stream()
         .map(label -> mayHave(label.getKey(), label.getValue()))

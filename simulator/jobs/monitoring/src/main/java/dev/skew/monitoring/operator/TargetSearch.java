@@ -68,7 +68,7 @@ final class TargetSearch {
     return possible.stream().map(Candidate::object).toList();
   }
 
-  /** Those of them whose labels are known to match. */
+  /** The objects whose labels are known to match. */
   List<Manifest> certain() {
     return certain.stream().map(Candidate::object).toList();
   }

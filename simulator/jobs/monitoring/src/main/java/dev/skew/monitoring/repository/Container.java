@@ -36,7 +36,7 @@ public record Container(
   /**
    * How other services of a Compose project reach a container.
    *
-   * @param networks those that it joins
+   * @param networks the networks that it joins
    * @param isIsolated whether it can resolve only the services of the repository by a short name
    * @param hasOwnLoopback false if it shares the network of the host or of another container
    * @param ports the container's port for each published port

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * The parsed files of a repository, for all of its environments.
  *
  * @param files by name
- * @param documents those that are no manifests, including the files inside other files
+ * @param documents the documents that are not manifests, including the files inside other files
  * @param skipped the tests and examples that concern monitoring
  */
 public record Repository(

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param name for messages, and for resolving the paths in it; with forward slashes
  * @param path below the directory that was searched
  * @param content throws {@link BadInputException} if the file cannot be read
- * @param otherNames those that symbolic links give it
+ * @param otherNames the names that symbolic links give it
  * @param location on the disk, if a search of a directory has found it
  */
 public record RepositoryFile(

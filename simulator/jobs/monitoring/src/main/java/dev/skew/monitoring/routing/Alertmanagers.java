@@ -42,10 +42,12 @@ public final class Alertmanagers {
   private final RouterReader reader;
   private final OperatedAlertmanagers operated;
 
-  /** Those with a configuration file that no Alertmanager resource uses. */
+  /** The Alertmanagers with a configuration file that no Alertmanager resource uses. */
   private final List<Configured> plain = new ArrayList<>();
 
-  /** Those that the operator runs or, if the files have none of its resources, may run. */
+  /**
+   * The Alertmanagers that the operator runs or, if the files have none of its resources, may run.
+   */
   private final List<Alertmanager> inCluster = new ArrayList<>();
 
   /** An Alertmanager with the {@link ConfigFile#id} of its file. */
@@ -159,7 +161,7 @@ public final class Alertmanagers {
     return operated.unselected();
   }
 
-  /** Those that can get the alerts of a server; at least one. */
+  /** The Alertmanagers that can get the alerts of a server; at least one. */
   public List<Alertmanager> of(PrometheusServer server) {
     if (server.origin().equals(Origin.ASSUMED)) {
       return orUnknown(inCluster);
@@ -200,7 +202,7 @@ public final class Alertmanagers {
         nearest(place, inCluster).stream().map(each -> each.inUseIf(isMeant)).toList());
   }
 
-  /** Those whose configuration is nearest to a file; at least one. */
+  /** The Alertmanagers whose configuration is nearest to a file; at least one. */
   public List<Alertmanager> near(String file) {
     List<Alertmanager> candidates =
         plain.isEmpty() ? inCluster : plain.stream().map(Configured::alertmanager).toList();
@@ -208,7 +210,7 @@ public final class Alertmanagers {
         nearest(file, candidates).stream().map(each -> each.inUseIf(IS_NEAREST)).toList());
   }
 
-  /** Those at an address that a file states. */
+  /** The Alertmanagers at an address that a file states. */
   public List<Alertmanager> at(Target target, String place) {
     if (!hosts.of(target).isEmpty()) {
       return runBy(hosts.of(target), place);

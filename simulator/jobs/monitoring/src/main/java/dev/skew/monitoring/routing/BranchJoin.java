@@ -81,7 +81,7 @@ final class BranchJoin {
     sources.inhibitions().forEach(each -> inhibitions.add(each.onlyIf(branch.isIncluded())));
   }
 
-  /** That of the operator, as far as the resource states it, or else its place. */
+  /** The operator's prefix for receiver names, as far as the resource states it, or its place. */
   private String prefixOf(Manifest resource) {
     String namespace = resource.file().text("metadata", "namespace");
     String name = namespace.isEmpty() ? resource.name() : namespace + "/" + resource.name();

@@ -21,7 +21,7 @@ public record Integration(
         .toList();
   }
 
-  /** Those of a receiver in a configuration file or an AlertmanagerConfig. */
+  /** The integrations of a receiver in a configuration file or an AlertmanagerConfig. */
   static List<Integration> in(ConfigFile receiver, Optional<ConfigFile> global) {
     List<Integration> all = new ArrayList<>();
     for (String key : receiver.entries().keySet()) {

@@ -17,7 +17,7 @@ record SecretFiles(Deployment deployment) {
   private static final Pattern SUBSTITUTION =
       Pattern.compile("^\\s*+envsubst[^<]*+< *+([^\\s>]++) *+> *+(\\S++)");
 
-  /** Those that are nearest to the file that refers to the Secret. */
+  /** The files for a key of a Secret that are nearest to the file that refers to the Secret. */
   List<ConfigFile> find(String name, String key, ConfigFile referrer) {
     List<ConfigFile> stored =
         repository().entry(name, key, referrer.origin()).stream()

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * A routing as far as it could be read.
  *
- * @param problems those that no placeholder explains
+ * @param problems the problems that no placeholder explains
  * @param gap a placeholder that stands for the root, or for keys of a route
  */
 record TreeReading(Optional<Router> router, List<Problem> problems, Optional<Origin> gap) {

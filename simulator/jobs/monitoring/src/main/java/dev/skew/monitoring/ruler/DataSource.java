@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * What answers the queries of a ruler.
  *
- * @param servers those whose series it has
+ * @param servers the Prometheus servers whose series it has
  * @param isComplete whether it has only their series
  * @param isQueried whether it evaluates the queries as PromQL, with the assumptions behind {@code
  *     servers}

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  *
  * @param scope the rules that query this data source. A program is one server for each of its data
  *     sources.
- * @param alertmanagers those that can get its alerts; at least one
+ * @param alertmanagers the Alertmanagers that can get its alerts; at least one
  */
 public record RemoteRuler(
     RuleLoading loading,

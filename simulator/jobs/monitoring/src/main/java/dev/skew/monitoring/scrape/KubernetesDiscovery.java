@@ -136,7 +136,9 @@ public final class KubernetesDiscovery {
                 .toList());
   }
 
-  /** Those that can pass the narrowest step that keeps one value of a meta label. */
+  /**
+   * The discoverable targets that can pass the narrowest step that keeps one value of a meta label.
+   */
   private List<Discoverable> candidates(String role, Relabeling relabeling) {
     List<Discoverable> matching = offered(role);
     if (matching.size() <= 1) {

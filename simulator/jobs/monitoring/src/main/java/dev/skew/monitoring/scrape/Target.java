@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * A target after relabeling, or all targets of one service discovery.
  *
- * @param labels those of its series {@code up}
+ * @param labels the labels of its series {@code up}
  * @param address empty if it is not known
  * @param probedUrl what a prober at the address is asked to test; it can hold credentials
  * @param workload the Service or the workload of the repository that discovery finds

@@ -53,16 +53,16 @@ public final class TargetPrograms {
 
   /** Whose metrics a target serves. */
   public enum Role {
-    /** Those of a known exporter, or of another widely used program. */
+    /** The metrics of a known exporter, or of another widely used program. */
     COMMON_PROGRAM,
-    /** Those of other targets, with their {@code up}. */
+    /** The metrics of other targets, with their {@code up}. */
     COLLECTOR,
-    /** Those that others send to it, or that it fetches from them. */
+    /** The metrics that others send to it, or that it fetches from them. */
     RELAY,
-    /** Those of the kubelet itself. It serves those of containers at another path. */
+    /** The metrics of the kubelet itself. It serves those of containers at another path. */
     KUBELET,
     APPLICATION,
-    /** Those of whatever else runs in the cluster. */
+    /** The metrics of whatever else runs in the cluster. */
     UNSEEN
   }
 

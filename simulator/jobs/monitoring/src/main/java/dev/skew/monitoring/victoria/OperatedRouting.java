@@ -71,7 +71,7 @@ final class OperatedRouting {
     return unselected;
   }
 
-  /** Those that the notifiers of a VMAlert name; at least one. */
+  /** The Alertmanagers that the notifiers of a VMAlert name; at least one. */
   List<Alertmanager> notifiedBy(List<ConfigFile> notifiers, Origin sender) {
     List<Operated> named =
         all.stream()

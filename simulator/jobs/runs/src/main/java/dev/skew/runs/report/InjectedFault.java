@@ -30,7 +30,7 @@ public final class InjectedFault {
   private long clearedNanos;
 
   /**
-   * @param step that of the story which has the command, if any
+   * @param step the story step that has the command, if any
    */
   InjectedFault(int number, FaultEvent.Injected first, long startNanos, Optional<StoryStep> step) {
     this.isFault =

@@ -98,7 +98,7 @@ record VerdictStory(Report report) {
         .anyMatch(step -> step.expectations().contains(expectation));
   }
 
-  /** Those that only some seeds have to meet. */
+  /** The unmet expectations that only some seeds have to meet. */
   private Stream<StoryRow> unluckyExpectations() {
     return report.expectations().stream()
         .filter(each -> !each.met() && each.scope() == Report.Scope.SOME_SEED && !each.untested())

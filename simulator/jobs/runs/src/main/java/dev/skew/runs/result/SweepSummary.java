@@ -128,12 +128,12 @@ public final class SweepSummary {
         .count();
   }
 
-  /** Those of the scenario. */
+  /** The assumptions of the scenario. */
   public List<String> assumptions() {
     return assumptions;
   }
 
-  /** Those of the first run that has the most. */
+  /** The warnings of the first run that has the most. */
   public List<String> warnings() {
     return warnings;
   }

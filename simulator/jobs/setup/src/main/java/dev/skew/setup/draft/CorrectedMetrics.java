@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * Writes into a finished profile what the user says about its targets and metrics.
  *
- * @param adoption that of the rules and dashboards, if there are any
+ * @param adoption the adopted names of the rules and dashboards, if there are any
  */
 record CorrectedMetrics(
     ProfileFile profile, Nodes nodes, Optional<Adoption> adoption, Notes notes) {

@@ -70,7 +70,7 @@ sealed interface MonitoringCorrection {
    * What a metric means.
    *
    * @param signal only for the kind {@code SIGNAL}
-   * @param services those that export it; empty for all
+   * @param services the services that export it; empty for all
    * @param peer the only dependency that it is about
    */
   record Meaning(

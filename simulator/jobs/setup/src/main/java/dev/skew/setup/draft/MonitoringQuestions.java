@@ -53,7 +53,7 @@ public final class MonitoringQuestions {
   private final List<AdoptedAlert> paging;
 
   /**
-   * @param adoption that of the alerts on the team's system
+   * @param adoption the adopted names of the alerts on the team's system
    * @param routing empty if the team has none
    * @param ownName gives the user's name for a component of the scenario
    */

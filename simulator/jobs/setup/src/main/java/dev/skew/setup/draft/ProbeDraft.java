@@ -81,7 +81,7 @@ final class ProbeDraft {
                     .contains(each.role()));
   }
 
-  /** That of the longest route which leads to a path. */
+  /** The backend of the longest route which leads to a path. */
   private static Optional<Node> backendOf(Node ingress, String path) {
     NavigableMap<String, Node> routes = new TreeMap<>();
     ingress

@@ -91,13 +91,16 @@ public final class Measurements {
   /**
    * Starts without any series.
    *
-   * @param matchers those that a series must satisfy
+   * @param matchers the label matchers that a series must satisfy
    */
   public Measurements(List<LabelMatcher> matchers) {
     this.matchers = matchers;
   }
 
-  /** Those for a metric. The namespace of a proxy or a collector is not that of its calls. */
+  /**
+   * The label matchers for a metric. The namespace of a proxy or a collector is not that of its
+   * calls.
+   */
   public List<LabelMatcher> matchers(String metric) {
     boolean isThirdParty = use(metric).isThirdParty;
     return matchers.stream().filter(each -> !isThirdParty || !isNamespace(each)).toList();

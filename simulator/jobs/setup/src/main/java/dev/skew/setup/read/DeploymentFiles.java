@@ -48,7 +48,8 @@ final class DeploymentFiles {
   /**
    * Returns the files other than those of Compose, and tells the user of the choice. Call it once.
    *
-   * @param namedApplications those in the files that the user has named, which are read in any case
+   * @param namedApplications the applications in the files that the user has named, which are read
+   *     in any case
    * @param isNamed whether the user has named files with workloads, and so made the choice
    * @param composeProject the Compose files that are read
    */

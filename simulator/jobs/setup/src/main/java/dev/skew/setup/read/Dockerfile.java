@@ -39,7 +39,7 @@ final class Dockerfile {
    * Prepares to read a Dockerfile once.
    *
    * @param context gives the files at a path of the build context, as {@link SourceFile#filesAt}
-   * @param arguments those of the build
+   * @param arguments the arguments of the build
    */
   Dockerfile(
       SourceFile file,

@@ -199,7 +199,9 @@ final class Environments {
         .orElseGet(() -> lastNameIn(text));
   }
 
-  /** That of the innermost directory that has one, unless a name below it says otherwise. */
+  /**
+   * The environment of the innermost directory that has one, unless a name below it says otherwise.
+   */
   private Optional<String> ofDirectory(String path) {
     return ofDirectories.entrySet().stream()
         .filter(each -> path.startsWith(each.getKey() + "/"))
@@ -270,7 +272,7 @@ final class Environments {
    * Tells the user of a choice, if there was one, and asks if several could be production.
    *
    * @param read the files and directories that were read
-   * @param alternatives those that deploy the same system in another way
+   * @param alternatives the files that deploy the same system in another way
    * @param rivals the paths of the deployments that no name tells apart, the one that was read
    *     first
    */

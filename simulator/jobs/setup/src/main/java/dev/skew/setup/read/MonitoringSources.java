@@ -66,8 +66,8 @@ public final class MonitoringSources {
   }
 
   /**
-   * Those that scrape. Running servers come first, because what is measured outranks what is
-   * stated.
+   * The Prometheus servers that scrape. Running servers come first, because what is measured
+   * outranks what is stated.
    */
   public List<PrometheusServer> servers() {
     return Stream.concat(

@@ -32,7 +32,7 @@ final class NamespaceVariables {
   private final Notes notes;
   private final Set<String> ofDeployment = new TreeSet<>();
 
-  /** Those in fields other than the namespace of an object, such as the labels of rules. */
+  /** The variables in fields other than the namespace of an object, such as the labels of rules. */
   private final Set<String> ofOtherFields = new TreeSet<>();
 
   private final Set<String> filesToFill = new TreeSet<>();

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param searchPath where helm and kustomize are, in the form of the variable {@code PATH}
  * @param values further values for the charts
- * @param namespace that of the charts; by default the name of the first
+ * @param namespace the namespace of the charts; by default the name of the first
  */
 public record Rendering(String searchPath, List<Path> values, Optional<String> namespace) {
 

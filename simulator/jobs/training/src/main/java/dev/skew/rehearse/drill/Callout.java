@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * What first calls the responders to an incident.
  *
- * @param alerts those of the page; empty if nothing paged in time and support called instead
+ * @param alerts the alerts of the page; empty if nothing paged in time and support called instead
  */
 public record Callout(long atNanos, List<Page.Alert> alerts) {
 

@@ -37,7 +37,7 @@ public record Communication(
     this(affectedNanos, remarks, Map.of(), List.of(), false);
   }
 
-  /** That of a drill that has ended. */
+  /** The communication of a drill that has ended. */
   static Communication of(DrillMonitor monitor, DrillLog log, long endNanos) {
     OptionalLong affectedNanos = monitor.scoring().affectedNanos();
     List<Remark> updates = new Communication(affectedNanos, log.remarks()).statusUpdates();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param entry its name in the timeline
  * @param command the command as executed
  * @param classes the accepted fault classes, the most specific first
- * @param causes those of its classes that are a complete diagnosis; the others are symptoms
+ * @param causes the classes that are a complete diagnosis; the others are symptoms
  * @param repairedAs the class whose repair works, whichever diagnoses an author has named
  * @param where the hint on where to look, from the scenario if it has one
  * @param hint the hint on the kind of fault, likewise
@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  *     empty if the fault has no location
  * @param needsPlace whether a claim that names no node or service is incomplete
  * @param acceptsGroup whether a claim for the group of an affected node is incomplete, not wrong
- * @param databases those whose primary it affected, which a claim may name instead of the node
+ * @param databases the databases whose primary it affected, which a claim may name instead of the
+ *     node
  * @param startNanos its start time, drawn from its window
  * @param resolvedNanos when the cluster recovered from it; {@link Long#MAX_VALUE} for never
  * @param clearedNanos when both the fault and its effects had ended; later than its resolution if

@@ -26,8 +26,8 @@ public final class RecordedResponses {
   /**
    * The drill's own debrief, and then a paragraph for each recorded response.
    *
-   * @param commands those of the trainee
-   * @param faults those that have started, in start order
+   * @param commands the commands of the trainee
+   * @param faults the faults that have started, in start order
    */
   public static List<String> debrief(
       Scenario scenario, long seed, List<TimedCommand> commands, List<HiddenFault> faults) {

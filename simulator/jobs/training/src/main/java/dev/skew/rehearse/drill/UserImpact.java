@@ -11,8 +11,8 @@ import java.util.Optional;
  * What the requests of users met in the last seconds. Wrong answers, such as stale reads, and late
  * background work are not measured.
  *
- * @param failed those that failed or took over a second
- * @param total those to the worst affected system, or to all systems if none is affected
+ * @param failed the requests that failed or took over a second
+ * @param total the requests to the worst affected system, or to all systems if none is affected
  */
 public record UserImpact(Level level, long failed, long total, int seconds) {
 

@@ -40,7 +40,7 @@ final class WaitingFaults {
     return step.statesRole() && step.role() == StepRole.WEAKNESS;
   }
 
-  /** Those that have not started. */
+  /** The faults that have not started. */
   List<TimelineEntry> pending() {
     return List.copyOf(pending);
   }

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param scenario has a {@code drill.level}, and the profile of the files
  * @param text the scenario file
  * @param alerting the parsed rules and routing of the files
- * @param runbooks those of the files, followed by the built-in ones
+ * @param runbooks the runbooks of the files, followed by the built-in ones
  * @param responder the reference responder, a script for the on-call shell; empty if there is none
  */
 public record CourseDrill(

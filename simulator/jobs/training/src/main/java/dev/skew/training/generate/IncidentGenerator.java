@@ -95,7 +95,7 @@ public final class IncidentGenerator {
   /**
    * The incident of one fault. The seed selects only its time and the harmless release.
    *
-   * @param name that of an applicable fault
+   * @param name the name of an applicable fault
    */
   public GeneratedIncident generate(String name, long seed, AlertingConfig alerting)
       throws NoIncidentException, ScenarioException {

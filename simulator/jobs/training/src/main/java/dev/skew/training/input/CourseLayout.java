@@ -74,7 +74,7 @@ public record CourseLayout(
   /**
    * The caller must report its {@link #problems}.
    *
-   * @param parts those to look for
+   * @param parts the file parts to look for
    */
   static CourseLayout of(Path root, Set<FilePart> parts, Optional<CourseProject> project) {
     Map<FilePart, List<Path>> shared = new EnumMap<>(FilePart.class);

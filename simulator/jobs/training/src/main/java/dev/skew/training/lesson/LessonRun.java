@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /**
  * The run of a lesson at one moment. Confined to the run's thread; reading does not affect the run.
  *
- * @param commands those that have been executed
+ * @param commands the commands that have been executed
  * @param events the outcomes of those commands
  */
 public record LessonRun(

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * derail the lesson is named until the learner goes back. A harmless attempt is named only while
  * its step still lacks the right one.
  *
- * @param stage that of the current step
+ * @param stage the stage of the current step
  */
 record Slips(Tutor tutor, Stage stage) {
 

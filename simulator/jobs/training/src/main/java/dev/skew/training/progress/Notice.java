@@ -42,7 +42,7 @@ public record Notice(long atNanos, Kind kind, String text) {
   /**
    * The notices of a run so far, oldest first. Later calls only add to the end of the list.
    *
-   * @param callout that of a course drill
+   * @param callout the callout of a course drill
    * @param endNanos empty while the run continues
    */
   public static List<Notice> all(

@@ -20,7 +20,7 @@ import java.util.Set;
 /**
  * People by the skills of a course.
  *
- * @param title that of the course
+ * @param title the title of the course
  * @param namesSkills false if each drill stands in for a skill, because the course names none
  * @param people ordered by name
  */

@@ -24,7 +24,8 @@ import java.util.List;
  * The impact of an action, measured by replaying the drill without it.
  *
  * @param medals the grades whose medal or value would have differed notably
- * @param measures those that would have been notably better or worse, the largest difference first
+ * @param measures the measures that would have been notably better or worse, the largest difference
+ *     first
  */
 public record ActionImpact(
     TimedCommand action, List<Difference> medals, List<MeasureDifference> measures) {

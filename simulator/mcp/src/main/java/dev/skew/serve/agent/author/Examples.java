@@ -43,7 +43,7 @@ final class Examples {
     throw new BadInputException(name + ": ambiguous name; use one of " + names(matches));
   }
 
-  /** Those whose name or text has a string at the start of a word, in any case. */
+  /** Lists the examples whose name or text has a string at the start of a word, in any case. */
   static String list(String containing) {
     Pattern wanted = Pattern.compile("(?i)(?<![a-z])" + Pattern.quote(containing));
     List<Catalog.Entry> entries =

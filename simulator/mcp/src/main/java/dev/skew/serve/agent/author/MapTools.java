@@ -63,7 +63,7 @@ record MapTools(TeamSystem system) implements ToolGroup {
     return ToolText.page(reply, arguments.get("page").asInt());
   }
 
-  /** Those that the draft asks, but of the project's files as they are now. */
+  /** The questions that the draft asks, but of the project's files as they are now. */
   private List<Notes.Question> questions(TuneReport report, TuneRequest request) {
     Corrections stored = StoredCorrections.update(new ProjectWriter(system.project()), List.of());
     Notes notes = new Notes();

@@ -208,7 +208,7 @@ public final class Analysis {
     return Instant.ofEpochSecond(period.lastMillis() / 1000 + 1);
   }
 
-  /** That of the servers, or else of the services. */
+  /** The scrape interval of the servers, or else of the services. */
   public Duration scrapeInterval() {
     return Duration.ofMillis(
         inventory.servers().isEmpty()

@@ -51,7 +51,7 @@ public record Finding(
    *
    * @param template the command, with NODES and one of SIZE, FACTOR and SHARE as placeholders;
    *     empty for a kind that is only ever an alternative
-   * @param topics those of the timeline phrases that can describe it, separated by spaces
+   * @param topics the topics of the timeline phrases that can describe it, separated by spaces
    * @param isAction whether an operator or automation does this in response to a fault
    */
   public record Kind(String label, String template, String topics, boolean isAction) {

@@ -51,7 +51,7 @@ public interface RecordedApplication {
 
   Ranking ranking();
 
-  /** Those of the first candidate. */
+  /** The faults of the first candidate. */
   List<DetectedFault> faults();
 
   /** What the users of each service saw, in the order of the ranking. */

@@ -194,7 +194,7 @@ record ServerInventory(
     return servers.stream().mapToLong(RecordedServer::intervalMillis).max().orElseThrow();
   }
 
-  /** Those of its servers that a simulation has, sampled at the times of the recorded scrapes. */
+  /** The servers that a simulation has, sampled at the times of the recorded scrapes. */
   ServerInventory inSimulation(SeriesSource simulated, boolean isRelabeled) {
     List<RecordedTarget> targets = RecordedTarget.all(simulated, Long.MIN_VALUE, Long.MAX_VALUE);
     List<RecordedServer> counterparts = new ArrayList<>();

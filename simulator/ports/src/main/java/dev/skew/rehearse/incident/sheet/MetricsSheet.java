@@ -128,8 +128,8 @@ public final class MetricsSheet {
   /**
    * Adds the series of a file to a store, with the labels of {@link SheetSeries}.
    *
-   * @param zone that of times without one
-   * @param date that of times without one, or with an ambiguous one
+   * @param zone the time zone of times without one
+   * @param date the date of times without one, or with an ambiguous one
    * @return a sentence for each group of columns that could not be used
    */
   public static List<String> read(

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *
  * @param service empty if it names none
  * @param signal a kind of {@code words.txt}; empty if it names none, or another quantity
- * @param words those that describe the signal, in lowercase
+ * @param words the words that describe the signal, in lowercase
  */
 record SeriesName(String service, String signal, List<String> words) {
   private static final String[] SIGNALS = {

@@ -156,7 +156,7 @@ public final class SheetSeries {
     return base.equals("/s") ? "traffic" : "";
   }
 
-  /** That of the cells, of a unit column or of the name. */
+  /** The unit of the cells, of a unit column or of the name. */
   private Unit unit(String signal, SeriesName name) {
     if (!writtenUnit.isEmpty()) {
       return new Unit(writtenUnit, 1);

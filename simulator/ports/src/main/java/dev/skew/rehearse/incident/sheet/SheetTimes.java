@@ -51,7 +51,7 @@ final class SheetTimes {
   /**
    * The time in epoch milliseconds.
    *
-   * @param header that of its column, which can name a zone
+   * @param header the header of its column, which can name a zone
    * @param sequence identifies the cells that follow each other in time
    * @throws DateTimeException with the reason and a remedy
    */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A transfer from a site, a service or a pod.
  *
  * @param connectLimitNanos the limit of the lookup and the connection; 0 for the default
- * @param limitNanos that of the whole transfer; 0 for the default
+ * @param limitNanos the limit of the whole transfer; 0 for the default
  */
 record PeerTransfer(
     Hosts hosts, Origin origin, Peer peer, Url url, long connectLimitNanos, long limitNanos) {

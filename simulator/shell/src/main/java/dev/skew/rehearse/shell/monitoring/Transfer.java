@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nanos the delay that has yet to pass
  * @param waitedNanos the time that has passed
- * @param address that of the server; empty without a connection
+ * @param address the address of the server; empty without a connection
  * @param connectNanos the time until the connection was open
  * @param readyNanos the time until its TLS handshake, if any, had ended too
  */

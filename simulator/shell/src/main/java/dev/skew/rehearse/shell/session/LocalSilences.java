@@ -26,7 +26,7 @@ final class LocalSilences {
   private final Routing routing;
   private final boolean areCommands;
 
-  /** Those of a frozen model, whose run has no commands for them. */
+  /** The silences of a frozen model, whose run has no commands for them. */
   private final Silences besideRun = new Silences();
 
   LocalSilences(Run run, Monitoring monitoring, Routing routing) {

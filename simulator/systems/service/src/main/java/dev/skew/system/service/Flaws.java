@@ -22,7 +22,7 @@ import java.util.function.Function;
  * The ways in which a release or a setting is bad, as the flags of its command state them.
  *
  * @param isWaiting whether the time that the slowdown adds uses no CPU
- * @param status that of the failed requests; 0 for the default
+ * @param status the HTTP status of the failed requests; 0 for the default
  * @param leakedBytes per request
  * @param connectionLeak the fraction of the calls that do not return their connection
  * @param calls how often each call is made

@@ -24,7 +24,7 @@ final class GraphChange {
   private final Set<String> withdrawn = new HashSet<>(); // never iterated
 
   /**
-   * @param instances those that get the change
+   * @param instances the instances that get the change
    * @param commands what {@link ServiceControl} applies to the result of earlier changes
    */
   GraphChange(

@@ -17,7 +17,7 @@ import java.util.Optional;
 /** The host names of the ingresses, as a client outside the system sees them. */
 record PublicSites(ServiceDeployment services, Cluster cluster) {
 
-  /** That of a certificate from an ACME authority. */
+  /** The lifetime of a certificate from an ACME authority. */
   static final Duration LIFETIME = Duration.ofDays(90);
 
   /** The ingress of each host name. */

@@ -19,8 +19,8 @@ import java.util.Optional;
  * The defaults of an application stack, from {@code runtimes.yaml}.
  *
  * @param edge the defaults of its calls to services
- * @param databaseEdge those of its calls to SQL databases
- * @param cacheEdge those of its calls to caches and queues
+ * @param databaseEdge the defaults of its calls to SQL databases
+ * @param cacheEdge the defaults of its calls to caches and queues
  * @param pool the defaults of its pools to SQL databases; without a size, it has none by default
  * @param heap empty if its heap has no limit by default
  */
@@ -33,7 +33,7 @@ record ServiceRuntime(
     PoolParts pool,
     Optional<Heap.Sizing> heap) {
 
-  /** That of a service that states none. Unlike {@code runtime: none}, it has no name. */
+  /** The runtime of a service that states none. Unlike {@code runtime: none}, it has no name. */
   static final ServiceRuntime NONE =
       new ServiceRuntime(
           "",

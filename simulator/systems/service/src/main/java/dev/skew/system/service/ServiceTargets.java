@@ -226,7 +226,7 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
     }
   }
 
-  /** That of its busiest endpoint. */
+  /** The work of its busiest endpoint. */
   private Latency workOf(String service) {
     return services
         .busiestEndpoint(service)

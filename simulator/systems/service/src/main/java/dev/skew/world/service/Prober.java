@@ -25,7 +25,7 @@ final class Prober implements Behavior {
   private long failsUntilNanos;
 
   /**
-   * @param expiryNanos that of the certificate, if the probe got a response over TLS
+   * @param expiryNanos the expiry of the certificate, if the probe got a response over TLS
    */
   private record Reading(Result result, long elapsedNanos, OptionalLong expiryNanos) {}
 

@@ -58,7 +58,7 @@ final class RollingDeploy {
   /**
    * Starts once the nodes that the replaced deploy was restarting are up.
    *
-   * @param pendingRestarts those nodes
+   * @param pendingRestarts the nodes that are still restarting
    */
   void start(List<NodeId> pendingRestarts) {
     if (pendingRestarts.isEmpty()) {

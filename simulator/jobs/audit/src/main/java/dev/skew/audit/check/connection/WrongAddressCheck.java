@@ -26,7 +26,9 @@ final class WrongAddressCheck implements Check {
           List.of(Stage.SCRAPE, Stage.DELIVER),
           "A target, Alertmanager or receiver that cannot be reached. Examples are a wrong host or port, `localhost` for another container, two containers that share no network, a Service that does not select its pods, and a receiver with a sample value such as `your-password`.");
 
-  /** Those of PostgreSQL, MySQL, Redis, MongoDB, AMQP and Memcached, which do not speak HTTP. */
+  /**
+   * The ports of PostgreSQL, MySQL, Redis, MongoDB, AMQP and Memcached, which do not speak HTTP.
+   */
   private static final List<String> STORE_PORTS =
       List.of("5432", "3306", "6379", "27017", "5672", "11211");
 

@@ -46,7 +46,7 @@ final class BrokenTemplates {
       Pattern.compile(
           "\\{\\{-?\\s*+\\.(?:(?:Common|Group)?(?:Labels|Annotations)|Status)[\\w.]*+\\s*+\\|\\s*+(\\w++)");
 
-  /** Those of Go and of Alertmanager 0.34. */
+  /** The template functions of Go and of Alertmanager 0.34. */
   private static final List<String> FUNCTIONS =
       List.of(
           "and",

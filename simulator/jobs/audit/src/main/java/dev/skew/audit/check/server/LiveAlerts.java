@@ -35,7 +35,8 @@ record LiveAlerts(LiveServer server, List<Trace> traces, RecordingRules records)
   }
 
   /**
-   * Those whose expression the server can evaluate, on the series that it will read once deployed.
+   * The traces of the alerts whose expression the server can evaluate, on the series that it will
+   * read once deployed.
    */
   List<Trace> evaluable() {
     return traces.stream()

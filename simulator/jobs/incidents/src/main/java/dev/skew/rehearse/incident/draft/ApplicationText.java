@@ -17,7 +17,7 @@ import java.util.List;
  * Writes a drafted application: an ingress, the service behind it, what that calls, and a prober.
  *
  * @param front the service behind the ingress, which calls all others and the data stores
- * @param commands those of the timeline, which can call for a provider or for Kubernetes
+ * @param commands the commands of the timeline, which can call for a provider or for Kubernetes
  * @param latency how slow a service must be able to get without failing; zero if none is slowed
  */
 record ApplicationText(

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param service the affected one
  * @param parts each follows those that it builds on
- * @param mainPart that of the cause which hurts the users
+ * @param mainPart the part of the cause which hurts the users
  */
 record CauseSystem(
     String service, Base base, List<SystemPart> parts, Optional<SystemPart> mainPart) {
@@ -170,7 +170,7 @@ record CauseSystem(
   /**
    * The system in which enough requests depend on the broken part for a share of all to fail.
    *
-   * @param rate that of the simulated requests
+   * @param rate the rate of the simulated requests
    * @param cause the command of the fault that hurts the users
    */
   TeamScenario write(double failedShare, Duration latency, String rate, String cause) {

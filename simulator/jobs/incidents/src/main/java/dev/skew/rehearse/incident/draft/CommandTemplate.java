@@ -15,7 +15,7 @@ final class CommandTemplate {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z-]+)(?::([^}]+))?}");
   private static final Pattern LAST_FLAG = Pattern.compile(".*--([a-z-]+) ");
 
-  /** That of {@code chaos host reboot}. */
+  /** The assumed duration of {@code chaos host reboot}. */
   private static final String REBOOT_TIME = "45s";
 
   private final Clause clause;

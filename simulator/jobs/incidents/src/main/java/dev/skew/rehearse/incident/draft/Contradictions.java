@@ -10,7 +10,7 @@ import java.util.Optional;
  * in a contradiction.
  *
  * @param history all earlier events
- * @param active those that have not ended
+ * @param active the earlier events that have not ended
  */
 record Contradictions(List<RowEvent> history, List<RowEvent> active, long nowNanos) {
 

@@ -176,7 +176,7 @@ public final class Draft {
    * Takes the cluster and its load from metrics. A finding replaces the suggestion of the row that
    * describes it; the other findings become entries of their own.
    *
-   * @param findings those of the analysis, or fitted ones
+   * @param findings the findings of the analysis, or fitted ones
    */
   public Draft withMetrics(Analysis analysis, List<Finding> findings) {
     return withMetrics(analysis, findings, Map.of());

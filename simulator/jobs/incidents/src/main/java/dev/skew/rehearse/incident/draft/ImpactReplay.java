@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param service the simulated service that stands for the affected one; empty if there is none
  * @param entries the faults that cause the impact, the main one first; none if rows have one, or if
  *     its start is unknown
- * @param causes those faults as a drill has them: without a lead-up, and in the order of their
+ * @param causes the same faults as a drill has them: without a lead-up, and in the order of their
  *     chain
  * @param assumptions what the entries rest on, besides the facts
  * @param system the one that is drafted for a named cause; empty with any other

@@ -24,7 +24,7 @@ final class LostMembers {
   private final Set<String> causes = new HashSet<>();
   private final Set<String> hit = new HashSet<>();
 
-  /** Those that stay down until the impact ends. */
+  /** The members that stay down until the impact ends. */
   private final Set<String> down = new HashSet<>();
 
   private LostMembers(Topology topology) {

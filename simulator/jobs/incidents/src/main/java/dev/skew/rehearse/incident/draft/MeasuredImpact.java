@@ -54,7 +54,7 @@ record MeasuredImpact(AlignedMetrics metrics, Impact known) {
     return all;
   }
 
-  /** Those with a symptom, the likely origin first. */
+  /** The services with a symptom, the likely origin first. */
   private List<String> services() {
     return metrics.analysis().symptoms().stream().map(RecordedSymptom::service).distinct().toList();
   }

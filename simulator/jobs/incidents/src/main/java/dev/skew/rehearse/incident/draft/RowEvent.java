@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 /**
  * A command or an ending that an earlier row gave.
  *
- * @param id that of its timeline entry; empty if it has none that a later row can refer to
+ * @param id the ID of its timeline entry; empty if it has none that a later row can refer to
  * @param canEnd whether it lasts until it is ended
  */
 record RowEvent(

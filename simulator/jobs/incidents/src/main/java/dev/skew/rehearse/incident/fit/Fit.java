@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The result of fitting.
  *
- * @param findings those of the analysis, in the same order, with fitted times and sizes
+ * @param findings the findings of the analysis, in the same order, with fitted times and sizes
  * @param series the worst fit first; those that are constant in both come last
  * @param unexplained where the simulation differs from the recording, one sentence each
  * @param initialError the error before fitting

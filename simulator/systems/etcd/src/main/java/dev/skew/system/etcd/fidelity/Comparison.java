@@ -10,7 +10,7 @@ import java.util.List;
  * @param n the number of recorded values
  * @param simulatedN the number of simulated values
  * @param test the two-sample test, which assumes independent values
- * @param pValue that of the test, or that of {@link RunRank} for sequential requests on one
+ * @param pValue the p-value of the test, or that of {@link RunRank} for sequential requests on one
  *     connection
  */
 record Comparison(

@@ -9,7 +9,7 @@ import dev.skew.kernel.RandomSource;
  * @param random for election timeouts; one stream for all incarnations
  * @param incarnation the number of earlier boots, which keeps request IDs unique
  * @param voter its Byzantine voting behavior, shared by all incarnations
- * @param certificates those of the whole cluster
+ * @param certificates the certificates of the whole cluster
  */
 record EtcdBoot(
     RaftWal wal,

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A periodic check of a container.
  *
- * @param path that of an HTTP request; empty for a check that only needs a listening process
+ * @param path the path of an HTTP request; empty for a check that only needs a listening process
  * @param port a number or the name of a container port; empty for a command
  */
 public record Probe(

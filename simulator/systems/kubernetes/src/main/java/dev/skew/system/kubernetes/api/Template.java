@@ -20,7 +20,7 @@ public record Template(
   static final String ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 
   /**
-   * @param restartPolicies those that its controller allows
+   * @param restartPolicies the restart policies that its controller allows
    */
   static Template read(Fields template, String... restartPolicies) {
     PodSpec spec = PodSpec.read(template.required().at("spec"));

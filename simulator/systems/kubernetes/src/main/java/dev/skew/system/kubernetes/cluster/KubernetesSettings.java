@@ -21,10 +21,10 @@ import java.util.Optional;
 /**
  * The section {@code kubernetes} of a scenario.
  *
- * @param namespace that of the objects that name none
+ * @param namespace the namespace of the objects that name none
  * @param maxPods per node
  * @param objects what the run starts with, in an order in which it can be created
- * @param containers those of all workloads and pods among the objects
+ * @param containers the containers of all workloads and pods among the objects
  */
 public record KubernetesSettings(
     String namespace,
@@ -39,7 +39,7 @@ public record KubernetesSettings(
   /**
    * A program in the registry.
    *
-   * @param tags those that can be pulled besides the ones in the manifests
+   * @param tags the tags that can be pulled besides the ones in the manifests
    */
   public record Image(String name, List<String> tags, ImageSpec spec) {}
 

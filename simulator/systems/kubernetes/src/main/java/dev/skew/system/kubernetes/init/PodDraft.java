@@ -57,7 +57,7 @@ final class PodDraft {
    *
    * @param program what the first container runs
    * @param addresses the variables of that container whose values can be copied
-   * @param zones those of the cluster; empty for a single one
+   * @param zones the zones of the cluster; empty for a single one
    */
   Map<String, Object> template(String program, Map<String, String> addresses, List<String> zones) {
     Map<String, Object> placement = new ZoneRules(workload).fields(zones);

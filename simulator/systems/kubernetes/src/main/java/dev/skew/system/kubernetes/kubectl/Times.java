@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 /**
  * Formats virtual times as kubectl does.
  *
- * @param clock that of the reader
+ * @param clock the clock of the reader
  */
 record Times(Premises premises, RemoteApi.Clock clock) {
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * A run of a cluster with workloads of every kind.
  *
- * @param problems those of its recovery check, by second
+ * @param problems the problems of its recovery check, by second
  */
 record WatchedCluster(Report report, Cluster cluster, List<List<String>> problems) {
   static final String TOPOLOGY =

@@ -55,7 +55,7 @@ public final class MysqlServer implements NodeProcess {
   private final long leakIntervalNanos;
 
   /**
-   * @param leakIntervalNanos that of a leaking client that is already running, or 0
+   * @param leakIntervalNanos the interval of a leaking client that is already running, or 0
    */
   MysqlServer(
       NodeContext context,

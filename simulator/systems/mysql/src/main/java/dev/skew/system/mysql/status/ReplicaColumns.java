@@ -40,7 +40,7 @@ public final class ReplicaColumns {
   public static final List<StatusField> LEGACY =
       CURRENT.stream().map(ReplicaColumns::legacy).toList();
 
-  /** Those of {@link #CURRENT} whose names differ from the legacy ones. */
+  /** The columns of {@link #CURRENT} whose names differ from the legacy ones. */
   static final List<StatusField> RENAMED =
       CURRENT.stream().filter(each -> !legacyName(each.name()).equals(each.name())).toList();
 

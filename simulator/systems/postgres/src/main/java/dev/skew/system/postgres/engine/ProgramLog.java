@@ -9,7 +9,7 @@ import dev.skew.world.topology.NodeId;
  * A log line of a program on a database host. PostgreSQL's messages start with their severity.
  *
  * @param program {@code postgres}, {@code patroni} or {@code pgbouncer}
- * @param pid that of a backend or the postmaster; 0 for the other programs
+ * @param pid the process ID of a backend or the postmaster; 0 for the other programs
  */
 public record ProgramLog(NodeId node, String program, Level level, int pid, String message)
     implements TraceEvent {

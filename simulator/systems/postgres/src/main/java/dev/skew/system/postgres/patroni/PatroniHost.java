@@ -21,7 +21,7 @@ public final class PatroniHost {
   boolean isLeftRunning;
 
   /**
-   * @param hosts those that member names resolve to
+   * @param hosts the hosts that member names resolve to
    */
   public PatroniHost(
       CoordinationPort port,

@@ -16,7 +16,7 @@ import java.util.Map;
  *
  * @param parameters the values in {@code postgresql.conf}
  * @param connectionLifetime the age at which the application closes a connection after using it
- * @param rows those that the table has when the run begins
+ * @param rows the number of rows that the table has when the run begins
  */
 public record PostgresSettings(
     PatroniSettings patroni,

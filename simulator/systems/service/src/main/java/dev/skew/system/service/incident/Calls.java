@@ -17,7 +17,7 @@ import java.util.TreeMap;
 final class Calls {
   private final Map<String, Map<String, Curve>> callees = new TreeMap<>();
 
-  /** Those of a scenario, with the routes of its ingresses and the consumers of its queues. */
+  /** The calls of a scenario, with the routes of its ingresses and the consumers of its queues. */
   static Calls of(Scenario scenario) {
     Calls calls = new Calls();
     for (CallGraph.Call each : scenario.machinery().services().edges()) {
