@@ -16,7 +16,11 @@ import java.util.Optional;
 record AuditTools(TeamSystem system) implements ToolGroup {
 
   @Override
-  public String call(String tool, JsonNode arguments) {
+  public List<Tool> tools() {
+    return List.of(Tool.of("AuditTools.json", "audit", this::audit));
+  }
+
+  private String audit(JsonNode arguments) {
     AuditRequest request =
         new AuditRequest(files(), SourceCode.below(system.paths()), Optional.empty());
     boolean isVerbose = arguments.path("verbose").asBoolean();

@@ -2,7 +2,6 @@ package dev.skew.serve.agent.author;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.BundledText;
-import dev.skew.kernel.text.JsonText;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.agent.ToolSet;
@@ -10,8 +9,7 @@ import dev.skew.serve.agent.ToolText;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.training.exam.Refusal;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,8 +24,7 @@ public final class AuthorTools implements ToolSet {
   private static final Duration SIMULATION_LIMIT = Duration.ofMinutes(2);
   private static final String SHORTER = "ask for less at once";
 
-  private final List<JsonNode> definitions = new ArrayList<>();
-  private final Map<String, ToolGroup> groupByTool = new HashMap<>();
+  private final Map<String, Tool> toolsByName = new LinkedHashMap<>();
   private final Optional<TeamSystem> system;
 
   /** Offers only the tools for scenarios. */
@@ -57,11 +54,7 @@ public final class AuthorTools implements ToolSet {
   }
 
   private void add(ToolGroup group) {
-    String resource = group.getClass().getSimpleName() + ".json";
-    for (JsonNode tool : JsonText.parse(BundledText.read(AuthorTools.class, resource))) {
-      definitions.add(tool);
-      groupByTool.put(tool.get("name").asText(), group);
-    }
+    group.tools().forEach(tool -> toolsByName.put(tool.name(), tool));
   }
 
   @Override
@@ -79,14 +72,14 @@ public final class AuthorTools implements ToolSet {
 
   @Override
   public List<JsonNode> definitions() {
-    return List.copyOf(definitions);
+    return toolsByName.values().stream().map(Tool::definition).toList();
   }
 
   @Override
   public synchronized String call(String tool, JsonNode arguments) throws Refusal {
-    ToolGroup group = Objects.requireNonNull(groupByTool.get(tool), tool);
+    Tool called = Objects.requireNonNull(toolsByName.get(tool), tool);
     try {
-      return ToolText.limited(group.call(tool, arguments), SHORTER);
+      return ToolText.limited(called.action().apply(arguments), SHORTER);
     } catch (BadInputException | SandboxException e) {
       throw new Refusal(ToolText.limited(String.valueOf(e.getMessage()), SHORTER));
     } catch (RuntimeException | AssertionError | StackOverflowError e) {

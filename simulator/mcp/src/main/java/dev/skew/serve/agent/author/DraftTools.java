@@ -13,15 +13,22 @@ import java.util.Optional;
 
 /** The tools {@code system_guide}, {@code draft} and {@code answer}. */
 record DraftTools(TeamSystem system) implements ToolGroup {
-
+  private static final String DEFINITIONS = "DraftTools.json";
   private static final String NOTHING_KEPT = "No answer of this call was kept.";
 
   @Override
-  public String call(String tool, JsonNode arguments) {
-    if (tool.equals("system_guide")) {
-      return BundledText.read(DraftTools.class, "system-guide.txt");
-    }
-    DraftReport report = tool.equals("answer") ? answer(arguments) : draft(List.of());
+  public List<Tool> tools() {
+    return List.of(
+        Tool.of(DEFINITIONS, "system_guide", arguments -> guide()),
+        Tool.of(DEFINITIONS, "draft", arguments -> reply(draft(List.of()), arguments)),
+        Tool.of(DEFINITIONS, "answer", arguments -> reply(answer(arguments), arguments)));
+  }
+
+  private static String guide() {
+    return BundledText.read(DraftTools.class, "system-guide.txt");
+  }
+
+  private String reply(DraftReport report, JsonNode arguments) {
     Optional<String> component = Optional.ofNullable(arguments.path("component").textValue());
     return TerminalWriter.text(
         new DraftReply(report, system.project())

@@ -26,10 +26,21 @@ import java.util.Optional;
 
 /** The tools {@code check} and {@code try_item}. */
 record IncidentTools(Workspace workspace, LimitedRunner runner) implements ToolGroup {
+  private static final String DEFINITIONS = "IncidentTools.json";
+
   @Override
-  public String call(String tool, JsonNode arguments) {
-    Replay replay = workspace.read(arguments);
-    IncidentReport report = run(replay, tool.equals("check") ? Questions.NONE : items(arguments));
+  public List<Tool> tools() {
+    return List.of(
+        Tool.of(
+            DEFINITIONS, "check", arguments -> reply(workspace.read(arguments), Questions.NONE)),
+        Tool.of(
+            DEFINITIONS,
+            "try_item",
+            arguments -> reply(workspace.read(arguments), items(arguments))));
+  }
+
+  private String reply(Replay replay, Questions questions) {
+    IncidentReport report = run(replay, questions);
     List<String> warnings = new ArrayList<>(replay.warnings());
     report.comparison().ifPresent(each -> warnings.addAll(each.caveats()));
     return TerminalWriter.text(brief(report)) + Workspace.warnings(warnings);

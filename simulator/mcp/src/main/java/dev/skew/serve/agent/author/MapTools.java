@@ -38,7 +38,11 @@ import java.util.stream.Stream;
 record MapTools(TeamSystem system) implements ToolGroup {
 
   @Override
-  public String call(String tool, JsonNode arguments) {
+  public List<Tool> tools() {
+    return List.of(Tool.of("MapTools.json", "map", this::map));
+  }
+
+  private String map(JsonNode arguments) {
     Project project = project();
     List<String> faults = arguments.path("faults").valueStream().map(JsonNode::asText).toList();
     MapStage until = MapStage.valueOf(constant(arguments.get("until")));

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The tools {@code guide}, {@code find} and {@code example}. */
 final class ReferenceTools implements ToolGroup {
+  private static final String DEFINITIONS = "ReferenceTools.json";
   private static final int MAX_COMMANDS_OR_KEYS = 6;
   private static final int MAX_OTHERS = 3;
   private static final int MAX_OF_ONE_KIND = 20;
@@ -26,15 +27,21 @@ final class ReferenceTools implements ToolGroup {
   private @Nullable TopicIndex index;
 
   @Override
-  public String call(String tool, JsonNode arguments) {
-    return switch (tool) {
-      case "guide" -> BundledText.read(ReferenceTools.class, "/incidents/steps.md");
-      case "find" -> find(arguments.path("query").asText("").strip(), kind(arguments));
-      default ->
-          arguments.path("name").isTextual()
-              ? Examples.read(arguments.get("name").asText())
-              : Examples.list(arguments.path("containing").asText(""));
-    };
+  public List<Tool> tools() {
+    return List.of(
+        Tool.of(DEFINITIONS, "guide", arguments -> guide()),
+        Tool.of(DEFINITIONS, "find", this::find),
+        Tool.of(DEFINITIONS, "example", ReferenceTools::example));
+  }
+
+  private static String guide() {
+    return BundledText.read(ReferenceTools.class, "/incidents/steps.md");
+  }
+
+  private static String example(JsonNode arguments) {
+    return arguments.path("name").isTextual()
+        ? Examples.read(arguments.get("name").asText())
+        : Examples.list(arguments.path("containing").asText(""));
   }
 
   private static Optional<Kind> kind(JsonNode arguments) {
@@ -49,7 +56,9 @@ final class ReferenceTools implements ToolGroup {
     return index;
   }
 
-  private String find(String query, Optional<Kind> kind) {
+  private String find(JsonNode arguments) {
+    String query = arguments.path("query").asText("").strip();
+    Optional<Kind> kind = kind(arguments);
     if (query.isEmpty()) {
       return names(kind.orElseThrow(() -> new BadInputException("give a query, a kind or both")));
     }

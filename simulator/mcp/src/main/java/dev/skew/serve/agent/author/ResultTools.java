@@ -22,9 +22,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /** The tools {@code query} and {@code events}, which read the last run. */
 record ResultTools(Workspace workspace) implements ToolGroup {
+  private static final String DEFINITIONS = "ResultTools.json";
   private static final Limit SERIES = new Limit(12);
   private static final Limit LINES = new Limit(40);
 
@@ -41,11 +43,15 @@ record ResultTools(Workspace workspace) implements ToolGroup {
   }
 
   @Override
-  public String call(String tool, JsonNode arguments) {
-    LastRun run = workspace.lastRun();
+  public List<Tool> tools() {
+    return List.of(
+        Tool.of(DEFINITIONS, "query", arguments -> readLastRun(run -> query(arguments, run))),
+        Tool.of(DEFINITIONS, "events", arguments -> readLastRun(run -> events(arguments, run))));
+  }
+
+  private String readLastRun(Function<LastRun, String> reader) {
     try {
-      return workspace.staleness()
-          + (tool.equals("query") ? query(arguments, run) : events(arguments, run));
+      return workspace.staleness() + reader.apply(workspace.lastRun());
     } catch (PromqlException e) {
       throw new BadInputException("expression: " + e.getMessage());
     }

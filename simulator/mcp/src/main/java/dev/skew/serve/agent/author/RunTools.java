@@ -1,6 +1,5 @@
 package dev.skew.serve.agent.author;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.Listing;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Scenario;
@@ -21,12 +20,14 @@ import java.util.stream.Stream;
 /** The tools {@code validate} and {@code run}. */
 record RunTools(Workspace workspace, LimitedRunner runner, LongSupplier wallNanos)
     implements ToolGroup {
+  private static final String DEFINITIONS = "RunTools.json";
   private static final int MAX_NODES = 40;
 
   @Override
-  public String call(String tool, JsonNode arguments) {
-    Replay replay = workspace.read(arguments);
-    return tool.equals("validate") ? validate(replay) : run(replay);
+  public List<Tool> tools() {
+    return List.of(
+        Tool.of(DEFINITIONS, "validate", arguments -> validate(workspace.read(arguments))),
+        Tool.of(DEFINITIONS, "run", arguments -> run(workspace.read(arguments))));
   }
 
   private static String validate(Replay replay) {

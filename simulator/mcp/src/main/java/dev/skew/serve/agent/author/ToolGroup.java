@@ -1,13 +1,9 @@
 package dev.skew.serve.agent.author;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 
-/** Related tools. A resource named after the class, such as {@code RunTools.json}, defines them. */
+/** Tools that serve one job, and share its code. */
 interface ToolGroup {
-  /**
-   * Performs one call.
-   *
-   * @throws dev.skew.runs.input.BadInputException with what the caller has to change
-   */
-  String call(String tool, JsonNode arguments);
+  /** The tools, in the order in which a client lists them. */
+  List<Tool> tools();
 }
