@@ -184,7 +184,7 @@ class InitDeploymentsTest {
   }
 
   @Test
-  void aKustomizationIsReadOnlyIfItChangesNothing() throws Exception {
+  void aKustomizationIsReadOnlyIfItsChangesAreKnown() throws Exception {
     repository.write("base/kustomization.yaml", "resources: [web.yaml]");
     repository.write("base/web.yaml", app("web", 2));
     repository.write("base/unused.yaml", app("unused", 1));

@@ -127,7 +127,8 @@ final class Builder {
     return build(path);
   }
 
-  private List<Resource> build(String path) {
+  /** The objects of a file, or of the kustomization in a directory. */
+  List<Resource> build(String path) {
     List<Resource> resources = built.get(path);
     if (resources == null) {
       resources =

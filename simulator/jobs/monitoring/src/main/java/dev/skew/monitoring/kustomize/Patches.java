@@ -18,7 +18,15 @@ import java.util.stream.Stream;
 /** Applies the patches of kustomizations. */
 final class Patches {
   private static final List<String> BUILT_IN =
-      List.of("Deployment", "StatefulSet", "DaemonSet", "Pod", "Service");
+      List.of(
+          "Deployment",
+          "StatefulSet",
+          "DaemonSet",
+          "ReplicaSet",
+          "CronJob",
+          "Job",
+          "Pod",
+          "Service");
 
   private final Repository repository;
   private final Set<Origin> consumed = new TreeSet<>();

@@ -8,10 +8,13 @@ import java.util.Optional;
 
 /** Applies the settings of a kustomization that concern all its objects. */
 record Transformers(ConfigFile settings) {
-  private static final List<String> WORKLOADS = List.of("Deployment", "StatefulSet", "DaemonSet");
+  private static final List<String> WORKLOADS =
+      List.of("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet");
+  private static final List<String> SCALED =
+      List.of("Deployment", "StatefulSet", "ReplicaSet", "ReplicationController");
 
   Resource apply(Resource resource) {
-    Resource result = withImages(withName(withNamespace(resource)));
+    Resource result = withReplicas(withImages(withName(withNamespace(resource))));
     for (ConfigFile entry : settings.items("labels")) {
       boolean selects = entry.isTrue("includeSelectors");
       result =
@@ -75,8 +78,27 @@ record Transformers(ConfigFile settings) {
         .orElse(resource);
   }
 
+  private Resource withReplicas(Resource resource) {
+    for (ConfigFile entry : settings.items("replicas")) {
+      if (SCALED.contains(resource.kind())
+          && resource.identifiers("name").anyMatch(entry.text("name")::equals)) {
+        return entry
+            .part("count")
+            .map(count -> resource.with(ConfigTree.of(count), "spec", "replicas"))
+            .orElseGet(() -> resource.unsettledBy(entry));
+      }
+    }
+    return resource;
+  }
+
   private Resource withImages(Resource resource) {
-    String[] path = {"spec", "template", "spec", "containers"};
+    String[] path =
+        switch (resource.kind()) {
+          case "Pod" -> new String[] {"spec", "containers"};
+          case "CronJob" ->
+              new String[] {"spec", "jobTemplate", "spec", "template", "spec", "containers"};
+          default -> new String[] {"spec", "template", "spec", "containers"};
+        };
     if (settings.has("images")
         && resource.tree().at(path).orElse(null) instanceof ConfigTree.Sequence containers) {
       return resource.with(

@@ -153,6 +153,11 @@ public sealed interface ConfigTree {
     return new ConfigTreeWriter(this).toFile(id, subjects, isTemplate);
   }
 
+  /** The origin of each line of {@link #toYaml}. */
+  default List<Origin> lineOrigins() {
+    return new ConfigTreeWriter(this).origins();
+  }
+
   default String toYaml() {
     return new ConfigTreeWriter(this).text();
   }

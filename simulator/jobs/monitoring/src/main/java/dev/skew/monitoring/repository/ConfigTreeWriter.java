@@ -28,6 +28,10 @@ final class ConfigTreeWriter {
     return text.toString();
   }
 
+  List<Origin> origins() {
+    return List.copyOf(lines);
+  }
+
   ConfigFile toFile(String id, Set<Subject> subjects, boolean isTemplate) {
     Problems problems = new Problems(id);
     List<YamlValue> roots = YamlValue.readAll(text(), KIND, problems);
@@ -36,7 +40,7 @@ final class ConfigTreeWriter {
           "%s: cannot generate its configuration: %s"
               .formatted(lines.get(0), problems.inOrder().get(0).message()));
     }
-    List<Origin> origins = List.copyOf(lines);
+    List<Origin> origins = origins();
     return new ConfigFile(
         id,
         roots.get(0),

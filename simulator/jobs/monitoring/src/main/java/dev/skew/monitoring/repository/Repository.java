@@ -58,6 +58,11 @@ public record Repository(
     return new RepositoryReader().read(files);
   }
 
+  /** Parses all files, whatever they are about. */
+  public static Repository readAll(List<RepositoryFile> files) {
+    return new RepositoryReader().readAll(files);
+  }
+
   public List<Manifest> ofKind(String... kinds) {
     List<String> wanted = List.of(kinds);
     return manifests.stream().filter(each -> wanted.contains(each.kind())).toList();

@@ -83,6 +83,12 @@ final class RepositoryReader {
     return new Repository(files, documents, manifests, unread, skipped);
   }
 
+  Repository readAll(List<RepositoryFile> given) {
+    given.forEach(file -> files.putIfAbsent(file.name(), file));
+    files.forEach((name, file) -> documentsOf(name, file.content().get()).forEach(this::add));
+    return new Repository(files, documents, manifests, unread, skipped);
+  }
+
   private void addFile(Text text) {
     String name = text.file.name();
     boolean hasRoleVariables = AnsibleRoles.hasVariables(text.content);

@@ -52,11 +52,14 @@ public final class Documents {
   }
 
   /**
-   * A line under the path that its file has below the searched directory. For a rendered line, that
-   * is the file from which it comes.
+   * A line under the path that its file has below the searched directory. For a built or rendered
+   * line, that is the file from which it comes.
    */
   SourceLine relative(SourceLine line) {
     SourceFile file = files.get(line.file());
+    if (file instanceof BuiltFile built) {
+      return built.locate(line.line());
+    }
     if (file instanceof SourceFile.Rendered rendered) {
       return originals
           .computeIfAbsent(rendered.name(), name -> new RenderedLines(rendered, of(rendered)))
@@ -140,7 +143,11 @@ public final class Documents {
     List<String> all =
         problems.values().stream()
             .flatMap(each -> each.inOrder().stream())
-            .map(Problem::toString)
+            .map(
+                each ->
+                    files.get(each.file()) instanceof BuiltFile built
+                        ? built.describe(each)
+                        : each.toString())
             .distinct()
             .toList();
     if (!all.isEmpty()) {

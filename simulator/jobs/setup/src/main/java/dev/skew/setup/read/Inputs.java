@@ -117,7 +117,7 @@ public final class Inputs {
       composeFiles.add(file);
       count(InputKind.COMPOSE_FILE);
       hasNamedWorkloads = true;
-    } else if (!addDocuments(file) && !MonitoringSources.isMonitoring(file)) {
+    } else if (!addDocuments(file, file) && !MonitoringSources.isMonitoring(file)) {
       documents.throwIfInvalid();
       if (Routing.isConfiguration(file.text())) {
         Routing.read(file.name(), file.text()); // reports why it is invalid
@@ -175,10 +175,11 @@ public final class Inputs {
     }
   }
 
-  private boolean addIfValid(SourceFile file) {
+  private boolean addIfValid(SourceFile deployed) {
+    SourceFile file = deployed instanceof BuiltFile built ? built.stated() : deployed;
     boolean isKnown = false;
     try {
-      isKnown = addDocuments(file);
+      isKnown = addDocuments(file, deployed);
     } catch (BadFileException e) {
       // The monitoring can read some templates, and settleAlerting reports its invalid files.
       if (!monitoring.hasRulesIn(file)) {
@@ -205,8 +206,13 @@ public final class Inputs {
     return HelmTemplate.isIn(file.text()) && !NO_TEMPLATE.matcher(file.text()).find();
   }
 
-  private boolean addDocuments(SourceFile file) throws BadFileException {
+  /** Takes the alerting and the dashboards of a file, and the objects of its deployed form. */
+  private boolean addDocuments(SourceFile file, SourceFile deployed) throws BadFileException {
     variables.add(file, documents.objects(List.of(file)));
+    for (YamlValue object : documents.objects(List.of(deployed))) {
+      objects.put(object, file);
+      variables.addDeployed(object);
+    }
     Set<InputKind> kinds = EnumSet.noneOf(InputKind.class);
     List<RuleDocument> rules = new ArrayList<>();
     for (YamlValue document : documents.of(file)) {
@@ -216,7 +222,6 @@ public final class Inputs {
       }
       List<RuleDocument> found = RuleDocument.in(document);
       rules.addAll(found);
-      Manifests.in(document).forEach(each -> objects.put(each, file));
       if (!found.isEmpty()) {
         kinds.add(InputKind.RULE_FILE);
       } else if (Manifests.in(document).findAny().isPresent()) {

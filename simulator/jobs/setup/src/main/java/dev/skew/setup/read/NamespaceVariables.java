@@ -57,14 +57,18 @@ final class NamespaceVariables {
         ofDeployment.add(nameOf(variable));
         notes.assume("Variables that stand for the namespace default", variable);
       }
-      if (!Manifests.applications(List.of(object)).isEmpty()) {
-        String stated = object.textAt("metadata", "namespace");
-        applicationNamespaces.add(stated.isEmpty() ? DEFAULT : stated);
-      }
     }
     fields.values().forEach(variable -> ofOtherFields.add(nameOf(variable)));
     if (!fields.isEmpty() || IN_SELECTOR.matcher(file.text()).find()) {
       filesToFill.add(file.name());
+    }
+  }
+
+  /** Records the namespace of an object, if it is an application. */
+  void addDeployed(YamlValue object) {
+    if (!Manifests.applications(List.of(object)).isEmpty()) {
+      String stated = object.textAt("metadata", "namespace");
+      applicationNamespaces.add(stated.isEmpty() ? DEFAULT : stated);
     }
   }
 

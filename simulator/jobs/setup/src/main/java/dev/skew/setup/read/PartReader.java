@@ -1,5 +1,8 @@
 package dev.skew.setup.read;
 
+import dev.skew.monitoring.kustomize.Build;
+import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Notes;
 import java.util.ArrayList;
@@ -61,15 +64,48 @@ record PartReader(
     if (renderer.isPresent()) {
       return List.of(render(part, kustomization, renderer.get()));
     }
-    if (kustomization.onlyListsResources()) {
-      notes.omit("The namespaces, images and labels that kustomizations set; add --render", label);
-      return plain(part.files());
+    return build(part, kustomization.files());
+  }
+
+  /**
+   * A project refers to its rules and its routing as they are written, so no patch may change them.
+   */
+  private List<SourceFile> build(Part part, List<SourceFile> files) {
+    Build build =
+        new Build(
+            MonitoringSources.nameOf(part.file()),
+            files.stream()
+                .map(
+                    each ->
+                        new RepositoryFile(
+                            MonitoringSources.nameOf(each), "", () -> Documents.yaml(each)))
+                .toList());
+    Optional<String> obstacle =
+        build
+            .firstUnapplied()
+            .map(place -> "only kustomize can apply " + place)
+            .or(
+                () ->
+                    part.files().stream()
+                        .filter(each -> build.patches(MonitoringSources.nameOf(each)))
+                        .filter(
+                            each ->
+                                documents.hasRules(each) || Routing.isConfiguration(each.text()))
+                        .findFirst()
+                        .map(each -> "it patches the alerting in " + each.name()));
+    if (obstacle.isPresent()) {
+      unread.add(
+          "the kustomization " + part.label(),
+          !part.applications().isEmpty(),
+          obstacle.get()
+              + "; add --render, or run kubectl kustomize "
+              + part.label()
+              + SAVE_AND_ADD);
+      return List.of();
     }
-    unread.add(
-        "the kustomization " + label,
-        !part.applications().isEmpty(),
-        "add --render, or run kubectl kustomize " + label + SAVE_AND_ADD);
-    return List.of();
+    return plain(part.files()).stream()
+        .map(each -> BuiltFile.of(each, part, build, files))
+        .toList();
   }
 
   private static SourceFile render(Part part, Kustomization kustomization, Renderer renderer) {
