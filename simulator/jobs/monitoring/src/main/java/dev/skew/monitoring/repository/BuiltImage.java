@@ -1,14 +1,17 @@
 package dev.skew.monitoring.repository;
 
+import dev.skew.monitoring.container.Dockerfile;
+import dev.skew.monitoring.container.Dockerfile.Instruction;
+import dev.skew.monitoring.container.Variables;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The last stage of a Dockerfile that extends Prometheus or Alertmanager. */
+/** The image of a Dockerfile that extends Prometheus or Alertmanager. */
 final class BuiltImage {
   private static final Pattern SERVER = Pattern.compile("(.*/)?(prometheus|alertmanager)([:@].*)?");
 
@@ -23,22 +26,6 @@ final class BuiltImage {
   private List<String> command = List.of();
   private boolean hasOtherFiles;
 
-  private record Instruction(String name, List<String> words) {
-    static Instruction parse(String line) {
-      List<String> words =
-          List.of(
-              line.replaceAll("\"\\s*+,|[\\[\\]]", " ")
-                  .replaceAll("[\"']", "")
-                  .strip()
-                  .split("\\s+", -1));
-      return new Instruction(words.get(0).toUpperCase(Locale.ROOT), words.subList(1, words.size()));
-    }
-
-    List<String> operands() {
-      return words.stream().filter(word -> !word.startsWith("--")).toList();
-    }
-  }
-
   private BuiltImage(Repository repository, String context, String base) {
     this.repository = repository;
     this.context = context;
@@ -52,35 +39,31 @@ final class BuiltImage {
     String file =
         FileNames.resolve(
             context, build.has("dockerfile") ? build.text("dockerfile") : "Dockerfile");
-    String text =
-        repository.linesOf(file).stream()
-            .map(String::strip)
-            .filter(line -> !line.startsWith("#"))
-            .collect(Collectors.joining("\n"));
-    Optional<BuiltImage> stage = Optional.empty();
-    boolean isTarget = false;
-    for (Instruction each : text.replace("\\\n", " ").lines().map(Instruction::parse).toList()) {
-      if (!each.name.equals("FROM")) {
-        stage.ifPresent(image -> image.apply(each));
-      } else if (isTarget) {
-        break;
-      } else {
-        isTarget = each.words.contains(build.text("target"));
-        stage =
-            each.operands().stream()
-                .findFirst()
-                .filter(SERVER.asMatchPredicate())
-                .map(base -> new BuiltImage(repository, context, base));
-      }
+    Dockerfile.Image image =
+        Dockerfile.read(repository.linesOf(file), argumentsOf(build), build.text("target"));
+    if (!SERVER.matcher(image.base()).matches()) {
+      return Optional.empty();
     }
-    return stage;
+    BuiltImage built = new BuiltImage(repository, context, image.base());
+    image.instructions().forEach(built::apply);
+    return Optional.of(built);
+  }
+
+  private static Map<String, String> argumentsOf(ConfigFile build) {
+    Map<String, String> arguments = new TreeMap<>();
+    build
+        .part("args")
+        .map(each -> ExtendedServices.asMap(ConfigTree.of(each)).entries())
+        .orElse(Map.of())
+        .forEach((name, value) -> arguments.put(name, Variables.withDefaults(value.textAt())));
+    return arguments;
   }
 
   private void apply(Instruction instruction) {
-    switch (instruction.name) {
+    switch (instruction.name()) {
       case "COPY", "ADD" -> copy(instruction);
-      case "ENTRYPOINT" -> entryPoint = instruction.words;
-      case "CMD" -> command = instruction.words;
+      case "ENTRYPOINT" -> entryPoint = instruction.words();
+      case "CMD" -> command = instruction.words();
       case "RUN", "WORKDIR" -> hasOtherFiles = true;
       default -> {}
     }
@@ -89,9 +72,7 @@ final class BuiltImage {
   private void copy(Instruction instruction) {
     List<String> paths = instruction.operands();
     String target = paths.isEmpty() ? "" : paths.get(paths.size() - 1);
-    if (!target.startsWith("/")
-        || instruction.words.stream()
-            .anyMatch(word -> word.startsWith("--from") || word.contains("$"))) {
+    if (!target.startsWith("/") || instruction.isFromStage() || instruction.hasVariables()) {
       hasOtherFiles = true;
       return;
     }

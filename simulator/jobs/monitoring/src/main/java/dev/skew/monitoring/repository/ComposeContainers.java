@@ -1,5 +1,8 @@
 package dev.skew.monitoring.repository;
 
+import dev.skew.monitoring.container.ComposeFile;
+import dev.skew.monitoring.container.ComposeMount;
+import dev.skew.monitoring.container.Variables;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +21,6 @@ import java.util.stream.Stream;
  * line, so a service also gets what other files in its directory add to it.
  */
 final class ComposeContainers {
-  private static final Pattern WITH_DEFAULT = Pattern.compile("\\$\\{\\w+:?-([^${}]*)}");
-  private static final Pattern VARIABLE = Pattern.compile("\\$\\{[^}]*}");
   private static final Pattern PUBLISHED_PORT = Pattern.compile("(?:.*:)?(\\d+):(\\d+)(?:/tcp)?");
 
   private final Repository repository;
@@ -36,22 +37,11 @@ final class ComposeContainers {
 
   List<Container> all() {
     Map<String, List<Definition>> byService = new LinkedHashMap<>();
-    for (ConfigFile compose : repository.documents()) {
-      if (isCompose(compose)) {
-        compose
-            .entries("services")
-            .forEach(
-                (name, service) ->
-                    byService
-                        .computeIfAbsent(
-                            FileNames.directory(compose.id()) + name, key -> new ArrayList<>())
-                        .add(new Definition(name, service, compose)));
-      }
+    for (Definition each : definitions()) {
+      String service = FileNames.directory(each.compose.id()) + each.name;
+      byService.computeIfAbsent(service, key -> new ArrayList<>()).add(each);
+      sharedLoopbacks.add(each.service.text("network_mode").replaceFirst(".*:", ""));
     }
-    byService.values().stream()
-        .flatMap(List::stream)
-        .forEach(
-            each -> sharedLoopbacks.add(each.service.text("network_mode").replaceFirst(".*:", "")));
     List<Container> containers = new ArrayList<>();
     for (List<Definition> definitions : byService.values()) {
       for (Definition own : definitions) {
@@ -62,10 +52,30 @@ final class ComposeContainers {
     return containers;
   }
 
+  private List<Definition> definitions() {
+    ExtendedServices extended = new ExtendedServices(repository);
+    List<Definition> all = new ArrayList<>();
+    for (ConfigFile compose : repository.documents()) {
+      if (isCompose(compose)) {
+        compose
+            .entries("services")
+            .forEach(
+                (name, own) ->
+                    all.add(new Definition(name, extended.resolve(own, compose), compose)));
+      }
+    }
+    all.removeIf(each -> extended.isTemplate(each.service));
+    return all;
+  }
+
   private static boolean isCompose(ConfigFile file) {
     return file.id().contains("compose")
         || file.entries("services").values().stream()
-            .anyMatch(each -> !each.text("image").isEmpty() || each.has("build"));
+            .anyMatch(
+                each ->
+                    !each.text("image").isEmpty()
+                        || each.has("build")
+                        || each.has("extends", "service"));
   }
 
   /** An earlier definition takes precedence. */
@@ -75,7 +85,7 @@ final class ComposeContainers {
         first(definitions, "build").flatMap(build -> BuiltImage.read(build, repository));
     List<String> arguments = arguments(definitions, built);
     String image =
-        withDefaults(
+        Variables.withDefaults(
             built
                 .map(BuiltImage::base)
                 .or(() -> first(definitions, "image").map(ConfigFile::text))
@@ -141,10 +151,6 @@ final class ComposeContainers {
     return Stream.of(keys).anyMatch(key -> first(definitions, key).isPresent());
   }
 
-  static String withDefaults(String text) {
-    return WITH_DEFAULT.matcher(text).replaceAll("$1");
-  }
-
   private Stream<Mount> mounts(Definition definition) {
     return Stream.concat(
             definition.service.items("volumes").stream()
@@ -155,29 +161,18 @@ final class ComposeContainers {
   }
 
   private Mount volume(ConfigFile volume, ConfigFile compose) {
-    if (volume.has("target")) {
-      boolean isNamed = volume.text("type").equals("volume");
-      return new Mount(
-          volume.text("target"),
-          isNamed ? Optional.empty() : hostPath(volume.text("source"), compose));
-    }
-    String text = volume.text().replaceFirst("^\\$(PWD|\\{PWD})/", "./");
-    // A variable can contain the colon that separates the fields.
-    String[] fields = VARIABLE.matcher(text).replaceAll("\\${VARIABLE}").split(":", -1);
-    boolean isBind = fields.length > 1 && fields[0].startsWith(".");
+    ComposeMount mount = ComposeMount.ofVolume(volume.root(), Variables::masked);
     return new Mount(
-        fields[Math.min(1, fields.length - 1)],
-        isBind ? hostPath(fields[0], compose) : Optional.empty());
+        mount.target(), mount.isRelative() ? hostPath(mount.source(), compose) : Optional.empty());
   }
 
   private Mount config(ConfigFile use, ConfigFile compose) {
-    String name = use.has("source") ? use.text("source") : use.text();
-    String target = use.has("target") ? use.text("target") : name;
+    ComposeMount mount = ComposeMount.ofConfig(use.root());
     return new Mount(
-        target,
-        compose.has("configs", name, "content")
-            ? Optional.of(Mount.inlineConfig(compose, name))
-            : hostPath(compose.text("configs", name, "file"), compose));
+        mount.target(),
+        compose.has("configs", mount.source(), "content")
+            ? Optional.of(Mount.inlineConfig(compose, mount.source()))
+            : hostPath(compose.text("configs", mount.source(), "file"), compose));
   }
 
   /** A path that the repository lacks may be created at deployment. */
@@ -238,11 +233,8 @@ final class ComposeContainers {
     List<String> names =
         new ArrayList<>(
             List.of(definition.name, service.text("container_name"), service.text("hostname")));
-    service.entries("networks").values().forEach(network -> names.addAll(network.texts("aliases")));
-    return names.stream()
-        .filter(name -> !name.isEmpty())
-        .map(ComposeContainers::withDefaults)
-        .toList();
+    service.part("networks").ifPresent(each -> names.addAll(ComposeFile.aliases(each.root())));
+    return names.stream().filter(name -> !name.isEmpty()).map(Variables::withDefaults).toList();
   }
 
   private static List<String> networkNames(ConfigFile service) {
@@ -252,9 +244,8 @@ final class ComposeContainers {
   }
 
   private static void addPort(ConfigFile port, Map<String, String> ports) {
-    String text =
-        port.has("target") ? port.text("published") + ":" + port.text("target") : port.text();
-    Matcher published = PUBLISHED_PORT.matcher(withDefaults(text));
+    Matcher published =
+        PUBLISHED_PORT.matcher(Variables.withDefaults(ComposeFile.port(port.root())));
     if (published.matches()) {
       ports.putIfAbsent(published.group(1), published.group(2));
     }

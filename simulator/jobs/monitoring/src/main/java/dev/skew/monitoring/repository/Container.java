@@ -1,5 +1,6 @@
 package dev.skew.monitoring.repository;
 
+import dev.skew.monitoring.container.Variables;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.evidence.Version;
@@ -152,8 +153,7 @@ public record Container(
         .map(
             build ->
                 FileNames.resolve(
-                    build.id(),
-                    ComposeContainers.withDefaults(build.text() + build.text("context"))));
+                    build.id(), Variables.withDefaults(build.text() + build.text("context"))));
   }
 
   /** The innermost mounts that contain a path. A projected volume has several at one place. */

@@ -56,6 +56,13 @@ public final class FileNames {
     return (whole.startsWith("/") ? "/" : "") + String.join("/", parts);
   }
 
+  /** The way from the directory of one file to that of another: empty, or ending in a slash. */
+  static String directoryFrom(String file, String other) {
+    int shared = sharedDepth(file, other);
+    int levelsUp = file.split("/", -1).length - 1 - shared;
+    return "../".repeat(levelsUp) + directory(other.split("/", shared + 1)[shared]);
+  }
+
   /** The rest of a path that equals another or lies below it: empty, or starting with a slash. */
   public static Optional<String> below(String parent, String path) {
     if (parent.isEmpty()) {

@@ -2,6 +2,7 @@ package dev.skew.monitoring.repository;
 
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a text is about, judging by its keys and kinds. This also works for a text that cannot be
@@ -133,6 +134,7 @@ public enum Subject {
             "podmonitor")
         || (scan.hasKey("components") && !scan.hasKey("openapi", "asyncapi"))
         || (scan.hasKey("services")
-            && scan.hasKey("image", "build", "volumes", "command", "networks", "ports"));
+            && scan.hasKey("image", "build", "volumes", "command", "networks", "ports"))
+        || Stream.of("services", "extends", "file", "service").allMatch(scan::hasKey);
   }
 }

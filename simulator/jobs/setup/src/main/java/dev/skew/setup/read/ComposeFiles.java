@@ -1,8 +1,9 @@
 package dev.skew.setup.read;
 
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.monitoring.container.ComposeFile;
+import dev.skew.monitoring.container.Variables;
 import dev.skew.rehearse.init.InitException;
-import dev.skew.rehearse.init.Notes;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +56,9 @@ record ComposeFiles(Documents documents, Environments environments) {
   List<SourceFile> project(SourceFile file) {
     Optional<SourceFile> base =
         USUAL.stream().flatMap(each -> file.sibling(each).stream()).findFirst();
-    Variables variables = new Variables(new Notes()).over(file.sibling(".env").stream().toList());
+    Variables variables =
+        new Variables(name -> {})
+            .over(EnvironmentFiles.textsOf(file.sibling(".env").stream().toList()));
     String listed = variables.get("COMPOSE_FILE").orElse("");
     if (!isUsual(file) && (listed.isEmpty() || rank(file) != Environments.DEFAULT_RANK)) {
       return base.filter(each -> !replaces(file, each))
@@ -130,7 +133,7 @@ record ComposeFiles(Documents documents, Environments environments) {
 
   private Map<String, YamlValue> services(SourceFile file) {
     Map<String, YamlValue> all = new LinkedHashMap<>();
-    documents.of(file).forEach(each -> all.putAll(ComposeProject.definitions(each)));
+    documents.of(file).forEach(each -> all.putAll(ComposeFile.services(each)));
     return all;
   }
 }

@@ -1,6 +1,8 @@
 package dev.skew.setup.read;
 
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.monitoring.container.ComposeFile;
+import dev.skew.monitoring.container.Variables;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
@@ -13,13 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compose files, merged in order as {@code docker compose -f A -f B} does. */
 public final class ComposeProject {
 
-  private static final int MAX_DEPTH = 10;
   private static final int MAX_SERVICES = 1_000;
   private static final List<String> SERVICE_KEYS =
       List.of(
@@ -49,24 +49,11 @@ public final class ComposeProject {
 
   /** Whether a document is a Compose file, or a part of one. */
   public static boolean isCompose(YamlValue document) {
-    return definitions(document).values().stream()
+    return ComposeFile.services(document).values().stream()
             .anyMatch(each -> SERVICE_KEYS.stream().anyMatch(key -> each.at(key) != null))
         || (!document.itemsAt("include").isEmpty()
             && document.peekEntries().keySet().stream()
                 .allMatch(key -> key.matches("include|name|version|networks|volumes|x-.*")));
-  }
-
-  /** The first version of the format has its services at the top level. */
-  static Map<String, YamlValue> definitions(YamlValue document) {
-    YamlValue section = document.at("services");
-    if (section != null) {
-      return section.peekEntries();
-    }
-    Map<String, YamlValue> entries = document.peekEntries();
-    return entries.values().stream()
-            .allMatch(each -> !each.textAt("image").isEmpty() || !each.textAt("build").isEmpty())
-        ? entries
-        : Map.of();
   }
 
   /**
@@ -83,8 +70,7 @@ public final class ComposeProject {
       Inventory inventory,
       Notes notes) {
     ComposeProject project = new ComposeProject(documents, notes);
-    Variables variables =
-        new Variables(notes).over(Variables.file(files.get(0), ".env", notes).stream().toList());
+    Variables variables = EnvironmentFiles.beside(files.get(0), notes);
     project.load(files, variables, List.of());
     project.applyProfiles(variables.get("COMPOSE_PROFILES").orElse(""), files.get(0));
     Set<String> known = new HashSet<>();
@@ -156,7 +142,7 @@ public final class ComposeProject {
   }
 
   private void load(List<SourceFile> files, Variables outer, List<SourceFile> environment) {
-    Variables variables = outer.over(environment);
+    Variables variables = outer.over(EnvironmentFiles.textsOf(environment));
     for (SourceFile file : files) {
       if (!loaded.add(file.name())) {
         continue;
@@ -166,7 +152,7 @@ public final class ComposeProject {
       }
       for (YamlValue document : documents.of(file)) {
         document.itemsAt("include").forEach(each -> include(each, file, variables));
-        definitions(document)
+        ComposeFile.services(document)
             .forEach(
                 (name, value) ->
                     define(name, new ComposeService.Definition(value, files.get(0), variables)));
@@ -210,7 +196,7 @@ public final class ComposeProject {
       services.remove(name);
     }
     if (!definition.value().hasTag("!reset") && !definition.value().isEmpty()) {
-      apply(services.computeIfAbsent(name, key -> new ComposeService(key, notes)), definition, 0);
+      apply(services.computeIfAbsent(name, key -> new ComposeService(key, notes)), definition);
     }
     if (services.size() > MAX_SERVICES) {
       throw new InitException(
@@ -219,37 +205,23 @@ public final class ComposeProject {
   }
 
   /** Applies what a definition extends, and then the definition. */
-  private void apply(ComposeService service, ComposeService.Definition definition, int depth) {
-    YamlValue parent = definition.value().at("extends");
-    if (parent != null && depth == MAX_DEPTH) {
-      parent.reject("extends itself, or more than " + MAX_DEPTH + " services; remove the cycle");
-    } else if (parent != null) {
-      extended(parent, definition).ifPresent(each -> apply(service, each, depth + 1));
-    }
-    service.apply(definition);
-  }
+  private void apply(ComposeService service, ComposeService.Definition own) {
+    ComposeFile.Opener<SourceFile> opener =
+        new ComposeFile.Opener<>() {
+          @Override
+          public Optional<SourceFile> open(SourceFile from, YamlValue path) {
+            return files(path, from, own.variables()).stream().findFirst();
+          }
 
-  private Optional<ComposeService.Definition> extended(
-      YamlValue parent, ComposeService.Definition child) {
-    String name = parent.isMap() ? parent.textAt("service") : parent.text();
-    SourceFile base = child.base();
-    YamlValue found = child.value().parent().at(name);
-    if (parent.at("file") != null) {
-      List<SourceFile> files = files(parent.at("file"), base, child.variables());
-      if (files.isEmpty()) {
-        return Optional.empty();
-      }
-      base = files.get(0);
-      found =
-          documents.of(base).stream()
-              .flatMap(each -> Stream.ofNullable(definitions(each).get(name)))
-              .findFirst()
-              .orElse(null);
+          @Override
+          public List<YamlValue> documentsOf(SourceFile file) {
+            return documents.of(file);
+          }
+        };
+    for (ComposeFile.Definition<SourceFile> each :
+        ComposeFile.withExtended(
+            new ComposeFile.Definition<>(own.value(), own.base()), opener, YamlValue::reject)) {
+      service.apply(new ComposeService.Definition(each.value(), each.file(), own.variables()));
     }
-    if (found == null) {
-      parent.reject("extends an unknown service; define it, or correct the name");
-      return Optional.empty();
-    }
-    return Optional.of(new ComposeService.Definition(found, base, child.variables()));
   }
 }

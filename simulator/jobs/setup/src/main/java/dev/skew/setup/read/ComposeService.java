@@ -1,6 +1,9 @@
 package dev.skew.setup.read;
 
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.monitoring.container.ComposeFile;
+import dev.skew.monitoring.container.ComposeMount;
+import dev.skew.monitoring.container.Variables;
 import dev.skew.monitoring.repository.FileNames;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.Inventory;
@@ -88,7 +91,8 @@ final class ComposeService {
       case "env_file" -> oneOrMore(value).forEach(each -> readFile(each, definition));
       case "profiles", "links", "expose" ->
           texts(value, variables).forEach(each -> entries.put(each, ""));
-      case "ports" -> value.items().forEach(each -> entries.put(port(each, variables), ""));
+      case "ports" ->
+          value.items().forEach(each -> entries.put(variables.expand(ComposeFile.port(each)), ""));
       case "depends_on" -> {
         value
             .peekEntries()
@@ -98,10 +102,12 @@ final class ComposeService {
         value.itemsAt().forEach(each -> entries.putIfAbsent(variables.expand(each.text()), ""));
       }
       case "networks" ->
-          value.peekEntries().values().stream()
-              .flatMap(each -> each.itemsAt("aliases").stream())
-              .forEach(each -> entries.put(variables.expand(each.text()), ""));
-      case "volumes" -> value.items().forEach(each -> mount(each, definition));
+          ComposeFile.aliases(value).forEach(each -> entries.put(variables.expand(each), ""));
+      case "volumes" ->
+          value
+              .items()
+              .forEach(
+                  each -> mount(ComposeMount.ofVolume(each, variables::expand), definition.base()));
       case "configs" -> value.itemsAt().forEach(each -> mountConfig(each, definition));
       case "build" -> setBuild(value, definition);
       case "scale" -> setReplicas(value, variables);
@@ -171,27 +177,22 @@ final class ComposeService {
   private void readFile(YamlValue entry, Definition definition) {
     String path =
         definition.variables().expand(entry.isMap() ? entry.textAt("path") : entry.text());
-    Variables.file(definition.base(), path, notes)
+    EnvironmentFiles.find(definition.base(), path, notes)
         .ifPresentOrElse(
             file -> {
-              attribute("env_file").putAll(definition.variables().read(file));
-              fileLines.putAll(Variables.linesOf(file));
+              attribute("env_file").putAll(definition.variables().read(file.name(), file.text()));
+              Variables.linesOf(file.text())
+                  .forEach((key, line) -> fileLines.put(key, new SourceLine(file.path(), line)));
             },
             () -> notes.omit("Missing files, whose addresses are unknown", path));
   }
 
-  private void mount(YamlValue volume, Definition definition) {
-    String text =
-        volume.isMap() ? volume.textAt("source") + ":" + volume.textAt("target") : volume.textAt();
-    String[] paths =
-        definition.variables().expand(text.replaceFirst("^\\$\\{?PWD}?/", "./")).split(":", 3);
-    mount(paths[0], paths.length > 1 ? paths[1] : paths[0], definition.base());
-  }
-
   /** Keeps the mounted configuration files that are inside the project. */
-  private void mount(String source, String target, SourceFile base) {
+  private void mount(ComposeMount mount, SourceFile base) {
+    String source = mount.source();
+    String target = mount.target();
     Map<String, SourceFile> files = Map.of();
-    if (source.startsWith(".") && NginxConfiguration.canBe(source, target)) {
+    if (mount.isRelative() && NginxConfiguration.canBe(source, target)) {
       files = new TreeMap<>(base.filesAt(source));
       files.values().removeIf(each -> !NginxConfiguration.isIn(each.text()));
     }
@@ -209,8 +210,8 @@ final class ComposeService {
 
   /** An entry of {@code configs} names a file or a text in the top-level section of that name. */
   private void mountConfig(YamlValue entry, Definition definition) {
-    String config = entry.isMap() ? entry.textAt("source") : entry.textAt();
-    String target = entry.textAt("target").isEmpty() ? "/" + config : entry.textAt("target");
+    ComposeMount mount = ComposeMount.ofConfig(entry);
+    String config = mount.source();
     YamlValue section = definition.value().parent();
     YamlValue root = section.path().isEmpty() ? section : section.parent();
     YamlValue content = root.at("configs", config, "content");
@@ -220,9 +221,9 @@ final class ComposeService {
       keep(
           new Setting(config, text, Setting.Origin.FILE)
               .statedAt(SourceLine.ofText(content))
-              .placedAt(target));
-    } else if (!file.isEmpty() && !file.startsWith("/")) {
-      mount(file.startsWith(".") ? file : "./" + file, target, definition.base());
+              .placedAt(mount.target()));
+    } else {
+      mount(new ComposeMount(ComposeMount.asPath(file), mount.target()), definition.base());
     }
   }
 
@@ -268,17 +269,8 @@ final class ComposeService {
         files.apply(attribute("build").getOrDefault("dockerfile", "Dockerfile")).get("");
     return dockerfile == null
         ? List.of()
-        : new Dockerfile(dockerfile, files, attribute("build.args"))
-            .settings(attribute("build").getOrDefault("target", ""));
-  }
-
-  /** In the short syntax, which has a colon if the port is published under a fixed number. */
-  private static String port(YamlValue port, Variables variables) {
-    String published = port.textAt("published");
-    return variables.expand(
-        port.isMap()
-            ? (published.isEmpty() ? "" : published + ":") + port.textAt("target")
-            : port.text());
+        : new ImageSettings(dockerfile, files)
+            .read(attribute("build.args"), attribute("build").getOrDefault("target", ""));
   }
 
   private void setReplicas(YamlValue value, Variables variables) {

@@ -30,7 +30,7 @@ final class Upstreams {
 
   /** Keeps a file if it is a Dockerfile, and returns whether it is. */
   boolean addDockerfile(SourceFile file) {
-    return Dockerfile.is(file) && dockerfiles.add(file);
+    return ImageSettings.isDockerfile(file) && dockerfiles.add(file);
   }
 
   /** Replaces the settings of all components, and adds the groups of servers that they balance. */
@@ -115,12 +115,12 @@ final class Upstreams {
         .min(
             Comparator.comparing((SourceFile each) -> -nameOf(each).length())
                 .thenComparing(each -> environments.of(each.path()), environments.order()))
-        .map(each -> new Dockerfile(each, path -> inContext(each, path), Map.of()).settings(""))
+        .map(each -> new ImageSettings(each, path -> inContext(each, path)).read(Map.of(), ""))
         .orElse(List.of());
   }
 
   private static String nameOf(SourceFile dockerfile) {
-    return ComponentNames.plain(Dockerfile.imageName(dockerfile));
+    return ComponentNames.plain(ImageSettings.imageName(dockerfile));
   }
 
   /** The context is the directory of the Dockerfile, or the nearest above it that has the path. */

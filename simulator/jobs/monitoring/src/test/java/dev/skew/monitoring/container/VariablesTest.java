@@ -1,26 +1,17 @@
-package dev.skew.setup.read;
+package dev.skew.monitoring.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.skew.rehearse.init.Notes;
-import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class VariablesTest {
 
-  private record Text(String name, String text) implements SourceFile {
-    @Override
-    public Optional<SourceFile> sibling(String path) {
-      return Optional.empty();
-    }
-  }
-
   private static Variables of(String file) {
-    return new Variables(new Notes()).over(List.of(new Text(".env", file)));
+    return new Variables(name -> {}).over(Map.of(".env", file));
   }
 
   @ParameterizedTest

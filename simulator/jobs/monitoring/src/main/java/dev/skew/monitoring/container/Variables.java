@@ -1,24 +1,24 @@
-package dev.skew.setup.read;
+package dev.skew.monitoring.container;
 
 import dev.skew.kernel.text.YamlTree;
-import dev.skew.rehearse.init.InitException;
-import dev.skew.rehearse.init.Notes;
-import dev.skew.rehearse.init.SourceLine;
-import dev.skew.setup.question.Weights;
+import dev.skew.runs.input.BadInputException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** The variables of a Compose project. The environment of the process is never read. */
-final class Variables {
+/**
+ * The variables of a Compose project or a Dockerfile. The environment of the process is never read.
+ */
+public final class Variables {
 
   private static final int MAX_LENGTH = 1 << 16;
   private static final int MAX_DEPTH = 20;
+  private static final Pattern WITH_DEFAULT = Pattern.compile("\\$\\{\\w+:?-([^${}]*)}");
   private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*+");
   private static final Pattern BRACED = Pattern.compile("(?s)([A-Za-z_]\\w*+)(?:(:?)([-+?])(.*))?");
   private static final Pattern ASSIGNMENT =
@@ -27,44 +27,30 @@ final class Variables {
               + "(?:'([^']*+)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"|(.*))");
 
   private final Map<String, String> values = new HashMap<>(); // never iterated
-  private final Notes notes;
+  private final Consumer<String> unset;
 
-  Variables(Notes notes) {
-    this.notes = notes;
+  /** Starts without variables, and tells a listener the name of each that is used but not set. */
+  public Variables(Consumer<String> unset) {
+    this.unset = unset;
   }
 
-  /** An environment file or, since repositories leave those out, the example to copy it from. */
-  static Optional<SourceFile> file(SourceFile beside, String path, Notes notes) {
-    Optional<SourceFile> own = beside.sibling(path);
-    if (own.isPresent()) {
-      return own;
-    }
-    Optional<SourceFile> example =
-        Stream.of("example", "sample", "template", "dist")
-            .flatMap(
-                word ->
-                    Stream.of(
-                        path + "." + word,
-                        path + "-" + word,
-                        path.replaceFirst("\\.env$", "env." + word),
-                        path.replaceFirst("\\.env$", word + ".env")))
-            .flatMap(name -> beside.sibling(name).stream())
-            .findFirst();
-    example.ifPresent(
-        each ->
-            notes.ask(
-                Weights.EXAMPLE_VARIABLES,
-                "Examples stand in for missing environment files",
-                "add " + path + " with your values",
-                each.name()));
-    return example;
+  /** Replaces each variable that has a default by that default, and keeps the others. */
+  public static String withDefaults(String text) {
+    return WITH_DEFAULT.matcher(text).replaceAll("$1");
   }
 
-  /** The variables of an included project, over which these take precedence. */
-  Variables over(List<SourceFile> files) {
-    Variables inner = new Variables(notes);
+  /** Replaces each variable in braces by one placeholder, whatever its name and its default. */
+  public static String masked(String text) {
+    return text.replaceAll("\\$\\{[^}]*}", "\\${VARIABLE}");
+  }
+
+  /**
+   * Adds the variables of environment files, by their names. Those that are set take precedence.
+   */
+  public Variables over(Map<String, String> files) {
+    Variables inner = new Variables(unset);
     inner.values.putAll(values);
-    files.forEach(file -> inner.values.putAll(inner.read(file)));
+    files.forEach((name, text) -> inner.values.putAll(inner.read(name, text)));
     inner.values.putAll(values);
     return inner;
   }
@@ -73,16 +59,16 @@ final class Variables {
     values.put(name, value);
   }
 
-  Optional<String> get(String name) {
+  public Optional<String> get(String name) {
     return Optional.ofNullable(values.get(name));
   }
 
   /** The assignments of an environment file, whose values can refer to earlier ones. */
-  Map<String, String> read(SourceFile file) {
-    Variables scope = new Variables(notes);
+  public Map<String, String> read(String file, String text) {
+    Variables scope = new Variables(unset);
     scope.values.putAll(values);
     Map<String, String> own = new LinkedHashMap<>();
-    Matcher line = ASSIGNMENT.matcher(file.text().replace("\uFEFF", ""));
+    Matcher line = ASSIGNMENT.matcher(text.replace("\uFEFF", ""));
     long length = 0;
     while (line.find()) {
       String value =
@@ -94,7 +80,7 @@ final class Variables {
                       : line.group(4).replaceFirst("(^|\\s)#.*", "").strip());
       length += value.length();
       if (length > YamlTree.MAX_STREAM_CHARACTERS) {
-        throw new InitException(file.name() + ": its variables expand to more than 8 MiB");
+        throw new BadInputException(file + ": its variables expand to more than 8 MiB");
       }
       own.put(line.group(1), value);
       scope.values.put(line.group(1), value);
@@ -103,21 +89,20 @@ final class Variables {
   }
 
   /** The line of each assignment of an environment file. */
-  static Map<String, SourceLine> linesOf(SourceFile file) {
-    Map<String, SourceLine> lines = new LinkedHashMap<>();
-    SourceLine line = new SourceLine(file.path(), 1);
-    for (String text : file.text().replace("\uFEFF", "").lines().toList()) {
-      Matcher assignment = ASSIGNMENT.matcher(text);
+  public static Map<String, Integer> linesOf(String text) {
+    Map<String, Integer> numbers = new LinkedHashMap<>();
+    List<String> lines = text.replace("\uFEFF", "").lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher assignment = ASSIGNMENT.matcher(lines.get(i));
       if (assignment.lookingAt()) {
-        lines.put(assignment.group(1), line);
+        numbers.put(assignment.group(1), i + 1);
       }
-      line = line.below(1);
     }
-    return lines;
+    return numbers;
   }
 
   /** Replaces {@code $A}, {@code ${A}} and the forms with a default or an alternative. */
-  String expand(String text) {
+  public String expand(String text) {
     return expand(text, 0);
   }
 
@@ -149,8 +134,8 @@ final class Variables {
 
   private static void requireLimit(boolean isWithin) {
     if (!isWithin) {
-      throw new InitException(
-          "a Compose variable expands to more than %d characters or %d levels; shorten it"
+      throw new BadInputException(
+          "a variable of a Compose file or a Dockerfile expands to more than %d characters or %d levels; shorten it"
               .formatted(MAX_LENGTH, MAX_DEPTH));
     }
   }
@@ -181,12 +166,9 @@ final class Variables {
         : value(form.group(1));
   }
 
-  /**
-   * Only a name in capitals is listed: another may be the rest of a password with a dollar sign.
-   */
   private String value(String name) {
-    if (!values.containsKey(name) && name.matches("[A-Z][A-Z0-9]*_[A-Z0-9_]*|[A-Z]+")) {
-      notes.assume("Variables that no .env file sets are empty", name);
+    if (!values.containsKey(name)) {
+      unset.accept(name);
     }
     return values.getOrDefault(name, "");
   }

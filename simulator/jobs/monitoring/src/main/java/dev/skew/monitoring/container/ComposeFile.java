@@ -1,0 +1,107 @@
+package dev.skew.monitoring.container;
+
+import dev.skew.kernel.text.YamlValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Finds the services of a Compose file, and the services that they extend. */
+public final class ComposeFile {
+  private static final int MAX_DEPTH = 10;
+
+  /**
+   * A service as one file defines it.
+   *
+   * @param file the file to which its paths are relative
+   */
+  public record Definition<F>(YamlValue value, F file) {}
+
+  /** Opens the files that {@code extends} names. */
+  public interface Opener<F> {
+    /** Empty if the path leads to no file. */
+    Optional<F> open(F from, YamlValue path);
+
+    List<YamlValue> documentsOf(F file);
+  }
+
+  private ComposeFile() {}
+
+  /** The first version of the format has its services at the top level. */
+  public static Map<String, YamlValue> services(YamlValue document) {
+    YamlValue section = document.at("services");
+    if (section != null) {
+      return section.peekEntries();
+    }
+    Map<String, YamlValue> entries = document.peekEntries();
+    return entries.values().stream()
+            .allMatch(each -> !each.textAt("image").isEmpty() || !each.textAt("build").isEmpty())
+        ? entries
+        : Map.of();
+  }
+
+  /**
+   * The definitions to apply in turn, of which a service's own is the last. The first one still has
+   * {@code extends} if that could not be followed.
+   *
+   * @param errors takes each value that Compose would refuse, with the reason
+   */
+  public static <F> List<Definition<F>> withExtended(
+      Definition<F> own, Opener<F> files, BiConsumer<YamlValue, String> errors) {
+    List<Definition<F>> chain = new ArrayList<>();
+    Optional<Definition<F>> next = Optional.of(own);
+    while (next.isPresent()) {
+      Definition<F> child = next.get();
+      chain.add(0, child);
+      YamlValue reference = child.value().at("extends");
+      if (reference != null && chain.size() > MAX_DEPTH) {
+        errors.accept(
+            reference, "extends itself, or more than " + MAX_DEPTH + " services; remove the cycle");
+        break;
+      }
+      next = reference == null ? Optional.empty() : parentOf(child, reference, files, errors);
+    }
+    return chain;
+  }
+
+  private static <F> Optional<Definition<F>> parentOf(
+      Definition<F> child,
+      YamlValue reference,
+      Opener<F> files,
+      BiConsumer<YamlValue, String> errors) {
+    String name = reference.textAt() + reference.textAt("service");
+    YamlValue path = reference.at("file");
+    Optional<F> file = path == null ? Optional.of(child.file()) : files.open(child.file(), path);
+    if (file.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<YamlValue> parent =
+        path == null
+            ? Optional.ofNullable(child.value().parent().at(name))
+            : files.documentsOf(file.get()).stream()
+                .flatMap(each -> Stream.ofNullable(services(each).get(name)))
+                .findFirst();
+    if (parent.isEmpty()) {
+      errors.accept(reference, "extends an unknown service; define it, or correct the name");
+    }
+    return parent.map(each -> new Definition<>(each, file.get()));
+  }
+
+  /** An entry of {@code ports} in the short syntax, which has a colon if it is published. */
+  public static String port(YamlValue entry) {
+    String published = entry.textAt("published");
+    return entry.isMap()
+        ? (published.isEmpty() ? "" : published + ":") + entry.textAt("target")
+        : entry.textAt();
+  }
+
+  /** The names that the {@code networks} of a service give it. */
+  public static List<String> aliases(YamlValue networks) {
+    return networks.peekEntries().values().stream()
+        .flatMap(each -> each.itemsAt("aliases").stream())
+        .map(YamlValue::textAt)
+        .toList();
+  }
+}
