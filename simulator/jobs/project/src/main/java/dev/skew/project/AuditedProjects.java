@@ -35,7 +35,7 @@ public final class AuditedProjects {
                 .flatMap(each -> FileTree.search(each, MANIFEST).stream())
                 .map(FileTree.Entry::path))
         .filter(each -> Project.isManifest(each) && Files.isRegularFile(each))
-        .forEach(each -> manifests.putIfAbsent(absolute(each), each));
+        .forEach(each -> manifests.putIfAbsent(Project.absolute(each), each));
     AuditedProjects projects = new AuditedProjects(directory);
     for (Map.Entry<Path, Path> each : manifests.entrySet()) {
       try {
@@ -50,11 +50,12 @@ public final class AuditedProjects {
   /** The working directory, and the monitoring that its project has elsewhere. */
   public List<Path> defaultPaths() {
     List<Path> paths = new ArrayList<>();
-    Optional.ofNullable(byManifest.get(absolute(directory.resolve(Project.MANIFEST)))).stream()
+    Optional.ofNullable(byManifest.get(Project.absolute(directory.resolve(Project.MANIFEST))))
+        .stream()
         .flatMap(project -> project.monitoring().stream())
-        .filter(each -> !contains(directory, each))
+        .filter(each -> !Project.contains(directory, each))
         .forEach(paths::add);
-    if (paths.stream().noneMatch(each -> contains(each, directory))) {
+    if (paths.stream().noneMatch(each -> Project.contains(each, directory))) {
       paths.add(0, directory);
     }
     return paths;
@@ -78,14 +79,6 @@ public final class AuditedProjects {
   private static boolean belongsTo(RepositoryFile file, Project project) {
     Path place = file.location().orElseGet(() -> Path.of(file.name()));
     return Stream.concat(project.routing().stream(), project.monitoring().stream())
-        .anyMatch(each -> contains(each, place));
-  }
-
-  private static boolean contains(Path outer, Path inner) {
-    return absolute(inner).startsWith(absolute(outer));
-  }
-
-  private static Path absolute(Path path) {
-    return path.toAbsolutePath().normalize();
+        .anyMatch(each -> Project.contains(each, place));
   }
 }

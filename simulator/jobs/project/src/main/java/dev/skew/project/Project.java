@@ -3,8 +3,6 @@ package dev.skew.project;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.monitoring.input.FileKind;
 import dev.skew.monitoring.repository.RepositoryFile;
-import dev.skew.observe.pager.PagerComments;
-import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import java.nio.file.Files;
@@ -12,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The files of a directory that {@code skew init} wrote: as its manifest says, or else by the names
@@ -155,26 +152,36 @@ public record Project(
   }
 
   private boolean isRouting(RepositoryFile file) {
-    return routing.filter(each -> isSame(each, file.location())).isPresent();
+    return file.location().filter(this::hasRouting).isPresent();
   }
 
-  private static boolean isSame(Path file, Optional<Path> other) {
-    Path absolute = file.toAbsolutePath().normalize();
-    return other.filter(each -> each.toAbsolutePath().normalize().equals(absolute)).isPresent();
+  public NamedFiles files() {
+    return new NamedFiles(Optional.of(system), profile, rules, routing);
   }
 
-  /** The text of the routing, with the comments for the project's pagers. */
-  public Optional<SourceText> routingText() {
-    return routing.map(
-        file ->
-            new SourceText(
-                file.toString(), PagerComments.addTo(InputFiles.routingText(file), pagers)));
+  public boolean hasSystem(Path file) {
+    return absolute(system).equals(absolute(file));
   }
 
-  /** The system, followed by the other files. */
-  public List<Path> files() {
-    return Stream.of(Stream.of(system), profile.stream(), rules.stream(), routing.stream())
-        .flatMap(each -> each)
-        .toList();
+  boolean hasRouting(Path file) {
+    return routing.filter(each -> absolute(each).equals(absolute(file))).isPresent();
+  }
+
+  /** Whether a file or a directory is among its rules. */
+  boolean hasRules(Path path) {
+    return rules.stream().anyMatch(each -> contains(each, path));
+  }
+
+  /** Whether a path is one of its {@link #files}, or is below one. */
+  boolean has(Path path) {
+    return files().paths().stream().anyMatch(each -> contains(each, path));
+  }
+
+  static boolean contains(Path outer, Path inner) {
+    return absolute(inner).startsWith(absolute(outer));
+  }
+
+  static Path absolute(Path path) {
+    return path.toAbsolutePath().normalize();
   }
 }

@@ -33,7 +33,7 @@ public final class ProjectPagers {
                   .distinct()
                   .toList());
         };
-    return withContent(upload, content);
+    return upload.withContent(content);
   }
 
   static RepositoryFile addTo(RepositoryFile file, List<String> pagers, boolean isRouting) {
@@ -42,12 +42,7 @@ public final class ProjectPagers {
           String text = file.content().get();
           return PagerComments.addTo(text, isRouting ? pagers : definedIn(text, pagers));
         };
-    return withContent(file, content);
-  }
-
-  private static RepositoryFile withContent(RepositoryFile file, Supplier<String> content) {
-    return new RepositoryFile(
-        file.name(), file.path(), content, file.otherNames(), file.location());
+    return file.withContent(content);
   }
 
   /**

@@ -79,6 +79,10 @@ public record WiringReport(Audit audit, List<RuleUnit> units) {
     return finding.check().equals(check.name());
   }
 
+  List<Rule.Alerting> alerts() {
+    return units.stream().flatMap(unit -> unit.alerts().stream()).toList();
+  }
+
   public boolean hasErrors() {
     return findings().stream().anyMatch(each -> each.level() == Level.ERROR);
   }

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.pager.PagingPolicy;
+import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
+import dev.skew.project.TeamFiles;
 import dev.skew.project.WiringReport;
 import dev.skew.rehearse.init.Decision;
 import dev.skew.setup.draft.Corrections;
@@ -156,7 +158,9 @@ class InitMonitoringCorrectionsTest {
   }
 
   private static boolean hasPager(Project project) {
-    return PagingPolicy.hasPager(RuleFiles.routing(project.routingText().orElseThrow()));
+    return PagingPolicy.hasPager(
+        RuleFiles.routing(
+            TeamFiles.completedBy(project, NamedFiles.NONE).routingFile().orElseThrow()));
   }
 
   @Test

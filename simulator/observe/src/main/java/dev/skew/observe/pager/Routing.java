@@ -175,7 +175,7 @@ public record Routing(
 
   /** As a configuration file, with placeholders for addresses and credentials. */
   public String text() {
-    return RoutingWriter.write(this);
+    return UnsentComments.addTo(RoutingWriter.write(this), unsent);
   }
 
   /** As a file whose receivers have only names, because amtool rejects placeholders in them. */

@@ -69,7 +69,8 @@ final class RoutingFile {
   static Routing read(String name, String text) throws BadFileException {
     RoutingFile file = new RoutingFile(name, text);
     file.documents.forEach(file::search);
-    return PagerComments.apply(file.readCandidate(), name, text.lines().toList());
+    return PagerComments.apply(file.readCandidate(), name, text.lines().toList())
+        .withUnsent(UnsentComments.in(name, text));
   }
 
   private void search(YamlValue document) {

@@ -1,7 +1,7 @@
 package dev.skew.observe.pager;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.template.AlertTemplate;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,10 +21,12 @@ public record UnsentRules(List<Entry> entries) {
   public static final UnsentRules NONE = new UnsentRules(List.of());
 
   /** What tells rules of one name apart. */
-  public record Definition(Map<String, String> labels, Expr expression, long forMillis) {
+  public record Definition(Map<String, String> labels, String expression, long forMillis) {
     public static Definition of(Rule.Alerting rule) {
       return new Definition(
-          AlertTemplate.texts(rule.labels()), rule.expression(), rule.forMillis());
+          AlertTemplate.texts(rule.labels()),
+          PromqlEngine.format(rule.expression()),
+          rule.forMillis());
     }
   }
 

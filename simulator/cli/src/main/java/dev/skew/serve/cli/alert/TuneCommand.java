@@ -10,15 +10,13 @@ import dev.skew.history.threshold.SearchPolicy;
 import dev.skew.judge.gate.Gate;
 import dev.skew.judge.gate.Requirement;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.ControlCharacters;
 import dev.skew.map.plan.TuningPlan;
 import dev.skew.map.report.MapCommands;
 import dev.skew.map.trial.RoutineRates;
 import dev.skew.map.trial.Seeds;
 import dev.skew.monitoring.input.RuleFiles;
-import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.pager.Routing;
-import dev.skew.project.WiringReport;
+import dev.skew.project.TeamFiles;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.BadInputException;
@@ -101,7 +99,7 @@ import picocli.CommandLine.TypeConversionException;
     title = "What is simulated",
     names =
         "--dry-run --save-plan --scenario --per-entry --seeds --quiet-seeds --routine "
-            + "--profile --no-adopt --model")
+            + "--profile --no-adopt --model --no-project")
 @OptionGroup(title = "Where it runs", names = "--jobs --cache --no-cache --server --token")
 @OptionGroup(
     title = "Connection to Prometheus",
@@ -222,14 +220,9 @@ public final class TuneCommand extends CliCommand {
 
   @Override
   public Integer call() throws Exception {
-    TuneFiles files = resolveFiles();
+    TeamFiles files = resolveFiles();
     validateOptions(files);
-    if (!rules.isEmpty()) {
-      files
-          .unusedProject(scenarios, services.directory())
-          .map(ControlCharacters::toSpaces)
-          .ifPresent(console::note);
-    }
+    files.summary().ifPresent(console::note);
     Optional<CacheSpace> space =
         server.isGiven() || scenarios.isDryRun()
             ? Optional.empty()
@@ -243,16 +236,16 @@ public final class TuneCommand extends CliCommand {
     }
   }
 
-  private TuneFiles resolveFiles() {
-    return TuneFiles.resolve(rules, Optional.ofNullable(routing), scenarios, services.directory());
+  private TeamFiles resolveFiles() {
+    return scenarios.resolve(rules, Optional.ofNullable(routing), services);
   }
 
-  private int watch(TuneFiles first, RunCache cache) {
+  private int watch(TeamFiles first, RunCache cache) {
     WatchedFiles watched = new WatchedFiles(services.wallNanos());
     watched.add(pathsOf(first));
     TuneWatch.Round round =
         isStopped -> {
-          TuneFiles files = resolveFiles();
+          TeamFiles files = resolveFiles();
           watched.add(pathsOf(files));
           TuneInputs inputs = read(files);
           watched.add(inputs.rules().templates().stream().map(each -> each.values().path()));
@@ -263,16 +256,16 @@ public final class TuneCommand extends CliCommand {
   }
 
   /** A project also finds its files by their names in the working directory. */
-  private Stream<Path> pathsOf(TuneFiles files) {
+  private Stream<Path> pathsOf(TeamFiles files) {
     return Stream.of(
-            files.paths(),
-            scenarios.systemFiles(),
+            files.inUse().paths().stream(),
+            files.monitoringPaths().stream(),
             against.stream(),
             Stream.of(services.directory()).filter(directory -> rules.isEmpty()))
         .flatMap(each -> each);
   }
 
-  private LocalTuning local(TuneReport report, TuneFiles files, TuneInputs inputs) {
+  private LocalTuning local(TuneReport report, TeamFiles files, TuneInputs inputs) {
     return new LocalTuning(
         report.with(commands(files, inputs.request())),
         inputs.rules(),
@@ -281,14 +274,16 @@ public final class TuneCommand extends CliCommand {
         console);
   }
 
-  private MapCommands commands(TuneFiles files, TuneRequest request) {
+  private MapCommands commands(TeamFiles files, TuneRequest request) {
     return new MapCommands(
         services.program(),
-        files.isWholeProject() ? "" : systemArguments(files),
+        rules.isEmpty() && routing == null && !scenarios.overridesProject()
+            ? ""
+            : systemArguments(files),
         request.seeds().first());
   }
 
-  private int tune(TuneFiles files, RunCache cache) throws BadFileException {
+  private int tune(TeamFiles files, RunCache cache) throws BadFileException {
     TuneInputs inputs = read(files);
     TuneRequest request = inputs.request();
     Optional<TuneJob> local =
@@ -333,7 +328,7 @@ public final class TuneCommand extends CliCommand {
   }
 
   private void deliver(
-      FinishedTuning tuning, TuneOutputs.Targets targets, TuneFiles files, TuneRequest request)
+      FinishedTuning tuning, TuneOutputs.Targets targets, TeamFiles files, TuneRequest request)
       throws BadFileException {
     outputs.report(tuning, console);
     if (tuning.outcome().partial()) {
@@ -342,7 +337,11 @@ public final class TuneCommand extends CliCommand {
     Optional<RuleOutput> output = targets.rules();
     WriteNotice notice =
         new WriteNotice(
-            services.program(), files, repeatedOptions(files), history.isGiven(), console);
+            services.program(),
+            files.inUse().rules(),
+            repeatedOptions(files),
+            history.isGiven(),
+            console);
     if (output.isPresent()) {
       List<Path> written = output.get().write(tuning);
       if (outputs.format() == TuneFormat.TEXT) {
@@ -359,7 +358,7 @@ public final class TuneCommand extends CliCommand {
     }
   }
 
-  private TuneInputs read(TuneFiles files) {
+  private TuneInputs read(TeamFiles files) {
     TuneBaseline baseline = TuneBaseline.of(against, scenarios.hasSystem());
     TuneTarget target = scenarios.read(baseline.system(), seeds != null, console);
     TuneInputs inputs = inputs(files, baseline.rules(), target);
@@ -367,10 +366,9 @@ public final class TuneCommand extends CliCommand {
     return inputs;
   }
 
-  private TuneInputs inputs(TuneFiles paths, List<Path> earlierRules, TuneTarget target) {
-    RuleFiles files = read(paths.rules(), target);
-    List<RepositoryFile> projectMonitoring = paths.monitoring();
-    Optional<SourceText> routingText = paths.routingText();
+  private TuneInputs inputs(TeamFiles paths, List<Path> earlierRules, TuneTarget target) {
+    RuleFiles files = read(paths.inUse().rules(), target);
+    Optional<SourceText> routingText = paths.routingFile();
     Optional<Routing> routes = routingText.map(RuleFiles::routing);
     routes.ifPresent(each -> each.notes().forEach(console::note));
     Optional<RuleFiles> earlier =
@@ -380,11 +378,7 @@ public final class TuneCommand extends CliCommand {
             files.merged(),
             earlier.map(RuleFiles::merged),
             routes,
-            projectMonitoring.isEmpty()
-                ? routingText
-                    .map(text -> WiringReport.filesOf(files.sources(), text))
-                    .orElse(List.of())
-                : projectMonitoring,
+            paths.toAudit(files.sources()),
             target,
             seeds == null
                 ? Seeds.of(1, target.defaultSeedCount())
@@ -406,7 +400,7 @@ public final class TuneCommand extends CliCommand {
         routingText,
         scenarios.profileField(),
         scenarios.model(),
-        !projectMonitoring.isEmpty());
+        !paths.monitoringPaths().isEmpty());
   }
 
   private SearchPolicy searchPolicy() {
@@ -423,10 +417,10 @@ public final class TuneCommand extends CliCommand {
     }
   }
 
-  private Gate gate(TuneFiles files) {
+  private Gate gate(TeamFiles files) {
     return new Gate(
         requirements,
-        files.routing().isPresent(),
+        files.inUse().routing().isPresent(),
         allowsUntested,
         allowsUndelivered,
         allowsAssumed);
@@ -438,18 +432,26 @@ public final class TuneCommand extends CliCommand {
     }
   }
 
-  private String systemArguments(TuneFiles files) {
+  private String systemArguments(TeamFiles files) {
     return scenarios.systemArguments()
-        + files.rules().stream()
+        + files.inUse().rules().stream()
             .map(path -> " --rules " + DisplayText.quoted(path.toString()))
             .collect(Collectors.joining())
-        + files.routingArgument();
+        + routingArgument(files);
   }
 
-  private String repeatedOptions(TuneFiles files) {
+  private String repeatedOptions(TeamFiles files) {
     return scenarios.arguments()
-        + files.routingArgument()
+        + routingArgument(files)
         + (routine == null ? "" : " --routine " + DisplayText.quoted(routine));
+  }
+
+  private static String routingArgument(TeamFiles files) {
+    return files
+        .inUse()
+        .routing()
+        .map(each -> " --routing " + DisplayText.quoted(each.toString()))
+        .orElse("");
   }
 
   private Map<String, Double> rates() {
@@ -460,9 +462,9 @@ public final class TuneCommand extends CliCommand {
     }
   }
 
-  private void validateOptions(TuneFiles files) {
-    if (outputs.rulePath().isPresent()) {
-      files.requireOwnRules();
+  private void validateOptions(TeamFiles files) {
+    if (outputs.rulePath().isPresent() && files.inUse().rules().isEmpty()) {
+      throw new BadInputException(TuneScenarios.NO_RULES); // the built-in rules cannot be edited
     }
     if (watches) {
       TuneWatch.validate(scenarios, outputs, server.isGiven() || history.isGiven());

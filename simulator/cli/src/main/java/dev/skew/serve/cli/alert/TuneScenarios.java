@@ -3,29 +3,34 @@ package dev.skew.serve.cli.alert;
 import dev.skew.alerts.Answers;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.map.plan.TuningPlan;
+import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
+import dev.skew.project.TeamFiles;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.job.OptionStyle;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.input.AdoptOption;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
+import dev.skew.serve.cli.input.ProjectOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code tune} that choose what is simulated. */
 final class TuneScenarios {
+  static final String NO_RULES = "missing RULES; name rule files or a built-in";
+
   @Option(
       names = "--system",
       paramLabel = "FILE",
@@ -83,42 +88,49 @@ final class TuneScenarios {
   @Mixin private ProfileOption namedProfile = new ProfileOption();
   @Mixin private AdoptOption adoption = new AdoptOption();
   @Mixin private ModelOption model = new ModelOption();
+  @Mixin private ProjectOption project = new ProjectOption();
 
-  /** The system and the profile in effect; see {@link #resolveIn}. */
+  /** The system and the profile in effect; see {@link #resolve}. */
   private @Nullable Path system;
 
   private ProfileOption profile = new ProfileOption();
-
-  boolean namesSystem() {
-    return namedSystem != null;
-  }
-
-  /** Whether an option names a system or scenarios. */
-  boolean namesRuns() {
-    return namesSystem() || !files.isEmpty();
-  }
-
-  boolean namesProfile() {
-    return namedProfile.isGiven();
-  }
 
   boolean hasSystem() {
     return system != null;
   }
 
-  /** Takes the files that no option names from any project. Call it before each {@link #read}. */
-  void resolveIn(Optional<Project> project) {
-    system =
-        namedSystem == null && files.isEmpty()
-            ? project.map(Project::system).orElse(null)
-            : namedSystem;
+  /**
+   * Decides which files the tuning uses. Call it before each {@link #read}. With named rules, the
+   * project applies only to its own system.
+   */
+  TeamFiles resolve(List<Path> rules, Optional<Path> routing, Services services) {
+    Optional<Path> simulated =
+        Optional.ofNullable(namedSystem).or(() -> files.stream().findFirst());
+    NamedFiles named = new NamedFiles(simulated, namedProfile.file(), rules, routing);
+    TeamFiles team =
+        projectFor(rules, services)
+            .map(found -> TeamFiles.completedBy(found, named))
+            .orElseGet(() -> project.beside(services, named));
+    system = files.isEmpty() ? team.inUse().system().orElse(null) : namedSystem;
     profile = new ProfileOption();
-    namedProfile.file().or(() -> project.flatMap(Project::profile)).ifPresent(profile::select);
+    team.inUse().profile().ifPresent(profile::select);
+    return team;
   }
 
-  /** The files of the system and its profile. */
-  Stream<Path> systemFiles() {
-    return Stream.concat(Stream.ofNullable(system), profile.file().stream());
+  private Optional<Project> projectFor(List<Path> rules, Services services) {
+    if (namedSystem != null) {
+      return rules.isEmpty() ? project.find(services) : project.describing(namedSystem, services);
+    }
+    if (!rules.isEmpty()) {
+      return Optional.empty();
+    }
+    Project found = project.require(services, NO_RULES);
+    if (found.rules().isEmpty()) {
+      throw new BadInputException(
+          "this project has no alert rules, so no failure pages; put yours in rules.yml, or try the built-in ones with --system "
+              + found.system());
+    }
+    return Optional.of(found);
   }
 
   /** Reads a system, and applies the profile to it. */
@@ -208,7 +220,11 @@ final class TuneScenarios {
 
   /** The system and its profile with a leading space, as other commands take them. */
   String systemArguments() {
-    return " " + DisplayText.quoted(String.valueOf(system)) + profile.argument() + model.argument();
+    return " "
+        + DisplayText.quoted(String.valueOf(system))
+        + profile.argument()
+        + model.argument()
+        + project.argument();
   }
 
   /** The options with a leading space, for printed commands. */
@@ -224,6 +240,7 @@ final class TuneScenarios {
             .collect(Collectors.joining())
         + profile.argument()
         + adoption.argument()
-        + model.argument();
+        + model.argument()
+        + project.argument();
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param options the options that a validation repeats, each with a leading space
  */
 record WriteNotice(
-    String program, TuneFiles files, String options, boolean hasHistory, Console console) {
+    String program, List<Path> tunedRules, String options, boolean hasHistory, Console console) {
 
   /** Takes the path that the option names, and the files that were written there. */
   void print(
@@ -29,7 +29,7 @@ record WriteNotice(
     } else if (!outcome.simulated()) {
       console.printf("%nRecommended rules written to %s.%n", target);
     } else {
-      suggestValidation(target, files.rules().contains(named) ? List.of() : files.rules(), tuned);
+      suggestValidation(target, tunedRules.contains(named) ? List.of() : tunedRules, tuned);
     }
   }
 

@@ -22,6 +22,7 @@ import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.input.RunSource;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.terminal.LineEditor;
@@ -64,12 +65,14 @@ import picocli.CommandLine.Option;
 @OptionGroup(title = "Simulation", names = "--seed --model")
 @OptionGroup(
     title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history")
+    names = "--rules --routing --profile --history --no-project")
 @OptionGroup(title = "On a Skew server", names = "--server --sandbox --token")
 public final class ShellCommand extends CliCommand {
 
   @Mixin private RunSource source = new RunSource();
   @Mixin private MonitoringOptions options = new MonitoringOptions();
+
+  @Mixin private ProjectOption project = new ProjectOption();
 
   @Mixin private RemoteOptions remote = new RemoteOptions();
 
@@ -110,6 +113,7 @@ public final class ShellCommand extends CliCommand {
       RemoteShell shell = new RemoteShell(remote.open(console));
       return runSession(shell, shell::type, "Type 'help' for commands or 'exit' to quit.\n");
     }
+    source.scenarioPath().ifPresent(file -> options.useBeside(project, services, file, console));
     InputRun input = options.apply(source.open(services, console), console);
     RunRequest request = input.request();
     at.requireWithin(request.scenario().duration(), "--at");

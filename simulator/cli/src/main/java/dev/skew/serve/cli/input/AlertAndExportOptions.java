@@ -2,9 +2,7 @@ package dev.skew.serve.cli.input;
 
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.pager.Routing;
-import dev.skew.observe.pager.UnsentRules;
 import dev.skew.project.Project;
-import dev.skew.project.WiringReport;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Measure;
@@ -20,7 +18,6 @@ import dev.skew.serve.cli.console.Console;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
@@ -54,9 +51,6 @@ public final class AlertAndExportOptions {
   private List<Export> exports = List.of();
 
   private boolean isImplied;
-
-  /** The rules that the project's Prometheus does not load, or whose alerts it does not send. */
-  private UnsentRules unsent = UnsentRules.NONE;
 
   private RuleFiles ruleFiles = RuleFiles.NONE;
   private AlertingConfig config = AlertingConfig.of(List.of());
@@ -97,19 +91,11 @@ public final class AlertAndExportOptions {
     return config.routingOutsideDrill(scenario);
   }
 
-  /**
-   * Takes the files that no option names from a project. Rules or routing turn alerts on. As on the
-   * coverage map, the project's own alerts notify nobody if its audit finds that they are not sent.
-   */
-  public void defaultTo(Project project) {
-    if (!hasRules() && !hasRouting() && !project.rules().isEmpty()) {
-      unsent =
-          WiringReport.of(project.monitoringFiles())
-              .map(WiringReport::unsentRules)
-              .orElse(UnsentRules.NONE);
-    }
-    options.defaultTo(project);
+  /** Works on a project, and returns its system. Rules or a routing turn alerts on. */
+  public Path useProject(Project project, Console console) {
+    Path system = options.useProject(project, console);
     alerts |= hasRules() || hasRouting();
+    return system;
   }
 
   /** Reads the rules and routing by which the scenario's expectations are evaluated. */
@@ -129,12 +115,6 @@ public final class AlertAndExportOptions {
             ruleFiles.merged().skipped(),
             options.routing(console),
             Set.copyOf(ignored));
-    if (!unsent.equals(UnsentRules.NONE)) {
-      Routing wired = config.routing().orElseGet(() -> routing(scenario)).withUnsent(unsent);
-      config =
-          new AlertingConfig(
-              config.rules(), config.skipped(), Optional.of(wired), config.ignored());
-    }
     return config;
   }
 

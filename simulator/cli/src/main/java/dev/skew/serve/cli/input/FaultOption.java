@@ -22,11 +22,15 @@ public final class FaultOption {
         options.apply(new ScenarioFile(file.file(), file.text(), file.asSystem()), console);
     RuleFile rules = RuleFiles.onSystem(options.rulePaths(), system.scenario()).merged();
     Routing routing =
-        options.routingPath() == null
-            ? DefaultRouting.adapt(
-                system.scenario().model().routing(), AlertingConfig.of(rules.groups()).alerts())
-            : RuleFiles.routing(options.routingPath())
-                .withExternalLabels(system.scenario().monitoring().externalLabels());
+        options
+            .routingSource()
+            .map(RuleFiles::routing)
+            .map(own -> own.withExternalLabels(system.scenario().monitoring().externalLabels()))
+            .orElseGet(
+                () ->
+                    DefaultRouting.adapt(
+                        system.scenario().model().routing(),
+                        AlertingConfig.of(rules.groups()).alerts()));
     return SystemPlan.withFault(system, rules, routing, fault, OptionStyle.FLAGS);
   }
 }

@@ -1,14 +1,13 @@
 package dev.skew.serve.cli.input;
 
-import dev.skew.kernel.text.BadFileException;
-import dev.skew.monitoring.input.FoundRouting;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.monitoring.input.ScenarioRules;
 import dev.skew.observe.alert.RuleFile;
-import dev.skew.observe.pager.PagerComments;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.Durations;
+import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
+import dev.skew.project.TeamFiles;
 import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.scenario.AwaitedRules;
 import dev.skew.rehearse.scenario.Model;
@@ -16,11 +15,11 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RunOptions;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.Services;
 import dev.skew.training.input.FileOverrides;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,13 +76,10 @@ public final class MonitoringOptions {
     }
   }
 
-  /** Read once, because the file may be a pipe. */
-  private @Nullable SourceText routingFile;
+  /** Null until the options are resolved. */
+  private @Nullable TeamFiles team;
 
-  /** The paging receivers of the project that gave the routing. */
-  private List<String> pagers = List.of();
-
-  /** The rules for each scenario, read once for the same reason. */
+  /** The rules for each scenario, read once because a file may be a pipe. */
   private final Map<Scenario, RuleFiles> ruleFiles = new HashMap<>(); // never iterated
 
   /** Null unless warnings about history are deferred. */
@@ -104,34 +100,40 @@ public final class MonitoringOptions {
     return deferred == null ? console::warn : deferred::add;
   }
 
-  /** Takes the files that no option names from a project, and returns those. */
-  public List<Path> defaultTo(Project project) {
-    List<Path> taken = new ArrayList<>();
-    if (!profile.isGiven() && project.profile().isPresent()) {
-      profile.select(project.profile().get());
-      taken.add(project.profile().get());
-    }
-    if (rules.isEmpty()) {
-      rules = project.rules();
-      taken.addAll(rules);
-    }
-    if (routing == null && project.routing().isPresent()) {
-      routing = project.routing().get();
-      pagers = project.pagers();
-      taken.add(routing);
-    }
-    return taken;
+  private NamedFiles named(Optional<Path> system) {
+    return new NamedFiles(system, profile.file(), rules, Optional.ofNullable(routing));
   }
 
-  /** The same, and says that a command uses those files and the system, which it returns. */
-  public Path useProject(Project project, Console console) {
-    List<Path> files = new ArrayList<>(List.of(project.system()));
-    files.addAll(defaultTo(project));
-    ProjectOption.announce(files, console);
-    if (rules.isEmpty()) {
-      console.note("this project has no alert rules, so the alerts are Skew's built-in ones");
+  private TeamFiles team() {
+    if (team == null) {
+      team = TeamFiles.beside(Optional.empty(), named(Optional.empty()));
     }
+    return team;
+  }
+
+  /** Takes the files that no option names from a project, and says so. Returns its system. */
+  public Path useProject(Project project, Console console) {
+    resolveTo(TeamFiles.completedBy(project, named(Optional.empty())), console);
+    NamedFiles inUse = team().inUse();
+    inUse.profile().filter(file -> !profile.isGiven()).ifPresent(profile::select);
+    rules = inUse.rules();
+    routing = inUse.routing().orElse(null);
     return project.system();
+  }
+
+  /**
+   * Uses only the named files with a scenario of the user's choice, and says which files of the
+   * project in the working directory that leaves out.
+   */
+  public void useBeside(ProjectOption project, Services services, Path scenario, Console console) {
+    if (team == null) {
+      resolveTo(project.beside(services, named(Optional.of(scenario))), console);
+    }
+  }
+
+  private void resolveTo(TeamFiles files, Console console) {
+    team = files;
+    files.announce(console);
   }
 
   public ProfileOption profile() {
@@ -265,7 +267,7 @@ public final class MonitoringOptions {
     return Map.of("name", name, "text", SourceText.ofRules(name, file.text()).text());
   }
 
-  /** Reads the file of {@code --routing}, if there is one, and prints its notes. */
+  /** Reads the routing, unless the default applies as it is, and prints its notes. */
   public Optional<Routing> routing(Console console) {
     return parseRouting(routingFile(), console);
   }
@@ -278,24 +280,11 @@ public final class MonitoringOptions {
 
   /** The file of {@code --routing} without its credentials, for recordings and servers. */
   public Optional<SourceText> routingSource() {
-    SourceText file = routingFile().orElse(null);
-    try {
-      return file == null
-          ? Optional.empty()
-          : Optional.of(
-              new SourceText(file.name(), FoundRouting.read(file.name(), file.text()).text()));
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    return routingFile().map(file -> new SourceText(file.name(), RuleFiles.routing(file).text()));
   }
 
   private Optional<SourceText> routingFile() {
-    if (routing != null && routingFile == null) {
-      routingFile =
-          new SourceText(
-              routing.toString(), PagerComments.addTo(InputFiles.routingText(routing), pagers));
-    }
-    return Optional.ofNullable(routingFile);
+    return team().routing();
   }
 
   /** The given options, each after a space, for printed commands. */

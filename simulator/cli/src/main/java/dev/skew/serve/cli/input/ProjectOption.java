@@ -1,13 +1,11 @@
 package dev.skew.serve.cli.input;
 
-import dev.skew.kernel.text.ControlCharacters;
+import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
-import dev.skew.runs.input.InputFiles;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.project.TeamFiles;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Services;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -22,26 +20,32 @@ public final class ProjectOption {
     return isIgnored ? Optional.empty() : Project.find(services.directory());
   }
 
-  /** The project whose manifest has this scenario as its system. */
+  /** The project of a command that has no other input, which is reported as missing otherwise. */
+  public Project require(Services services, String missing) {
+    if (isIgnored) {
+      throw new BadInputException(missing + ", or remove --no-project");
+    }
+    return Project.require(services.directory(), missing);
+  }
+
+  /** The project whose system is this scenario. The command needs none, so it may be invalid. */
   public Optional<Project> describing(Path scenario, Services services) {
-    Path file = scenario.toAbsolutePath().normalize();
-    return Files.isRegularFile(file) && Files.exists(services.directory().resolve(Project.MANIFEST))
-        ? find(services).filter(each -> each.system().toAbsolutePath().normalize().equals(file))
-        : Optional.empty();
+    try {
+      return find(services).filter(each -> each.hasSystem(scenario));
+    } catch (BadInputException invalid) {
+      return Optional.empty();
+    }
+  }
+
+  /** Only the named files, with the audit and the pagers of the project that they belong to. */
+  public TeamFiles beside(Services services, NamedFiles named) {
+    return isIgnored
+        ? TeamFiles.beside(Optional.empty(), named)
+        : TeamFiles.beside(services.directory(), named);
   }
 
   /** The option with a leading space, for printed commands; empty if it was not given. */
   public String argument() {
     return isIgnored ? " --no-project" : "";
-  }
-
-  /** Says which files of a project a command uses, if any. */
-  public static void announce(List<Path> files, Console console) {
-    if (!files.isEmpty()) {
-      console.note(
-          ControlCharacters.toSpaces(
-              "using this project's %s; --no-project ignores it"
-                  .formatted(InputFiles.listing(files))));
-    }
   }
 }

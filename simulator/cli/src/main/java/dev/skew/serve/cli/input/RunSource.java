@@ -46,6 +46,11 @@ public sealed class RunSource permits RunSelection {
     return source.recording != null || source.scenario != null;
   }
 
+  /** The file or built-in name of the scenario; empty for a recording. */
+  public Optional<Path> scenarioPath() {
+    return Optional.ofNullable(source.scenario);
+  }
+
   /** Whether the scenario is a file, and not a built-in name or a recording. */
   public boolean isScenarioFile() {
     return source.scenario != null && Files.isRegularFile(source.scenario);

@@ -24,6 +24,7 @@ import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.input.RecordingFile;
 import dev.skew.serve.cli.input.RunSource;
 import dev.skew.serve.cli.server.RemoteOptions;
@@ -57,7 +58,7 @@ import picocli.CommandLine.Option;
 @OptionGroup(title = "Simulation", names = "--seed --model")
 @OptionGroup(
     title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history")
+    names = "--rules --routing --profile --history --no-project")
 @OptionGroup(title = "On a Skew server", names = "--server --sandbox --token")
 public final class ForkCommand extends CliCommand {
 
@@ -93,12 +94,15 @@ public final class ForkCommand extends CliCommand {
 
   @Mixin private MonitoringOptions options = new MonitoringOptions();
 
+  @Mixin private ProjectOption project = new ProjectOption();
+
   @Mixin private TextOrJson format = new TextOrJson();
 
   @Mixin private RemoteOptions remote = new RemoteOptions();
 
   @Override
   public Integer call() {
+    source.scenarioPath().ifPresent(file -> options.useBeside(project, services, file, console));
     InputRun input = options.apply(input(), console);
     AlertingConfig alerting =
         options.alertingIf(alerts, input, console).orElse(AlertingConfig.of(List.of()));

@@ -17,6 +17,7 @@ import dev.skew.incidents.report.DraftSections;
 import dev.skew.incidents.report.TimelineSections;
 import dev.skew.incidents.source.IncidentContent;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.ControlCharacters;
 import dev.skew.project.Project;
 import dev.skew.rehearse.incident.ReplayCheck;
 import dev.skew.rehearse.incident.Timeline;
@@ -202,7 +203,8 @@ public final class ImportCommand extends CliCommand {
     Fitting fitting = Fitting.usual(impact.listsCauses(), metrics.fitRuns());
     IncidentContent content = files.readOne(metrics.isGiven(), console);
     content = output.name().map(content::named).orElse(content);
-    Edits edits = impact.hasSystem() ? impact.edits() : onProject(content, impact.edits());
+    Edits edits =
+        impact.hasSystem() ? impact.edits() : onProject(content, impact.edits(), questions);
     if (metrics.isGiven()) {
       // The answers can depend on facts that only the metrics give.
       Edits located = Edits.NONE.withScenario(edits.scenario());
@@ -228,13 +230,17 @@ public final class ImportCommand extends CliCommand {
   }
 
   /** An incident that does not fit the project's system is drafted as it is without a project. */
-  private Edits onProject(IncidentContent content, Edits edits) {
+  private Edits onProject(IncidentContent content, Edits edits, Questions questions) {
     try {
       Path file = project.find(services).map(Project::system).orElse(null);
       if (file != null && !output.replaces(file)) {
         Edits located = ImpactOptions.on(file, edits);
         system(content, located); // throws if it does not fit
-        ProjectOption.announce(List.of(file), console);
+        if (!questions.usesMonitoring()) { // otherwise, one line names all files
+          console.note(
+              ControlCharacters.toSpaces(
+                  "using this project's %s; --no-project ignores it".formatted(file)));
+        }
         return located;
       }
     } catch (BadInputException e) {
@@ -355,8 +361,9 @@ public final class ImportCommand extends CliCommand {
           && system != null
           && system.topology().equals(scenario.topology())
           && system.monitoring().equals(scenario.monitoring())) {
-        ProjectOption.announce(options.defaultTo(found), console);
+        options.useProject(found, console);
       }
+      options.useBeside(project, services, Path.of(scenario.name()), console);
     } catch (BadInputException e) {
       warnOfProject(e);
     }

@@ -44,6 +44,7 @@ import dev.skew.serve.cli.input.AlertAndExportOptions;
 import dev.skew.serve.cli.input.FaultOption;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.ProjectOption;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,7 +82,7 @@ import picocli.CommandLine.Parameters;
 @OptionGroup(title = "Simulation", names = "--seeds --jobs --fault --model")
 @OptionGroup(
     title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history --ignore-alert")
+    names = "--rules --routing --profile --history --ignore-alert --no-project")
 @OptionGroup(title = "Files to write", names = "--record --export --trace --client-history")
 public final class RunCommand extends CliCommand {
 
@@ -152,6 +153,8 @@ public final class RunCommand extends CliCommand {
           "Run one fault of the coverage map, such as app-outage-web, instead of the timeline.")
   private @Nullable String fault;
 
+  @Mixin private ProjectOption project = new ProjectOption();
+
   @Mixin private ModelOption model = new ModelOption();
 
   @Mixin private AlertAndExportOptions monitoringOptions = new AlertAndExportOptions();
@@ -199,11 +202,10 @@ public final class RunCommand extends CliCommand {
   private ScenarioFile readScenario() {
     if (argument != null) {
       scenario = argument;
+      monitoringOptions.options().useBeside(project, services, scenario, console);
     } else {
-      Project project =
-          Project.require(services.directory(), "missing SCENARIO; name a file or a built-in");
-      scenario = project.system();
-      monitoringOptions.defaultTo(project);
+      Project found = project.require(services, "missing SCENARIO; name a file or a built-in");
+      scenario = monitoringOptions.useProject(found, console);
     }
     ScenarioFile file = ScenarioFile.read(scenario, model.value());
     if (fault != null && record != null) {

@@ -22,6 +22,7 @@ import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.AlertAndExportOptions;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.ProjectOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ import picocli.CommandLine.TypeConversionException;
 @OptionGroup(title = "Everyday options", names = "--promise --runs --grace --out --format")
 @OptionGroup(
     title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history")
+    names = "--rules --routing --profile --history --no-project")
 @OptionGroup(title = "Simulation", names = "--seed --jobs --model")
 public final class SearchCommand extends CliCommand {
 
@@ -69,6 +70,8 @@ public final class SearchCommand extends CliCommand {
   private Path scenario = Path.of("");
 
   @Mixin private MonitoringOptions monitoring = new MonitoringOptions();
+
+  @Mixin private ProjectOption project = new ProjectOption();
 
   @Option(
       names = "--promise",
@@ -116,6 +119,7 @@ public final class SearchCommand extends CliCommand {
   @Override
   public Integer call() {
     int threads = Threads.count(jobs);
+    monitoring.useBeside(project, services, scenario, console);
     SearchRequest request =
         request(monitoring.apply(ScenarioFile.read(scenario, model.value()), console));
     if (out != null) {

@@ -10,7 +10,9 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.monitoring.input.FileKind;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.project.AuditedProjects;
+import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
+import dev.skew.project.TeamFiles;
 import dev.skew.project.WiringReport;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.ReferenceSeries;
@@ -113,9 +115,10 @@ public final class CheckCommand extends CliCommand {
   @Override
   public Integer call() {
     Optional<Project> project = project();
-    List<Path> paths = project.map(Project::files).orElseGet(this::inputPaths);
-    List<RepositoryFile> ofProject = project.map(Project::monitoringFiles).orElse(List.of());
+    List<Path> paths = project.map(each -> each.files().paths()).orElseGet(this::inputPaths);
     CheckInputs inputs = new CheckInputs(paths, routing);
+    List<RepositoryFile> ofProject =
+        project.map(Project::monitoringFiles).orElseGet(() -> monitoringOfNamedRules(inputs));
     project.ifPresent(inputs::addPagersOf);
     MonitoringProfile profile = profile(inputs);
     Optional<Long> scrapeMillis = CheckRequest.parseScrape(scrape, OptionStyle.FLAGS);
@@ -160,6 +163,18 @@ public final class CheckCommand extends CliCommand {
       console.err().println(Sentences.count(problems, "problem"));
     }
     return problems > 0 ? ExitCode.BAD_INPUT : hasFindings ? ExitCode.FAILED : ExitCode.MET;
+  }
+
+  /** The monitoring of the project in the working directory, if its rules are among the files. */
+  private List<RepositoryFile> monitoringOfNamedRules(CheckInputs inputs) {
+    List<Path> ruleFiles =
+        inputs.all().stream()
+            .filter(each -> each.kind() == FileKind.RULES)
+            .map(CheckInputs.Input::file)
+            .toList();
+    NamedFiles named =
+        new NamedFiles(Optional.empty(), Optional.empty(), ruleFiles, Optional.ofNullable(routing));
+    return TeamFiles.beside(services.directory(), named).monitoring();
   }
 
   /** Named files get the pagers of their projects, as in {@code skew audit}. */

@@ -3,14 +3,14 @@ package dev.skew.serve.cli.server;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
+import dev.skew.project.TeamFiles;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.help.OptionGroup;
-import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.http.Server;
 import dev.skew.serve.http.sandbox.RunbookDirectory;
@@ -158,10 +158,9 @@ public final class ServeCommand extends CliCommand {
   }
 
   private ProjectScenario read(Project found) {
-    MonitoringOptions files = new MonitoringOptions();
-    ScenarioFile file = ScenarioFile.read(files.useProject(found, console), null);
-    return ProjectScenario.of(
-        file.scenario(), file.text(), CourseReader.files(file, files.overrides(), console));
+    TeamFiles files = TeamFiles.completedBy(found, NamedFiles.NONE);
+    files.announce(console);
+    return ProjectScenario.read(files, console);
   }
 
   private Config config() {

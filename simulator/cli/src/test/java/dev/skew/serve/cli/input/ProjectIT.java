@@ -84,7 +84,7 @@ class ProjectIT {
   void aDirectoryOfAnEarlierReleaseIsAProject() {
     Path released = Checkout.testResource("releases/2e5eb61f/written/init");
 
-    assertThat(Project.find(released).orElseThrow().files())
+    assertThat(Project.find(released).orElseThrow().files().paths())
         .containsExactly(released.resolve("scenario.yaml"), released.resolve("profile.yml"));
   }
 
@@ -246,7 +246,7 @@ class ProjectIT {
                 type("import", timeline, "--write", system, "--force")))
         .allSatisfy(
             answer -> {
-              assertThat(answer.err()).doesNotContain("project");
+              assertThat(answer.err()).doesNotContain("note: using");
               assertThat(answer.exitCode()).isZero();
             });
   }

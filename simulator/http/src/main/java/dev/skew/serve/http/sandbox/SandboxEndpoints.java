@@ -136,7 +136,7 @@ public record SandboxEndpoints(
             AlertHandling.NONE),
         training == null || training.isHosted() ? pace(request.speed()) : training.initialPace(),
         InheritedHistory.NONE,
-        setup.notes().with(pushWarnings(call, setup))::writeTo);
+        setup.notes().with(setup.untestableIn(scenario)).with(pushWarnings(call, setup))::writeTo);
   }
 
   private static List<String> pushWarnings(Call call, MonitoringSetup setup) {

@@ -15,6 +15,7 @@ import dev.skew.monitoring.repository.Subject;
 import dev.skew.monitoring.repository.UnreadFile;
 import dev.skew.monitoring.routing.Router;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.UnsentComments;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -56,7 +57,7 @@ public record FoundRouting(String file, String text, boolean isCompiled, Optiona
         .forEach(
             each -> refusals.add(each.place().line(), 1, "", each.message() + "; " + each.fix()));
     if (refusals.count() == 0 && wiring.routers().size() == 1) {
-      return withNotes(wiring.routers().get(0));
+      return withNotes(wiring.routers().get(0)).withUnsent(UnsentComments.in(name, text));
     }
     if (!isConfiguration) {
       refusals.throwIfAny();

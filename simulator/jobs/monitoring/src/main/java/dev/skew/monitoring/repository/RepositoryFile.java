@@ -121,6 +121,10 @@ public record RepositoryFile(
     return FileNames.resolve(name, DRAFTS + "/" + FileNames.last(name));
   }
 
+  public RepositoryFile withContent(Supplier<String> other) {
+    return new RepositoryFile(name, path, other, otherNames, location);
+  }
+
   /** Empty if the file cannot be read. */
   public Optional<String> text() {
     try {

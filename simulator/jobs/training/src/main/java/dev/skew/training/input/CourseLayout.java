@@ -4,9 +4,11 @@ import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.monitoring.files.FileTree;
-import dev.skew.observe.pager.PagerComments;
 import dev.skew.project.FileLayout;
 import dev.skew.project.FilePart;
+import dev.skew.project.NamedFiles;
+import dev.skew.project.TeamFiles;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
@@ -185,10 +187,12 @@ public record CourseLayout(
         .isPresent();
   }
 
-  /** The text of a routing, with the comments for the project's pagers. */
-  String routingText(Path file) {
-    return PagerComments.addTo(
-        InputFiles.routingText(file), project.map(each -> each.pagersIn(file)).orElse(List.of()));
+  /**
+   * The routing of a drill, with the pagers and the audit of the project; empty for the default.
+   */
+  Optional<SourceText> routingOf(List<Path> rules, Optional<Path> routing) {
+    NamedFiles named = new NamedFiles(Optional.empty(), Optional.empty(), rules, routing);
+    return TeamFiles.beside(project.map(CourseProject::project), named).routing();
   }
 
   /** The script that a drill names, or else the one of the same name beside it. */

@@ -1,6 +1,7 @@
 package dev.skew.training.input;
 
 import dev.skew.project.FilePart;
+import dev.skew.project.Project;
 import dev.skew.project.ProjectManifest;
 import dev.skew.runs.input.BadInputException;
 import java.nio.file.Files;
@@ -58,11 +59,15 @@ record CourseProject(Path directory, ProjectManifest<Path> manifest) {
     return named.isEmpty() && PARTS.contains(part) ? part.usualFilesIn(directory) : named;
   }
 
-  /** The receivers that count as pagers; none for a routing that is not the project's. */
-  List<String> pagersIn(Path routing) {
-    return paths(FilePart.ROUTING).stream().anyMatch(each -> isSame(each, routing))
-        ? manifest.pagers()
-        : List.of();
+  /** The project as commands see it. A course needs no system, so the file need not exist. */
+  Project project() {
+    return new Project(
+        manifest.system().orElse(directory.resolve(Project.SCENARIO_FILE)),
+        paths(FilePart.PROFILE).stream().findFirst(),
+        paths(FilePart.RULES),
+        paths(FilePart.ROUTING).stream().findFirst(),
+        manifest.monitoring(),
+        manifest.pagers());
   }
 
   private static boolean isSame(Path one, Path other) {

@@ -4,7 +4,6 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.monitoring.files.FileTree;
 import dev.skew.monitoring.input.FileKind;
-import dev.skew.monitoring.input.FoundRouting;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.monitoring.input.ScenarioRules;
 import dev.skew.observe.pager.Routing;
@@ -12,14 +11,12 @@ import dev.skew.project.FileLayout;
 import dev.skew.project.FilePart;
 import dev.skew.rehearse.catalog.ScenarioBase;
 import dev.skew.rehearse.runbook.Runbook;
-import dev.skew.rehearse.runbook.TeamRunbooks;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
-import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.BuiltIns;
 import dev.skew.runs.input.InputFiles;
@@ -29,7 +26,6 @@ import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.CourseLesson;
 import dev.skew.training.course.DrillFiles;
-import dev.skew.training.course.GrafanaDashboard;
 import dev.skew.training.course.Responder;
 import dev.skew.training.course.Skill;
 import java.nio.file.Files;
@@ -360,20 +356,23 @@ public final class CourseReader {
     Scenario monitored = profile == null ? scenario : scenario.withMonitoring(profile);
     List<SourceText> rules = new ArrayList<>();
     attempt(() -> rules.addAll(rules(paths.apply(FilePart.RULES), monitored)));
+    StringBuilder routing = new StringBuilder();
+    attempt(
+        () -> routing.append(routing(paths.apply(FilePart.RULES), paths.apply(FilePart.ROUTING))));
     return new DrillFiles(
         rules,
-        String.join("", each(paths.apply(FilePart.ROUTING), this::routing)),
+        routing.toString(),
         profile == null ? "" : profile.source().orElseThrow().text(),
         texts(
             paths.apply(FilePart.RUNBOOKS),
             "runbooks",
-            CourseReader::isRunbook,
-            CourseReader::runbook),
+            CourseDocuments::isRunbook,
+            CourseDocuments::runbook),
         texts(
             paths.apply(FilePart.DASHBOARDS),
             "dashboards in JSON",
-            CourseReader::isDashboard,
-            CourseReader::dashboard));
+            CourseDocuments::isDashboard,
+            CourseDocuments::dashboard));
   }
 
   private List<SourceText> rules(List<Path> paths, Scenario scenario) {
@@ -390,15 +389,12 @@ public final class CourseReader {
         .toList();
   }
 
-  private String routing(Path file) {
-    String text = layout.routingText(file);
-    try {
-      Routing read = FoundRouting.read(file.toString(), text);
-      read.notes().forEach(this::note);
-      return read.text();
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+  /** Empty for the default. */
+  private String routing(List<Path> rules, List<Path> files) {
+    Optional<Routing> read =
+        layout.routingOf(rules, files.stream().findFirst()).map(RuleFiles::routing);
+    read.ifPresent(each -> each.notes().forEach(this::note));
+    return read.map(Routing::text).orElse("");
   }
 
   /** Reads files and directories. The reader gets the name of a file below its directory. */
@@ -438,34 +434,6 @@ public final class CourseReader {
 
   private static String nameBelow(Path directory, Path file) {
     return directory.relativize(file).toString().replace('\\', '/');
-  }
-
-  private static boolean isRunbook(Path file) {
-    return TeamRunbooks.isMarkdown(file.toString())
-        || (file.toString().matches("(?i).*\\.ya?ml")
-            && FileKind.of(InputFiles.anyText(file)) == FileKind.RUNBOOK);
-  }
-
-  private static boolean isDashboard(Path file) {
-    return file.toString().matches("(?i).*\\.json")
-        && InputFiles.anyText(file).matches("(?s).*(panels|rows).*");
-  }
-
-  private static SourceText runbook(Path file, String name) {
-    try {
-      SourceText source = new SourceText(name, InputFiles.text(file, "a runbook"));
-      return TeamRunbooks.validate(file.toString(), source, Shell::validate);
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
-  }
-
-  private static SourceText dashboard(Path file, String name) {
-    try {
-      return GrafanaDashboard.read(file.toString(), new SourceText(name, InputFiles.anyText(file)));
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
   }
 
   /** The results for the files that are valid. */

@@ -1,7 +1,7 @@
 package dev.skew.training.input;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.monitoring.input.FoundRouting;
+import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.monitoring.input.ScenarioRules;
 import dev.skew.observe.pager.Routing;
 import dev.skew.project.FilePart;
@@ -72,9 +72,8 @@ public record FileOverrides(
     }
   }
 
-  private static String readRouting(SourceText file, InputMessages messages)
-      throws BadFileException {
-    Routing read = FoundRouting.read(file.name(), file.text());
+  private static String readRouting(SourceText file, InputMessages messages) {
+    Routing read = RuleFiles.routing(file);
     read.notes().forEach(messages::note);
     return read.text();
   }

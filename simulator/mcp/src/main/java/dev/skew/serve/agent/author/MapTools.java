@@ -11,9 +11,9 @@ import dev.skew.judge.gate.Gate;
 import dev.skew.map.coverage.MapStage;
 import dev.skew.map.trial.Seeds;
 import dev.skew.monitoring.input.RuleFiles;
-import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
-import dev.skew.project.WiringReport;
+import dev.skew.project.TeamFiles;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
@@ -43,14 +43,14 @@ record MapTools(TeamSystem system) implements ToolGroup {
   }
 
   private String map(JsonNode arguments) {
-    Project project = project();
+    TeamFiles files = TeamFiles.completedBy(project(), NamedFiles.NONE);
     List<String> faults = arguments.path("faults").valueStream().map(JsonNode::asText).toList();
     MapStage until = MapStage.valueOf(constant(arguments.get("until")));
     Duration limit = Duration.ofSeconds(arguments.get("seconds").asLong());
-    var target = new TuneTarget.OwnSystem(read(project), faults, true, Optional.empty());
-    RuleFiles rules = RuleFiles.onSystem(project.rules(), target.system().scenario());
+    var target = new TuneTarget.OwnSystem(read(files.inUse()), faults, true, Optional.empty());
+    RuleFiles rules = RuleFiles.onSystem(files.inUse().rules(), target.system().scenario());
     TuneRequest request =
-        request(project, target, rules, new TuneRequest.Effort(false, Optional.of(limit), until));
+        request(files, target, rules, new TuneRequest.Effort(false, Optional.of(limit), until));
 
     TuneReport report =
         new TuneJob(request, system.cache())
@@ -93,26 +93,23 @@ record MapTools(TeamSystem system) implements ToolGroup {
     return project;
   }
 
-  private static ScenarioFile read(Project project) {
-    ScenarioFile file = ScenarioFile.read(project.system(), null);
+  private static ScenarioFile read(NamedFiles files) {
+    ScenarioFile file = ScenarioFile.read(files.system().orElseThrow(), null);
     Scenario scenario = file.asSystem();
     return new ScenarioFile(
         file.file(),
         file.text(),
-        project.profile().map(InputFiles::profile).map(scenario::withMonitoring).orElse(scenario));
+        files.profile().map(InputFiles::profile).map(scenario::withMonitoring).orElse(scenario));
   }
 
   private static TuneRequest request(
-      Project project, TuneTarget target, RuleFiles rules, TuneRequest.Effort effort) {
-    Optional<SourceText> routing = project.routingText();
-    List<RepositoryFile> audited = project.monitoringFiles();
+      TeamFiles files, TuneTarget target, RuleFiles rules, TuneRequest.Effort effort) {
+    Optional<SourceText> routing = files.routingFile();
     return new TuneRequest(
         rules.merged(),
         Optional.empty(),
         routing.map(RuleFiles::routing),
-        audited.isEmpty()
-            ? routing.map(text -> WiringReport.filesOf(rules.sources(), text)).orElse(List.of())
-            : audited,
+        files.toAudit(rules.sources()),
         target,
         Seeds.of(1, target.defaultSeedCount()),
         effort,
