@@ -48,7 +48,7 @@ public final class ExternalScrapes {
 
   /**
    * @param continued the target as the run's own scraper sees it
-   * @param plain the same without the scenario's history
+   * @param plain the same target without the scenario's history
    */
   private record Offer(Candidate candidate, ScrapeTarget continued, ScrapeTarget plain) {}
 

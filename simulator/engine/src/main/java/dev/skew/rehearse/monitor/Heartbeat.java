@@ -123,7 +123,7 @@ public record Heartbeat(int rule, String name, String receiver, long periodMilli
         beat.annotations());
   }
 
-  /** The same for all heartbeats of a run so far. */
+  /** The episodes of all missed heartbeats of a run so far. */
   public static List<AlertEpisode> missedIn(Monitoring monitoring, Routing routing, long nowNanos) {
     Downtime downtime = monitoring.downtime();
     if (downtime.equals(Downtime.NONE)) {

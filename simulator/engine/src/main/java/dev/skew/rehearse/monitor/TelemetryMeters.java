@@ -106,7 +106,7 @@ public final class TelemetryMeters {
         && !listener.alarms().isEmpty();
   }
 
-  /** The same without the pages of alerts that were active before the first fault. */
+  /** The pages, except for alerts that were active before the first fault. */
   public LongFunction<List<Alarm>> pagesForFaults() {
     LongFunction<List<Alarm>> all = pages();
     return nowNanos ->

@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * than two seeds.
  *
  * @param without the workload before the decision
- * @param with the same after it
+ * @param with the workload after it
  * @param lastSeed inclusive
  */
 public record DebtRequest(

@@ -31,7 +31,7 @@ final class MetricHistory {
 
   /**
    * @param reading from the healthy run with the start time of the real one
-   * @param byLoad the same from each healthy run that has it, in order of load
+   * @param byLoad the reading from each healthy run that has it, in order of load
    */
   MetricHistory(
       Reading reading,

@@ -10,7 +10,8 @@ import java.util.Map;
  *
  * @param subjects the firings that it announces or repeats; none if it only reports a resolution
  * @param paging the subjects for which it is a page
- * @param serial the same for the copies of one message to several receivers, which count once
+ * @param serial a number that is equal for the copies of one message to several receivers, which
+ *     count once
  */
 public record Notification(
     Page message, Reason reason, List<Firing> subjects, List<Firing> paging, int serial) {

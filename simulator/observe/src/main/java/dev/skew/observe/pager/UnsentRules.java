@@ -98,7 +98,7 @@ public record UnsentRules(List<Entry> entries) {
     return namesakes.stream().filter(each -> each.likenessTo(definition) == best).toList();
   }
 
-  /** The same, but these rules are sent whatever they resemble. */
+  /** A copy in which the given rules are sent whatever they resemble. */
   public UnsentRules except(List<Rule.Alerting> sent) {
     List<Entry> all = new ArrayList<>(entries);
     sent.stream().filter(each -> reasonFor(each).isPresent()).map(Entry::sent).forEach(all::add);

@@ -10,7 +10,7 @@ import dev.skew.world.meter.Signal;
  * @param reason what it is taken to mean
  * @param yaml the entry of a profile that confirms it; empty if the profile has the entry, and only
  *     its {@code assumed} has to be removed
- * @param unplannedYaml the same without the name that the automatic plan gives to the service
+ * @param unplannedYaml the YAML without the name that the automatic plan gives to the service
  */
 public record AssumedBinding(
     String metric, Signal signal, String reason, String yaml, String unplannedYaml) {
@@ -29,7 +29,7 @@ public record AssumedBinding(
     return !yaml.equals(unplannedYaml);
   }
 
-  /** The same for a report in which nothing is simulated. */
+  /** This binding for a report in which nothing is simulated. */
   public AssumedBinding withoutPlan() {
     return new AssumedBinding(metric, signal, reason, unplannedYaml);
   }

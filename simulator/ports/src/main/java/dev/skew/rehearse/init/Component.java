@@ -52,8 +52,8 @@ public record Component(
    * @param spelling its name with any capitals
    * @param startOrders where each of {@code dependsOn} is stated; for lookups only
    * @param image the configuration that a stated build puts into its image
-   * @param build the same for all components that are built from the same files; empty without a
-   *     stated build
+   * @param build a key that is equal for all components that are built from the same files; empty
+   *     without a stated build
    * @param members the names of the components that it replaces, if the inputs declare each replica
    *     by itself
    */

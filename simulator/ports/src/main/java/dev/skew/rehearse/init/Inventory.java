@@ -21,7 +21,8 @@ public final class Inventory {
    * @param host empty for any
    * @param backend a host name in the namespace
    * @param name the name of the object that defines it, as its metrics have it; may be empty
-   * @param controller the same for the routes that one proxy serves, such as their ingress class
+   * @param controller a key that is equal for the routes that one proxy serves, such as their
+   *     ingress class
    */
   public record Route(
       String host,

@@ -27,7 +27,7 @@ public record Inventory(
     String filler,
     Seed seed) {
 
-  /** The same for every host and seed. */
+  /** An inventory that is the same for every host and seed. */
   public static final Inventory FIXED =
       new Inventory(800, 21_000, List.of(), List.of(), "backup.tar", new Seed(0));
 

@@ -220,8 +220,8 @@ public final class OperatingSystem {
   }
 
   /**
-   * The same for intervals of about a second. Other processes are counted once a second, so while
-   * any exist, the server's busy time is too.
+   * The disk counters for intervals of about a second. Other processes are counted once a second,
+   * so while any exist, the server's busy time is too.
    */
   public DiskCounters alignedDisk() {
     long aheadNanos = hasFaults() ? diskMeter().busyNanos(nowNanos()) - countedIoNanos : 0;

@@ -52,7 +52,7 @@ import java.util.stream.Stream;
  * @param assumptions the assumptions of the scenarios
  * @param runtimes sentences on the runtimes and queues that the verdicts assume
  * @param map present if the runs were on a team's own system
- * @param oldMap the same for the earlier rules or system
+ * @param oldMap the map for the earlier rules or system
  */
 public record Tuning(
     String scenario,

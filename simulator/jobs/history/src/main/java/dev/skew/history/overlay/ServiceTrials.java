@@ -20,7 +20,7 @@ record ServiceTrials(
     OverlayRouting delivery,
     boolean isComplete) {
 
-  /** The same with the trials of a variant in place of those of its rule. */
+  /** These trials, with the trials of a variant in place of those of its rule. */
   ServiceTrials replacing(RuleTrials original, RuleTrials variant) {
     return new ServiceTrials(
         target,

@@ -23,7 +23,7 @@ import java.util.List;
  * @param rules in the order of the alerts
  * @param fired all rules together
  * @param notified the same, counting only the alerts that reached a receiver, when they did
- * @param paged the same for pages
+ * @param paged all rules together, counting only pages
  */
 public record HistoryStudy(
     RoutedBacktest routed,

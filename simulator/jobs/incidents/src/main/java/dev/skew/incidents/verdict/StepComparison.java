@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  *
  * @param gone the steps that happen with every seed as it happened, and with none under the item
  * @param consequences the names of the steps that are known to come from the faults
- * @param remaining the names of those of them that emerge with some seed under the item
+ * @param remaining the names of the consequences that emerge with some seed under the item
  */
 public record StepComparison(
     List<StepResult> gone, List<String> consequences, List<String> remaining) {

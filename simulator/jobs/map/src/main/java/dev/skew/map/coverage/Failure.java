@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * One fault of one component: how it hurts users, and what it alerts.
  *
  * @param alike the faults of equivalent components, which did not run
- * @param variations the same under the alternatives to the assumed settings on its path
+ * @param variations the failure under the alternatives to the assumed settings on its path
  */
 public record Failure(
     ApplicableFault fault,

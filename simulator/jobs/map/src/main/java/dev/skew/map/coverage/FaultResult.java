@@ -87,7 +87,7 @@ public record FaultResult(
     return new FaultResult(fault, reason, Optional.empty(), Optional.empty(), false);
   }
 
-  /** The same before its reruns. A fault without a failure has no outcome to doubt. */
+  /** This result before its reruns. A fault without a failure has no outcome to doubt. */
   FaultResult provisional() {
     return new FaultResult(fault, reason, failure, standIn, failure.isPresent());
   }

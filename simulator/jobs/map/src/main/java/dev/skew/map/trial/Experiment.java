@@ -64,7 +64,7 @@ public record Experiment(
     return new Experiment(earliest, faultsOf(earliest, classify), rotates, story);
   }
 
-  /** The same with other times for the commands that wait. */
+  /** This experiment with other times for the commands that wait. */
   Experiment at(StepTimes times) {
     Scenario timed = scenario.withStory(times.applyTo(story));
     return rotates ? byClass(timed) : byEntry(timed);

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param alarms of the rule as written
  * @param episodes for each of its {@link dev.skew.rehearse.tune.rule.Candidates#expressions}; empty
  *     if it was not evaluated
- * @param incidents the same during the known incidents of history; empty for a simulated run
+ * @param incidents the episodes during the known incidents of history; empty for a simulated run
  * @param deliveryProblems why a firing alert reached no receiver
  * @param notes caveats, such as a route that is muted at other times or a gap in history
  * @param failure the first error with which it, or a recording rule that it reads, failed to

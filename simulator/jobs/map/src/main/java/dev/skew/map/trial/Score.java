@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param truePositives alarms that started during a fault or its aftereffects
  * @param falsePositives all other alarms
  * @param baselineFalsePositives the false positives in fault-free runs
- * @param noise the same by source
+ * @param noise the false positives by source
  * @param isAlwaysFiring whether most fault-free runs ended with an alarm still firing
  * @param resetSeconds from the end of a fault to the end of an alarm that outlasted it; ascending
  */
@@ -40,7 +40,7 @@ public record Score(
 
     List<Firing> in(TrialOutcome outcome);
 
-    /** The same with the alarms that the start of a simulated cluster causes. */
+    /** The alarms of a run, including any that the start of a simulated cluster causes. */
     default List<Firing> includingStartup(TrialOutcome outcome) {
       return in(outcome);
     }

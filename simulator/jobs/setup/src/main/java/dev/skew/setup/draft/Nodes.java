@@ -129,7 +129,7 @@ final class Nodes {
    * Adds a node, as the corrections change it. The servers of one database share a node, and a
    * plain service stands in for each further database of that product.
    *
-   * @param identity the same for the servers of one database
+   * @param identity a key that is equal for the servers of one database
    */
   Node add(Component component, Optional<Product> product, Node.Role role, String identity) {
     String own = ComponentNames.plain(component.name());

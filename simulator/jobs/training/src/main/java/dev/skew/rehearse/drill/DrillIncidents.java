@@ -96,7 +96,7 @@ final class DrillIncidents {
     return hidden.contains(entry);
   }
 
-  /** The same for an event that may be the first of a step that has waited. */
+  /** Whether an event is hidden. It may be the first of a step that has waited. */
   boolean isHidden(long atNanos, FaultEvent event) {
     waiting.start(atNanos, event.entry()).ifPresent(this::hide);
     return isHidden(event.entry());

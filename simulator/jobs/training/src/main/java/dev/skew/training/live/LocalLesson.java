@@ -39,7 +39,7 @@ public final class LocalLesson implements Training.OpenLesson, Session {
   }
 
   /**
-   * The same with a given reference.
+   * Creates a lesson with a given reference.
    *
    * @param reference null to rehearse the lesson when that is first needed
    */

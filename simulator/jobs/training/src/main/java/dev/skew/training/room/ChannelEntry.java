@@ -17,7 +17,7 @@ import java.util.Locale;
 /**
  * One line of the incident channel, as every participant sees it.
  *
- * @param id the same in every reading, so that a terminal prints it once
+ * @param id equal in every reading, so that a terminal prints it once
  */
 public record ChannelEntry(String id, long atNanos, Kind kind, String who, String text) {
 

@@ -70,7 +70,7 @@ sealed interface Task<T> {
             });
   }
 
-  /** The same for lists of results, which are concatenated. */
+  /** Runs a task for each item, and concatenates their lists of results. */
   static <A, T> Task<List<T>> flat(List<A> items, Function<A, Task<List<T>>> task) {
     return each(items, task).map(lists -> lists.stream().flatMap(List::stream).toList());
   }

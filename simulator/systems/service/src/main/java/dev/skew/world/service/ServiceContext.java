@@ -265,7 +265,7 @@ final class ServiceContext {
     shared.effects.add(new ServiceEffect.Note(event));
   }
 
-  /** The same for an event of a job, whose log line then has its trace ID. */
+  /** Records an event of a job, whose log line then has its trace ID. */
   void record(Job job, ServiceEvent event) {
     shared.effects.add(
         new ServiceEffect.Note(event, job.spans == null ? null : job.spans.received));

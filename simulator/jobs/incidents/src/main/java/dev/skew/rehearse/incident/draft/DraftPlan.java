@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * @param decisions one per row
  * @param setup entries that put the cluster in its initial state, at virtual times
  * @param cluster writes the topology, settings and workloads
- * @param drillCluster the same for a drill
+ * @param drillCluster writes them for a drill
  */
 record DraftPlan(
     DraftInputs inputs,

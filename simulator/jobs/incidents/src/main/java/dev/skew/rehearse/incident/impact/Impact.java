@@ -12,7 +12,7 @@ import java.util.TreeMap;
  *
  * @param affected a valid service name
  * @param start an offset of the timeline, in nanoseconds
- * @param end the same; after the start
+ * @param end an offset of the timeline, in nanoseconds; after the start
  * @param cause a general kind, which only the user gives
  * @param status the HTTP status of the failed requests
  * @param chain the cause as faults of the catalog, instead of a general kind

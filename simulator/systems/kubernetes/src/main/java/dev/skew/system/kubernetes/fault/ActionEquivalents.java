@@ -22,7 +22,7 @@ public final class ActionEquivalents {
     return new ActionEquivalents(command).line().map(ChaosLine::toString);
   }
 
-  /** The same, unless the equivalent leaves out a part of the command or has a placeholder. */
+  /** The equivalent command, unless it leaves out a part of the command or has a placeholder. */
   public static Optional<String> exact(KubectlCommand command) {
     return new ActionEquivalents(command).isExact() ? of(command) : Optional.empty();
   }

@@ -62,7 +62,7 @@ final class ApplicationDraft {
    * Derives the rates.
    *
    * @param usual the level of a series in normal operation
-   * @param normal the same for the rate of a call
+   * @param normal the normal level for the rate of a call
    */
   ApplicationDraft(
       List<Measured> series,
