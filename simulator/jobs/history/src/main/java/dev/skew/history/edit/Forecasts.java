@@ -159,7 +159,7 @@ public final class Forecasts {
     }
     if (leavesOutInput(edit)) {
       return shapeWithout(edit.exclusion().orElseThrow(), episode)
-          .firingAbove(scale.orElseThrow().cut(), edit.forMillis());
+          .firingAbove(scale.orElseThrow().signedThreshold(), edit.forMillis());
     }
     if (edit.minimum().isPresent()) {
       Edit.Minimum minimum = edit.minimum().get();
@@ -208,7 +208,7 @@ public final class Forecasts {
       Shape events = countIn(episode, minimum.events()).within(episode.relevantTime());
       return MILDER * events.sustained(edit.forMillis()) <= minimum.count();
     }
-    double written = scale.map(ValueScale::cut).orElse(Double.NEGATIVE_INFINITY);
+    double written = scale.map(ValueScale::signedThreshold).orElse(Double.NEGATIVE_INFINITY);
     double edited = Math.max(written, cutOf(edit));
     Shape whole = relevantShape(episode);
     Shape shape =

@@ -136,7 +136,7 @@ public record Loosening(Forecasts forecasts, LabelPattern labels, TimeRange rang
     OptionalDouble highest =
         noise.stream()
             .mapToDouble(each -> each.episode().shape().sustained(millis))
-            .filter(level -> level > scale.cut() && level < below)
+            .filter(level -> level > scale.signedThreshold() && level < below)
             .max();
     if (highest.isEmpty()) {
       return Optional.empty();
@@ -167,7 +167,7 @@ public record Loosening(Forecasts forecasts, LabelPattern labels, TimeRange rang
         || episode.isKeptBy(shape.firingAbove(Math.nextDown(high), forMillis))) {
       return high;
     }
-    double low = scale.cut();
+    double low = scale.signedThreshold();
     for (int i = 0; i < BISECTIONS; i++) {
       double middle = (low + high) / 2;
       if (episode.isKeptBy(shape.firingAbove(middle, forMillis))) {

@@ -7,48 +7,56 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 
 /**
- * What a rule's recorded values say about where its threshold can be. Except for the results, all
- * figures are levels; see {@link Shape}.
+ * Chooses a new threshold for a rule from its recorded values.
  *
- * @param usual the median
- * @param ceiling what no threshold may reach: the most that the value can be, or the threshold of a
- *     more severe rule
+ * <p>The calculations use <em>signed</em> values, which are negated for a rule such as {@code x <
+ * 50}, so that a higher value is always worse. The results are thresholds as a rule writes them.
+ *
+ * @param usual the median signed value
+ * @param ceiling the signed value that no threshold may reach: the most that the value can be, or
+ *     the threshold of a more severe rule
  * @param isWhole whether all values are whole numbers
  */
 public record ValueScale(RuleLimit limit, double usual, double ceiling, boolean isWhole) {
 
-  /** The gap above the noise, as a multiple of how far the noise went beyond the old threshold. */
-  private static final double GAP_BY_OVERSHOOT = 2;
+  /** The largest gap, as a multiple of how far the noise went beyond the written threshold. */
+  private static final double MAX_GAP_BY_OVERSHOOT = 2;
 
-  /** The same if even the usual value is beyond the old threshold. */
+  /** The smallest gap, which applies if even the usual value is beyond the written threshold. */
   private static final double MIN_GAP_BY_OVERSHOOT = 0.25;
 
   // The range of the gap in which a threshold may be moved to make it round.
   private static final double LEAST_OF_GAP = 0.75;
   private static final double MOST_OF_GAP = 2;
 
-  /** The level of the threshold as it is written. */
-  public double cut() {
+  /**
+   * The growth if the written threshold and the usual value are both 0, so that no ratio exists.
+   * The size of an edit is the natural logarithm of its growth, so this edit has the size 1.
+   */
+  private static final double GROWTH_FROM_ZERO = Math.E;
+
+  /** The written threshold as a signed value. */
+  public double signedThreshold() {
     return limit.sign() * limit.value();
   }
 
-  /** The distance from the noise at which a threshold is just clear of it. */
+  /** The distance from the signed peak of the noise at which a threshold is just clear of it. */
   double gapAbove(double noise) {
-    double overshoot = noise - cut();
-    double byLevel =
+    double overshoot = noise - signedThreshold();
+    double wanted =
         Math.max(Margin.USUAL.gapAbove(noise - usual), MIN_GAP_BY_OVERSHOOT * overshoot);
-    return Math.min(byLevel, GAP_BY_OVERSHOOT * overshoot);
+    return Math.min(wanted, MAX_GAP_BY_OVERSHOOT * overshoot);
   }
 
-  /** A round threshold about a gap above one level, and no higher than another. */
-  public double roundAbove(double level, double gap, double atMost) {
-    double whole = Math.rint(level + gap);
-    if (isWhole && gap < 2 && whole > level && whole <= atMost) {
+  /** A round threshold about a gap above one signed value, and no higher than another. */
+  public double roundAbove(double floor, double gap, double atMost) {
+    double whole = Math.rint(floor + gap);
+    if (isWhole && gap < 2 && whole > floor && whole <= atMost) {
       return limit.sign() * whole + 0.0; // The sum turns -0 into 0.
     }
     double unit = limit.unit();
-    double near = limit.sign() * (level + LEAST_OF_GAP * gap) / unit;
-    double far = limit.sign() * Math.min(level + MOST_OF_GAP * gap, atMost) / unit;
+    double near = limit.sign() * (floor + LEAST_OF_GAP * gap) / unit;
+    double far = limit.sign() * Math.min(floor + MOST_OF_GAP * gap, atMost) / unit;
     BigDecimal units = roundest(Math.min(near, far), Math.max(near, far));
     return units.multiply(BigDecimal.valueOf(unit)).round(new MathContext(12)).doubleValue();
   }
@@ -63,8 +71,9 @@ public record ValueScale(RuleLimit limit, double usual, double ceiling, boolean 
 
   /** How many times further from the usual value another threshold is than the written one. */
   double growthTo(double threshold) {
-    double level = limit.sign() * threshold;
-    double from = cut() > usual ? cut() - usual : Math.max(Math.abs(cut()), usual - cut());
-    return from > 0 ? 1 + (level - cut()) / from : Math.E;
+    double written = signedThreshold();
+    double headroom =
+        written > usual ? written - usual : Math.max(Math.abs(written), usual - written);
+    return headroom > 0 ? 1 + (limit.sign() * threshold - written) / headroom : GROWTH_FROM_ZERO;
   }
 }

@@ -52,10 +52,12 @@ final class Tightening {
     ValueScale scale = found.get();
     var yardstick =
         new StandOuts.Yardstick(
-            scale.usual(), Math.abs(scale.usual()), scale.cut() - scale.usual());
+            scale.usual(), Math.abs(scale.usual()), scale.signedThreshold() - scale.usual());
     return StandOuts.in(prominence, period, yardstick, context.policy().toleratedPages(period))
         .filter(
-            each -> each.weakest() <= scale.cut() && each.background() + each.gap() < scale.cut())
+            each ->
+                each.weakest() <= scale.signedThreshold()
+                    && each.background() + each.gap() < scale.signedThreshold())
         .map(
             each ->
                 new Gain(
@@ -64,7 +66,9 @@ final class Tightening {
                             scale.roundAbove(
                                 each.background(),
                                 each.gap(),
-                                Math.min(each.highestThreshold(), Math.nextDown(scale.cut())))),
+                                Math.min(
+                                    each.highestThreshold(),
+                                    Math.nextDown(scale.signedThreshold())))),
                     each.incidents(),
                     values.sign() * each.weakest()));
   }
