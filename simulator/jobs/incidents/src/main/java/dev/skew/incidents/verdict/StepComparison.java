@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 /**
  * The steps of a story that an action item takes away.
  *
- * @param gone the steps that happen with every seed as it happened, and with none under the item
+ * @param gone the steps that happen with every seed without the item, and with no seed under it
  * @param consequences the names of the steps that are known to come from the faults
  * @param remaining the names of the consequences that emerge with some seed under the item
  */
@@ -38,13 +38,16 @@ public record StepComparison(
     return new StepComparison(gone, consequences, remaining);
   }
 
-  /**
-   * A command that ran has happened, even if it no longer has its expected effect. An observation
-   * that follows an absent step was not looked for.
-   */
   private static boolean isAbsent(StepResult step) {
-    return step.status() == StepResult.Status.MISSED
-        && step.command().isEmpty() == step.isReached();
+    if (step.status() != StepResult.Status.MISSED) {
+      return false;
+    }
+    if (step.command().isEmpty()) {
+      // An observation that follows an absent step was not looked for, so it may have happened.
+      return step.isReached();
+    }
+    // A command that ran has happened, even if it no longer has its expected effect.
+    return !step.isReached();
   }
 
   private static boolean always(
@@ -74,7 +77,7 @@ public record StepComparison(
    * @param doubt why the replay may be unable to show an effect
    */
   public ItemVerdict qualify(ItemVerdict ofRequests, Optional<String> doubt) {
-    if (ofRequests.equals(ItemVerdict.NO_EFFECT) && prevented() > 0) {
+    if (ofRequests.effect() == ItemVerdict.Effect.NO_EFFECT && prevented() > 0) {
       return new ItemVerdict(
           ofRequests.effect(), "no effect on the requests as a whole, but " + preventedInWords());
     }
