@@ -15,7 +15,16 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Scores the notifications that match a filter. Alerts that are sent together count once. */
+/**
+ * Presents the notifications that match a filter as alarms, so that they can be scored like the
+ * firings of a rule. Alerts that are sent together count once.
+ *
+ * <p>An outcome is either recorded history or a simulated run. A simulated run with a fault has an
+ * <em>idle</em> twin with the same seed and no fault, which shows what would have fired anyway.
+ *
+ * @param rules all rules of one rule set, in the order to which {@link SentNotification#rule}
+ *     refers
+ */
 record NotificationSource(List<RuleRuns> rules, Predicate<SentNotification> filter)
     implements AlarmSource {
 
@@ -24,46 +33,33 @@ record NotificationSource(List<RuleRuns> rules, Predicate<SentNotification> filt
     return alarms(outcome, filter);
   }
 
+  /** History can lack the series of a rule for a part of its duration. A simulated run cannot. */
   @Override
   public long observedMillis(TrialOutcome outcome) {
-    if (outcome.trial().isPresent()) {
+    if (isSimulated(outcome)) {
       return outcome.durationMillis();
     }
     LongStream exposures =
-        distinct(outcome, filter)
-            .mapToLong(page -> rules.get(page.rule()).in(outcome).observedMillis());
+        distinct(outcome, filter).mapToLong(sent -> ruleOf(sent).in(outcome).observedMillis());
     return FalsePage.jointExposureMillis(exposures).orElse(outcome.durationMillis());
-  }
-
-  private Stream<SentNotification> sentIn(TrialOutcome outcome) {
-    return outcome.results().get(rules.get(0).setIndex()).pages().stream();
   }
 
   /** A notification is about a fault if one of its alerts is and the fault is still visible. */
   @Override
   public List<Firing> causedIn(TrialOutcome outcome, @Nullable TrialOutcome idle) {
     Predicate<SentNotification> isDetectable =
-        page ->
-            rules.get(page.rule()).credit() == Credit.FULL
-                && outcome.isDetectableAt(page.firedMillis())
-                && outcome.isDetectableAt(page.atMillis());
-    return alarms(
-        outcome, filter.and(isDetectable).and(page -> idle == null || !firesIn(idle, page)));
-  }
-
-  private boolean firesIn(TrialOutcome idle, SentNotification page) {
-    return rules.get(page.rule()).in(idle).alarms().stream()
-        .anyMatch(each -> each.isFiringAt(page.firedMillis()));
-  }
-
-  private boolean isStartup(TrialOutcome outcome, SentNotification page) {
-    return rules.get(page.rule()).alarms(outcome).stream()
-        .noneMatch(each -> each.isFiringAt(page.firedMillis()));
+        sent ->
+            ruleOf(sent).credit() == Credit.FULL
+                && outcome.isDetectableAt(sent.firedMillis())
+                && outcome.isDetectableAt(sent.atMillis());
+    Predicate<SentNotification> firesAnyway =
+        sent -> idle != null && includesAlert(ruleOf(sent).in(idle).alarms(), sent);
+    return alarms(outcome, filter.and(isDetectable).and(firesAnyway.negate()));
   }
 
   private List<Firing> alarms(TrialOutcome outcome, Predicate<SentNotification> counts) {
     return distinct(outcome, counts)
-        .map(page -> Firing.of(page.atMillis(), page.atMillis() + 1, page.activeMillis()))
+        .map(sent -> Firing.of(sent.atMillis(), sent.atMillis() + 1, sent.activeMillis()))
         .toList();
   }
 
@@ -73,12 +69,31 @@ record NotificationSource(List<RuleRuns> rules, Predicate<SentNotification> filt
    */
   private Stream<SentNotification> distinct(
       TrialOutcome outcome, Predicate<SentNotification> counts) {
+    boolean countsRepeats = outcome.fault().isEmpty();
+    int ruleSet = rules.get(0).setIndex();
     Map<Integer, SentNotification> bySerial = new LinkedHashMap<>();
-    sentIn(outcome)
+    outcome.results().get(ruleSet).pages().stream()
         .filter(counts)
-        .filter(page -> !page.isRepeat() || outcome.fault().isEmpty())
-        .filter(page -> outcome.trial().isEmpty() || !isStartup(outcome, page))
-        .forEach(page -> bySerial.putIfAbsent(page.serial(), page));
+        .filter(sent -> countsRepeats || !sent.isRepeat())
+        .filter(sent -> !isCausedByStartup(outcome, sent))
+        .forEach(sent -> bySerial.putIfAbsent(sent.serial(), sent));
     return bySerial.values().stream();
+  }
+
+  /** {@link RuleRuns#alarms} leaves out the alarms that the start of a simulated cluster causes. */
+  private boolean isCausedByStartup(TrialOutcome outcome, SentNotification sent) {
+    return isSimulated(outcome) && !includesAlert(ruleOf(sent).alarms(outcome), sent);
+  }
+
+  private RuleRuns ruleOf(SentNotification sent) {
+    return rules.get(sent.rule());
+  }
+
+  private static boolean includesAlert(List<Firing> alarms, SentNotification sent) {
+    return alarms.stream().anyMatch(alarm -> alarm.isFiringAt(sent.firedMillis()));
+  }
+
+  private static boolean isSimulated(TrialOutcome outcome) {
+    return outcome.trial().isPresent();
   }
 }
