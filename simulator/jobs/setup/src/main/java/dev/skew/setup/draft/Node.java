@@ -1,6 +1,7 @@
 package dev.skew.setup.draft;
 
 import dev.skew.rehearse.assume.Aspect;
+import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Product;
@@ -9,6 +10,7 @@ import dev.skew.rehearse.init.Setting;
 import dev.skew.setup.metrics.RedisUsage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
@@ -392,5 +394,29 @@ final class Node {
     if (!condition) {
       throw new IllegalStateException(name + " " + problem);
     }
+  }
+
+  /**
+   * Whether the user has added at least as many callees as there are unknown addresses. A
+   * correction does not say which address it answers, so only the numbers can be compared.
+   */
+  boolean hasAddedCalleeForEach(Collection<String> unknown) {
+    return addedCallees.size() >= unknown.size();
+  }
+
+  /** The variables with an unknown host for which the user has added no callee. */
+  List<String> unansweredAddresses() {
+    if (hasAddedCalleeForEach(unknownAddresses)) {
+      return List.of();
+    }
+    return unknownAddresses.stream()
+        .filter(variable -> addedCallees.stream().noneMatch(each -> each.isNamedIn(variable)))
+        .toList();
+  }
+
+  /** Whether its name is a word of a variable, as {@code billing} is of {@code BILLING_URL}. */
+  private boolean isNamedIn(String variable) {
+    return ("-" + ComponentNames.plain(variable) + "-")
+        .contains("-" + ComponentNames.plain(ownName) + "-");
   }
 }

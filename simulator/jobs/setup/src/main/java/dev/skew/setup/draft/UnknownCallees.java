@@ -1,6 +1,5 @@
 package dev.skew.setup.draft;
 
-import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.init.Setting;
@@ -15,32 +14,10 @@ final class UnknownCallees {
 
   private UnknownCallees() {}
 
-  /** Takes a node with all of its calls. */
+  /** Asks the questions about one node, whose calls must be complete. */
   static void ask(Node caller, Notes notes) {
-    List<String> upstreams =
-        caller.settings.stream()
-            .filter(each -> each.origin() == Setting.Origin.UPSTREAM && each.value().isEmpty())
-            .map(each -> each.source().map(SourceLine::text).orElse(caller.ownName))
-            .distinct()
-            .toList();
-    if (caller.addedCallees.size() < upstreams.size()) {
-      notes.ask(
-          Weights.UNKNOWN_UPSTREAM,
-          "Left out, because the inputs lack the variables in these upstreams",
-          "--set %s:NAME=required".formatted(caller.ownName),
-          upstreams.toArray(String[]::new));
-    }
-    if (caller.addedCallees.size() < caller.unknownAddresses.size()) {
-      caller.unknownAddresses.stream()
-          .filter(key -> caller.addedCallees.stream().noneMatch(each -> isNamedIn(key, each)))
-          .forEach(
-              key ->
-                  notes.ask(
-                      Weights.UNKNOWN_ADDRESS,
-                      UNKNOWN,
-                      remedy(caller, "NAME"),
-                      key + " of " + caller.ownName));
-    }
+    askAboutUpstreams(caller, notes);
+    askAboutAddresses(caller, notes);
     if (caller.role() == Node.Role.APPLICATION && !caller.isAuxiliary() && !hasDatabase(caller)) {
       caller.component.settings().stream()
           .filter(UnaddressedStores::isMissingSet)
@@ -48,10 +25,31 @@ final class UnknownCallees {
     }
   }
 
-  /** As {@code billing} is in {@code BILLING_URL}. */
-  private static boolean isNamedIn(String key, Node callee) {
-    return ("-" + ComponentNames.plain(key) + "-")
-        .contains("-" + ComponentNames.plain(callee.ownName) + "-");
+  private static void askAboutUpstreams(Node caller, Notes notes) {
+    List<String> upstreams =
+        caller.settings.stream()
+            .filter(each -> each.origin() == Setting.Origin.UPSTREAM && each.value().isEmpty())
+            .map(each -> each.source().map(SourceLine::text).orElse(caller.ownName))
+            .distinct()
+            .toList();
+    if (caller.hasAddedCalleeForEach(upstreams)) {
+      return;
+    }
+    notes.ask(
+        Weights.UNKNOWN_UPSTREAM,
+        "Left out, because the inputs lack the variables in these upstreams",
+        "--set %s:NAME=required".formatted(caller.ownName),
+        upstreams.toArray(String[]::new));
+  }
+
+  private static void askAboutAddresses(Node caller, Notes notes) {
+    for (String variable : caller.unansweredAddresses()) {
+      notes.ask(
+          Weights.UNKNOWN_ADDRESS,
+          UNKNOWN,
+          remedy(caller, "NAME"),
+          variable + " of " + caller.ownName);
+    }
   }
 
   private static boolean hasDatabase(Node caller) {
