@@ -3,7 +3,10 @@ package dev.skew.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.YamlData;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.project.NamedFiles;
@@ -15,7 +18,6 @@ import dev.skew.setup.draft.Corrections;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,32 +93,64 @@ class InitMonitoringCorrectionsTest {
         .contains("metric/web_Backplane_up=dependency_up@Web:redis");
   }
 
+  private InitRepository.Result answered() throws BadFileException {
+    return repository
+        .corrected(
+            "receiver/Team Chat=no-pager",
+            "metric/shop_requests_total=confirmed@Web",
+            "metric/web_Backplane_up=dependency_up@Web:redis",
+            "metric/shop_upload_requests_total=unaffected",
+            "metric/fraud_score=none",
+            "Web.metrics=scraped # src/app.js:7 serves /metrics",
+            "redis.metrics=none",
+            "db.metrics=none")
+        .read();
+  }
+
+  private JsonNode answeredProfile() throws BadFileException {
+    return yaml(answered().report().draft().profile());
+  }
+
+  private static JsonNode yaml(String text) {
+    return new ObjectMapper().valueToTree(YamlData.parse(text));
+  }
+
   @Test
-  void answersReachTheProfileAndCloseTheQuestions() throws BadFileException {
-    InitRepository.Result result =
-        repository
-            .corrected(
-                "receiver/Team Chat=no-pager",
-                "metric/shop_requests_total=confirmed@Web",
-                "metric/web_Backplane_up=dependency_up@Web:redis",
-                "metric/shop_upload_requests_total=unaffected",
-                "metric/fraud_score=none",
-                "Web.metrics=scraped # src/app.js:7 serves /metrics",
-                "redis.metrics=none",
-                "db.metrics=none")
-            .read();
+  void answersCloseTheQuestions() throws BadFileException {
+    InitRepository.Result result = answered();
 
     assertThat(decisions(result, Decision.Kind.MONITORING)).isEmpty();
     assertThat(decisions(result, Decision.Kind.CORRECTION)).isEmpty();
-    assertThat(result.report().draft().profile().replaceAll("\\s+", " "))
-        .contains(
-            "absent_metrics: [fraud_score]",
-            "unaffected_metrics: [shop_upload_requests_total]",
-            "postgres: { scraped: false, source: corrections.txt }",
-            "redis: { scraped: false, source: corrections.txt }",
-            "web: { source: src/app.js:7 }",
-            "name: web_Backplane_up, signal: dependency_up, where: { peer: redis }, services: [web]")
-        .doesNotContain("assumed: true", "name: shop_upload");
+  }
+
+  @Test
+  void answersAboutTargetsReachTheProfile() throws BadFileException {
+    JsonNode profile = answeredProfile();
+
+    JsonNode notScraped = yaml("{ scraped: false, source: corrections.txt }");
+    assertThat(profile.at("/jobs/postgres")).isEqualTo(notScraped);
+    assertThat(profile.at("/services/redis")).isEqualTo(notScraped);
+    assertThat(profile.at("/services/web")).isEqualTo(yaml("source: src/app.js:7"));
+  }
+
+  @Test
+  void answersAboutMetricsReachTheProfile() throws BadFileException {
+    JsonNode profile = answeredProfile();
+
+    assertThat(profile.at("/absent_metrics")).isEqualTo(yaml("[fraud_score]"));
+    assertThat(profile.at("/unaffected_metrics")).isEqualTo(yaml("[shop_upload_requests_total]"));
+    assertThat(profile.findValues("assumed")).isEmpty();
+    assertThat(profile.at("/metrics").findValuesAsText("name"))
+        .containsExactly("shop_requests_total", "web_Backplane_up");
+    assertThat(profile.at("/metrics/1"))
+        .isEqualTo(
+            yaml(
+                """
+                name: web_Backplane_up
+                signal: dependency_up
+                where: { peer: redis }
+                services: [web]
+                """));
   }
 
   @Test
@@ -163,30 +197,21 @@ class InitMonitoringCorrectionsTest {
             TeamFiles.completedBy(project, NamedFiles.NONE).routingFile().orElseThrow()));
   }
 
-  @Test
-  void saysWhyACorrectionHasNoEffect() throws BadFileException {
-    InitRepository.Result result =
-        repository
-            .corrected(
-                "receiver/oncall=pager",
-                "cart.metrics=none",
-                "metric/shop_request_total=none",
-                "metric/fraud_score=confirmed",
-                "metric/web_backplane_up=dependency_up@redis:db",
-                "metric/shop_requests_total=request_duration@db")
-            .read();
+  @ParameterizedTest
+  @CsvSource({
+    "receiver/oncall=pager, receivers that notify anyone are quiet",
+    "cart.metrics=none, the draft has no cart",
+    "metric/shop_request_total=none, no rule or dashboard reads it",
+    "metric/fraud_score=confirmed, assumed no meaning",
+    "metric/web_backplane_up=dependency_up@redis:db, redis does not call db",
+    "metric/shop_requests_total=request_duration@db, db is no service of yours"
+  })
+  void saysWhyACorrectionHasNoEffect(String correction, String reason) throws BadFileException {
+    InitRepository.Result result = repository.corrected(correction).read();
 
-    assertThat(
-            decisions(result, Decision.Kind.CORRECTION).stream()
-                .map(Decision::prompt)
-                .collect(Collectors.joining("\n")))
-        .contains(
-            "receivers that notify anyone are quiet",
-            "the draft has no cart",
-            "no rule or dashboard reads it",
-            "assumed no meaning",
-            "redis does not call db",
-            "db is no service of yours");
+    assertThat(decisions(result, Decision.Kind.CORRECTION))
+        .singleElement()
+        .satisfies(decision -> assertThat(decision.prompt()).contains(reason));
   }
 
   @ParameterizedTest
