@@ -29,7 +29,7 @@ import dev.skew.monitoring.rules.RuleUnits;
 import dev.skew.monitoring.scrape.Hosts;
 import dev.skew.monitoring.scrape.KubernetesDiscovery;
 import dev.skew.monitoring.scrape.ScrapeConfig;
-import dev.skew.monitoring.victoria.Victoria;
+import dev.skew.monitoring.victoria.VictoriaServers;
 import dev.skew.monitoring.victoria.VictoriaStack;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ public record Wiring(
     List<RuleUnit> units,
     List<PrometheusServer> servers,
     Operator operator,
-    Victoria victoria,
+    VictoriaServers victoria,
     List<Grafana> grafanas,
     Alertmanagers alertmanagers,
     List<Objection> objections,
@@ -81,7 +81,9 @@ public record Wiring(
         new Alertmanagers(deployment, hosts, operator, unread, objections);
     DataSources prometheus =
         new DataSources(hosts, deployment.cluster(), List.copyOf(servers), List.of());
-    Victoria victoria = Victoria.read(deployment, discovery, prometheus, alertmanagers, objections);
+    VictoriaServers victoria =
+        VictoriaServers.read(deployment, discovery, prometheus, alertmanagers);
+    objections.addAll(victoria.objections());
     servers.addAll(victoria.servers());
     List<Grafana> grafanas =
         Grafana.read(deployment, units, victoria.sources(), alertmanagers.reader(), objections);

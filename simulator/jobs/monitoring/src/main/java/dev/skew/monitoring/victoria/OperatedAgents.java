@@ -31,7 +31,7 @@ final class OperatedAgents {
   private final Selection selection;
   private final KubernetesDiscovery discovery;
   private final MonitorJobs generator;
-  private final List<Objection> objections;
+  private final List<Objection> objections = new ArrayList<>();
   private final List<Monitor> monitors = new ArrayList<>();
   private final List<Agent> agents = new ArrayList<>();
 
@@ -44,16 +44,11 @@ final class OperatedAgents {
     }
   }
 
-  OperatedAgents(
-      Deployment deployment,
-      Selection selection,
-      KubernetesDiscovery discovery,
-      List<Objection> objections) {
+  OperatedAgents(Deployment deployment, Selection selection, KubernetesDiscovery discovery) {
     this.deployment = deployment;
     this.selection = selection;
     this.discovery = discovery;
     this.generator = new MonitorJobs(deployment, discovery);
-    this.objections = objections;
     selection.all("VMAgent", "VMSingle").stream()
         .filter(OperatedAgents::scrapes)
         .forEach(each -> agents.add(new Agent(each, server(each))));
@@ -68,6 +63,10 @@ final class OperatedAgents {
 
   List<PrometheusServer> servers() {
     return agents.stream().map(Agent::server).toList();
+  }
+
+  List<Objection> objections() {
+    return objections;
   }
 
   List<Monitor> monitors() {

@@ -40,14 +40,11 @@ final class OperatedRouting {
   private final List<Manifest> resources;
   private final List<Operated> all = new ArrayList<>();
   private final List<Unselected> unselected = new ArrayList<>();
+  private final List<Objection> objections = new ArrayList<>();
 
   private record Operated(Manifest resource, Alertmanager alertmanager) {}
 
-  OperatedRouting(
-      Deployment deployment,
-      Selection selection,
-      Alertmanagers alertmanagers,
-      List<Objection> objections) {
+  OperatedRouting(Deployment deployment, Selection selection, Alertmanagers alertmanagers) {
     this.deployment = deployment;
     this.selection = selection;
     this.alertmanagers = alertmanagers;
@@ -64,6 +61,10 @@ final class OperatedRouting {
         objections.addAll(ResourceKeys.unknownIn(server, List.of(base.part())));
       }
     }
+  }
+
+  List<Objection> objections() {
+    return objections;
   }
 
   /** The routing resources that no VMAlertmanager selects. */

@@ -16,18 +16,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Compiles each VMAlert into a server. */
-record OperatedRulers(
-    Selection selection, DataSources sources, OperatedRouting routing, List<Objection> objections) {
+record OperatedRulers(Selection selection, DataSources sources, OperatedRouting routing) {
   private static final RemoteRuler.Omission OMISSION =
       new RemoteRuler.Omission(
           "no VMAlert selects these rules",
           "give the resource the labels and the namespace that the VMAlert selects, or widen its selectors");
 
-  List<PrometheusServer> servers() {
-    return selection.all("VMAlert").stream().map(this::server).toList();
+  /** The server of one VMAlert, and the objections to its resource. */
+  record Compiled(PrometheusServer server, List<Objection> objections) {}
+
+  List<Compiled> compile() {
+    return selection.all("VMAlert").stream().map(this::compile).toList();
   }
 
-  private PrometheusServer server(Manifest ruler) {
+  private Compiled compile(Manifest ruler) {
     ConfigFile spec = Selection.specOf(ruler);
     List<ConfigFile> notifiers =
         Stream.concat(spec.part("notifier").stream(), spec.items("notifiers").stream()).toList();
@@ -55,8 +57,7 @@ record OperatedRulers(
                 routing.notifiedBy(notifiers, ruler.file().origin()),
                 OMISSION)
             .toServer(spec.origin(), alerting, Optional.empty());
-    objections.addAll(ResourceKeys.unknownIn(ruler, List.of(server.part())));
-    return server;
+    return new Compiled(server, ResourceKeys.unknownIn(ruler, List.of(server.part())));
   }
 
   private Optional<Conclusion> loads(Manifest ruler, RuleUnit unit) {

@@ -12,41 +12,51 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the operator and the containers of VictoriaMetrics run.
+ * The agents and rulers of VictoriaMetrics in a repository, whether its operator or a container
+ * runs them.
  *
  * @param servers the agents, and then the rulers
- * @param sources also has the Prometheus servers of the repository
+ * @param sources what a ruler can query, including the Prometheus servers of the repository
+ * @param objections to the operator's resources
  */
-public record Victoria(
+public record VictoriaServers(
     List<PrometheusServer> servers,
     List<Monitor> monitors,
     List<Unselected> unselected,
-    DataSources sources) {
+    DataSources sources,
+    List<Objection> objections) {
   /**
    * Compiles the agents, and the rulers on top of them.
    *
    * @param others the servers that are no part of VictoriaMetrics, which vmalert can query too
    */
-  public static Victoria read(
+  public static VictoriaServers read(
       Deployment deployment,
       KubernetesDiscovery discovery,
       DataSources others,
-      Alertmanagers alertmanagers,
-      List<Objection> objections) {
+      Alertmanagers alertmanagers) {
     Selection selection = new Selection(deployment);
-    OperatedAgents operated = new OperatedAgents(deployment, selection, discovery, objections);
+    OperatedAgents operated = new OperatedAgents(deployment, selection, discovery);
     ContainerAgents contained = new ContainerAgents(deployment, discovery);
     DataSources sources =
         others
             .with(operated.servers(), operated.stores())
             .with(contained.servers(), contained.stores(others));
+    OperatedRouting routing = new OperatedRouting(deployment, selection, alertmanagers);
+    List<OperatedRulers.Compiled> rulers =
+        new OperatedRulers(selection, sources, routing).compile();
+
     List<PrometheusServer> servers = new ArrayList<>(operated.servers());
     servers.addAll(contained.servers());
-    OperatedRouting routing = new OperatedRouting(deployment, selection, alertmanagers, objections);
-    servers.addAll(new OperatedRulers(selection, sources, routing, objections).servers());
+    rulers.forEach(each -> servers.add(each.server()));
     deployment.containers().stream()
         .filter(each -> each.program().equals("vmalert"))
         .forEach(each -> servers.add(new ContainerRuler(each).server(sources, alertmanagers)));
-    return new Victoria(servers, operated.monitors(), routing.unselected(), sources);
+
+    List<Objection> objections = new ArrayList<>(operated.objections());
+    objections.addAll(routing.objections());
+    rulers.forEach(each -> objections.addAll(each.objections()));
+    return new VictoriaServers(
+        servers, operated.monitors(), routing.unselected(), sources, objections);
   }
 }
