@@ -18,10 +18,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts the time cells of one file. */
 final class SheetTimes {
+  /** The order of day and month in a date such as 3/5/2024. */
+  private enum DateOrder {
+    UNKNOWN,
+    DAY_FIRST,
+    MONTH_FIRST
+  }
+
   private final @Nullable ZoneId zone;
   private final @Nullable LocalDate date;
   private final String dateRemedy;
-  private @Nullable Boolean isDayFirst;
+  private DateOrder order = DateOrder.UNKNOWN;
 
   /** The last time without a date of each sequence. It is never iterated. */
   private final Map<List<Object>, LocalDateTime> previous = new HashMap<>();
@@ -35,17 +42,25 @@ final class SheetTimes {
     this.date = date;
   }
 
-  /** Takes the order of day and month from a date that shows it. */
+  /** Takes the order of day and month from a date that shows it, or else from the given date. */
   void learn(Timestamp time) {
-    WrittenDate day = time.date();
-    if (day != null && day.isOrderUnknown() && day.day() != day.month()) {
-      if (!day.isAmbiguous()) {
-        isDayFirst = day.requiresDayFirst();
-      } else if (isDayFirst == null && date != null) {
-        int month = date.getMonthValue();
-        isDayFirst = day.day() == month ? Boolean.TRUE : day.month() == month ? false : null;
-      }
+    WrittenDate written = time.date();
+    if (written == null || !written.isOrderUnknown() || written.day() == written.month()) {
+      return;
     }
+    if (!written.isAmbiguous()) {
+      order = written.requiresDayFirst() ? DateOrder.DAY_FIRST : DateOrder.MONTH_FIRST;
+    } else if (order == DateOrder.UNKNOWN && date != null) {
+      order = orderInMonth(written, date.getMonthValue());
+    }
+  }
+
+  /** The order that puts a date into a month. A written date has its first number as the month. */
+  private static DateOrder orderInMonth(WrittenDate written, int month) {
+    if (written.day() == month) {
+      return DateOrder.DAY_FIRST;
+    }
+    return written.month() == month ? DateOrder.MONTH_FIRST : DateOrder.UNKNOWN;
   }
 
   /**
@@ -62,7 +77,8 @@ final class SheetTimes {
       throw new DateTimeException(
           "has no unique time zone; give it with --zone. Grafana exports the time of its dashboard");
     }
-    LocalDate day = day(written.date(), time, sequence);
+    WrittenDate writtenDate = written.date();
+    LocalDate day = writtenDate == null ? inferDay(time, sequence) : resolve(writtenDate);
     try {
       return Timestamp.instant(day.atTime(time), known).toEpochMilli();
     } catch (DateTimeException e) {
@@ -75,26 +91,30 @@ final class SheetTimes {
     return name.isEmpty() ? Optional.empty() : TimeZones.of(name);
   }
 
-  private LocalDate day(@Nullable WrittenDate written, LocalTime time, List<Object> sequence) {
-    if (written == null || written.year() == 0) {
-      if (date == null) {
-        throw new DateTimeException("has no complete date; " + dateRemedy);
-      }
-      if (written != null) {
-        return day(written.inYear(date.getYear()), time, sequence);
-      }
-      LocalDateTime before = previous.get(sequence);
-      LocalDateTime at = before == null ? start(date, time) : next(before, time);
-      previous.put(sequence, at);
-      latest = at.isAfter(latest) ? at : latest;
-      return at.toLocalDate();
-    }
-    if (written.isAmbiguous() && isDayFirst == null) {
+  private LocalDate resolve(WrittenDate written) {
+    WrittenDate complete = written.year() == 0 ? written.inYear(givenDate().getYear()) : written;
+    if (complete.isAmbiguous() && order == DateOrder.UNKNOWN) {
       throw new DateTimeException("does not tell the month from the day; " + dateRemedy);
     }
-    return written
-        .resolve(Boolean.TRUE.equals(isDayFirst))
+    return complete
+        .resolve(order == DateOrder.DAY_FIRST)
         .orElseThrow(() -> new DateTimeException("is not a day of the calendar"));
+  }
+
+  /** The day of a time without a date, which follows from the previous time of its sequence. */
+  private LocalDate inferDay(LocalTime time, List<Object> sequence) {
+    LocalDateTime before = previous.get(sequence);
+    LocalDateTime at = before == null ? start(givenDate(), time) : next(before, time);
+    previous.put(sequence, at);
+    latest = at.isAfter(latest) ? at : latest;
+    return at.toLocalDate();
+  }
+
+  private LocalDate givenDate() {
+    if (date == null) {
+      throw new DateTimeException("has no complete date; " + dateRemedy);
+    }
+    return date;
   }
 
   /** The series of a file cover about the same period, but one can begin after midnight. */
@@ -111,6 +131,10 @@ final class SheetTimes {
   /** Rows cross midnight backward if the newest comes first. */
   private static LocalDateTime next(LocalDateTime before, LocalTime time) {
     long hours = Duration.between(before.toLocalTime(), time).toHours();
-    return before.with(time).plusDays(hours <= -12 ? 1 : hours == 23 ? -1 : 0);
+    LocalDateTime sameDay = before.with(time);
+    if (hours <= -12) {
+      return sameDay.plusDays(1);
+    }
+    return hours == 23 ? sameDay.minusDays(1) : sameDay;
   }
 }
