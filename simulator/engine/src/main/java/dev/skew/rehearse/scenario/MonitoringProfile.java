@@ -169,7 +169,7 @@ public record MonitoringProfile(
             Optional.empty(),
             Optional.of(new Scraping.SeparateExporter(upMetric)),
             Optional.empty(),
-            "");
+            Scraping.Source.INHERITED);
     Map<String, JobSettings> changed = new TreeMap<>(services);
     changed.merge(service, JobSettings.NONE.with(scraping), JobSettings::over);
     return new MonitoringProfile(

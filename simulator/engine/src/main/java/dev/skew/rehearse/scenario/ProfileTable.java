@@ -94,7 +94,7 @@ final class ProfileTable {
       Field.of(
           "source",
           Scalars.text(500),
-          job -> job.scraping().source(),
+          job -> job.scraping().source().text(),
           "The file and line or the server that states the job, or `assumed`, which a coverage map reports.");
   private static final List<Field<JobSettings, ?>> SHARED =
       List.of(INTERVAL, TIMEOUT, HONOR, LABELS, RELABEL, METRIC_RELABEL, STATIC);
@@ -221,7 +221,7 @@ final class ProfileTable {
                 values.get(SCRAPED),
                 values.get(EXPORTER),
                 values.get(VIA_SERVICE),
-                values.get(SOURCE)));
+                Scraping.Source.parse(values.get(SOURCE))));
   }
 
   private static Shape<JobSettings> jobShape() {

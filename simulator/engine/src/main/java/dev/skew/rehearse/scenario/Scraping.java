@@ -7,16 +7,18 @@ import java.util.Optional;
  * not part of the Java API.
  *
  * @param viaService whether pods are discovered through their Service
- * @param source the place that states the job, or {@link #ASSUMED}
+ * @param source how the job is known
  */
 public record Scraping(
     Optional<Boolean> scraped,
     Optional<SeparateExporter> exporter,
     Optional<Boolean> viaService,
-    String source) {
+    Source source) {
+  /** The value of the key {@code source} for a job that no file or server states. */
   public static final String ASSUMED = "assumed";
+
   static final Scraping INHERITED =
-      new Scraping(Optional.empty(), Optional.empty(), Optional.empty(), "");
+      new Scraping(Optional.empty(), Optional.empty(), Optional.empty(), Source.INHERITED);
 
   /**
    * A program that is scraped in place of a service, and that answers while the service is down.
@@ -25,16 +27,39 @@ public record Scraping(
    */
   public record SeparateExporter(String upMetric) {}
 
+  /** Whether anything shows that a job exists. */
+  public enum Basis {
+    INHERITED,
+    ASSUMED,
+    STATED
+  }
+
+  /**
+   * How a job is known.
+   *
+   * @param text the value of the key {@code source}; for a stated job, its file and line or server
+   */
+  public record Source(Basis basis, String text) {
+    static final Source INHERITED = new Source(Basis.INHERITED, "");
+
+    static Source parse(String text) {
+      if (text.isEmpty()) {
+        return INHERITED;
+      }
+      return new Source(text.equals(ASSUMED) ? Basis.ASSUMED : Basis.STATED, text);
+    }
+  }
+
   public boolean isScraped() {
     return scraped.orElse(true);
   }
 
   public boolean isAssumed() {
-    return source.equals(ASSUMED);
+    return source.basis() == Basis.ASSUMED;
   }
 
   public boolean isStated() {
-    return !source.isEmpty() && !isAssumed();
+    return source.basis() == Basis.STATED;
   }
 
   Scraping over(Scraping base) {
@@ -42,6 +67,6 @@ public record Scraping(
         scraped.or(base::scraped),
         exporter.or(base::exporter),
         viaService.or(base::viaService),
-        source.isEmpty() ? base.source : source);
+        source.basis() == Basis.INHERITED ? base.source : source);
   }
 }
