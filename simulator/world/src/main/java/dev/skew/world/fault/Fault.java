@@ -8,7 +8,7 @@ public interface Fault {
     return handler.onOther(this);
   }
 
-  /** Whether it is a remediation rather than a fault. */
+  /** Whether it is a remediation or another response of an operator, rather than a fault. */
   default boolean isRemedy() {
     return false;
   }

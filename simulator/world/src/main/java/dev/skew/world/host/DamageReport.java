@@ -2,11 +2,20 @@ package dev.skew.world.host;
 
 import dev.skew.world.fault.Fault;
 
-/** The operator action by which a tool records damage, so that a replay scores it too. */
+/**
+ * The command by which a tool records that an operator has done damage, or has tried to.
+ *
+ * <p>It changes nothing in the cluster. It is a {@link Fault} because a replay repeats only the
+ * commands of a run, and must score the damage too.
+ */
 public record DamageReport(DamageEvent damage) implements Fault {
   /** The longest text of a field. */
-  public static final int MAX_TEXT = 400;
+  private static final int MAX_TEXT = 400;
 
+  /**
+   * Classifies the report as an operator's action, although it repairs nothing. Otherwise it would
+   * count as an injected fault, which a drill asks the operator to diagnose.
+   */
   @Override
   public boolean isRemedy() {
     return true;
