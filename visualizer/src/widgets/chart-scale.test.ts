@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { linePath, nearest, valueText, valueTicks } from "./chart-scale";
+import { areaPath, linePath, nearest, valueText, valueTicks } from "./chart-scale";
 
 const points = (...values: (number | null)[]) => values.map((value, i) => ({ at: 10 * i, value }));
 
@@ -30,6 +30,12 @@ it("places samples by time and signed value", () => {
 it("leaves gaps where there is no data", () => {
   expect(linePath(points(1, null, 1), [0, 20], [0, 1])).toBe("M0 0h0M100 0h0");
   expect(valueText({ at: 0, value: null }, "share")).toBe("no data");
+});
+
+it("closes the area below each unbroken part of a line", () => {
+  expect(areaPath(points(null, 1, 0, null, 1), [0, 40], [0, 1], 104)).toBe(
+    "M25 0h0L50 100V104H25ZM100 0h0V104H100Z",
+  );
 });
 
 it("finds the sample closest to the pointer", () => {

@@ -51,6 +51,28 @@ export function linePath(points: readonly Point[], x: Extent, y: Extent): string
     .join("");
 }
 
+/** An SVG path of the area between each unbroken part of a line and a height in the box. */
+export function areaPath(points: readonly Point[], x: Extent, y: Extent, bottom: number): string {
+  return unbrokenParts(points)
+    .map((part) => `${linePath(part, x, y)}V${bottom}H${percent(part[0].at, x)}Z`)
+    .join("");
+}
+
+function unbrokenParts(points: readonly Point[]): [Point, ...Point[]][] {
+  const parts: [Point, ...Point[]][] = [];
+  points.forEach((point, i) => {
+    if (point.value === null) {
+      return;
+    }
+    if (typeof points[i - 1]?.value === "number") {
+      parts.at(-1)?.push(point);
+    } else {
+      parts.push([point]);
+    }
+  });
+  return parts;
+}
+
 /** The index of the sample closest to a time; -1 if there are none. */
 export function nearest(points: readonly Point[], at: number): number {
   const distances = points.map((point) => Math.abs(point.at - at));

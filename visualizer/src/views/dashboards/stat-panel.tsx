@@ -1,6 +1,6 @@
 import type { FieldSparkline } from "@grafana/data";
 import type { CSSProperties } from "react";
-import { linePath } from "../../widgets/chart-scale";
+import { areaPath, linePath, type Extent } from "../../widgets/chart-scale";
 import { filled, textColor } from "./colors";
 import { Tiles } from "./tiles";
 import { reducedValues, valueText, type VisualizationProps } from "./values";
@@ -58,6 +58,9 @@ export function StatPanel(props: VisualizationProps) {
   );
 }
 
+/** The room above and below the 100 by 100 box of a sparkline, so that its stroke is not cut. */
+const MARGIN = 4;
+
 function Sparkline(props: { data: FieldSparkline; color: string | undefined }) {
   const { x, y } = props.data;
   const points = (y.values as number[]).map((value, i) => ({
@@ -70,22 +73,18 @@ function Sparkline(props: { data: FieldSparkline; color: string | undefined }) {
   }
   const low = Math.min(y.config.min ?? Infinity, ...values);
   const high = Math.max(y.config.max ?? -Infinity, ...values);
-  const path = linePath(
-    points,
-    [points[0]?.at ?? 0, points.at(-1)?.at ?? 0],
-    low === high && low > 0 ? [0, 2 * low] : [low, high],
-  );
+  const times: Extent = [points[0]?.at ?? 0, points.at(-1)?.at ?? 0];
+  // A constant positive value is drawn at half the height.
+  const range: Extent = low === high && low > 0 ? [0, 2 * low] : [low, high];
   return (
     <svg
-      viewBox="0 -4 100 108"
+      viewBox={`0 ${-MARGIN} 100 ${100 + 2 * MARGIN}`}
       preserveAspectRatio="none"
       aria-hidden
       style={{ color: props.color }}
     >
-      <path
-        d={path.replace(/M(\S+)[^M]*/g, (segment, left: string) => `${segment}V104H${left}Z`)}
-      />
-      <path d={path} />
+      <path d={areaPath(points, times, range, 100 + MARGIN)} />
+      <path d={linePath(points, times, range)} />
     </svg>
   );
 }
