@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Enforces the style rules of the source tree. */
@@ -28,6 +29,9 @@ class TidyIT {
       Pattern.compile("System\\.(out|err)\\b|printStackTrace\\(");
   private static final Pattern REGISTRY =
       Pattern.compile("https?://[^ \"<>]*(nex" + "us|artif" + "actory|verd" + "accio)");
+  private static final Pattern PRONOUN_COMMENT =
+      Pattern.compile(
+          "(?i)(/\\*\\*?|//|@param \\S+|@return|@throws \\S+)[\\s*]+(those|that of)\\b");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)#?([^)\\s]*)\\)");
 
   private static SourceTree tree = new SourceTree(Path.of(""), List.of());
@@ -55,6 +59,25 @@ class TidyIT {
   @Test
   void noReminderCommentsRemain() {
     assertThat(lines(SourceTree::isText, line -> REMINDER.matcher(line).find())).isEmpty();
+  }
+
+  @Test
+  void commentsBeginWithANoun() {
+    assertThat(violations(file -> file.toString().endsWith(".java"), TidyIT::pronounComments))
+        .as("comments that begin with a pronoun; name the noun, or delete the comment")
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'/** %s of the run. */', Those, The faults",
+    "'/**\n * %s of the run.\n */', That, The seed",
+    "' * @param seed %s of the run', that, the seed",
+    "'count++; // %s left out', those, the faults"
+  })
+  void findsACommentThatBeginsWithAPronoun(String comment, String pronoun, String noun) {
+    assertThat(comment.replace("%s", pronoun)).containsPattern(PRONOUN_COMMENT);
+    assertThat(comment.replace("%s", noun)).doesNotContainPattern(PRONOUN_COMMENT);
   }
 
   @Test
@@ -108,6 +131,16 @@ class TidyIT {
   private static List<String> tooLong(SourceTree.File file) {
     int length = file.lines().size();
     return length <= FILE_LINES_MAX ? List.of() : List.of(file.path() + ": " + length + " lines");
+  }
+
+  private static List<String> pronounComments(SourceTree.File file) {
+    // Joins the lines of a line comment, since only the first one begins it.
+    String text = String.join("\n", file.lines()).replaceAll("(?m)(?<=//.{0,100})\n *//", "");
+    return PRONOUN_COMMENT
+        .matcher(text)
+        .results()
+        .map(comment -> file.path() + ": " + comment.group())
+        .toList();
   }
 
   private List<String> brokenLinks(SourceTree.File file) {
