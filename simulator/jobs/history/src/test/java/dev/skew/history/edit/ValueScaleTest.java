@@ -61,6 +61,7 @@ class ValueScaleTest {
     "x < 50, -60, 30, 3",
     "x > 100, 100, 150, 1.5",
     "x > 100, 300, 150, 1.25",
+    "x / y > 0, 0, 0.1, 2.718",
   })
   void growthIsMeasuredFromTheUsualValue(
       String expression, double usual, double threshold, double growth) throws BadFileException {
