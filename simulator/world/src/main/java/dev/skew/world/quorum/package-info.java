@@ -10,6 +10,14 @@
  * dev.skew.world.quorum.StoreCounters} and {@link dev.skew.world.quorum.OpenConflict}. A {@code
  * place} is a node's position in the ring's member list.
  *
+ * <p>A hash ring assigns each key to N replicas. A coordinator sends a write to all of them and
+ * responds after W acknowledgments; a read waits for R. If R + W exceeds N, every read meets a
+ * replica that has each acknowledged write, unless a sloppy quorum has let other nodes stand in. No
+ * leader orders the writes, so replicas can disagree. A row either keeps the latest timestamp,
+ * which lets a wrong clock discard a newer write, or keeps concurrent versions as siblings, or is a
+ * CRDT that merges them. Hints, read repair and the comparison of Merkle trees carry a write to the
+ * replicas that missed it.
+ *
  * <p>Imports kernel, topology, clock, network and kv. Uses no Pekko, I/O or system clock.
  */
 @NullMarked
