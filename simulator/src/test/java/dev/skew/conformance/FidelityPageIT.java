@@ -2,6 +2,7 @@ package dev.skew.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,11 +26,7 @@ class FidelityPageIT {
 
     String results = results(Transcript.matching(""));
 
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(PAGE, generated.replaceFirst(Matcher.quoteReplacement(results)));
-    } else {
-      assertThat(generated.group()).as("run with -Dupdate=true").isEqualTo(results);
-    }
+    ExpectedText.assertFile(PAGE, generated.replaceFirst(Matcher.quoteReplacement(results)));
   }
 
   @Test

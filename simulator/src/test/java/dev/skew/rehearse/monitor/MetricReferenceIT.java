@@ -13,6 +13,7 @@ import dev.skew.rehearse.scenario.MetricSettings;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -30,8 +31,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/reference/metrics.md lists what the reference cluster exports under faults. Run with {@code
- * -Dupdate=true} to regenerate it.
+ * docs/reference/metrics.md lists what the reference cluster exports under faults. Run {@code
+ * .ci/update} to regenerate it.
  */
 class MetricReferenceIT {
 
@@ -158,12 +159,9 @@ class MetricReferenceIT {
 
   @Test
   void documentListsAllExportedMetrics() throws IOException {
-    if (Boolean.getBoolean("update")) {
-      String page = Files.readString(DOCUMENT);
-      Files.writeString(DOCUMENT, page.substring(0, page.indexOf("\n## Processes\n")) + tables());
-    }
-
-    assertThat(Files.readString(DOCUMENT)).endsWith(tables());
+    String page = Files.readString(DOCUMENT);
+    ExpectedText.assertFile(
+        DOCUMENT, page.substring(0, page.indexOf("\n## Processes\n")) + tables());
   }
 
   private static String tables() {

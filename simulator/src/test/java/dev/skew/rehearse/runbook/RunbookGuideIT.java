@@ -10,6 +10,7 @@ import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Follows the runbook in docs/training/runbooks.md and checks the shell output shown there. Run
- * with {@code -Dupdate=true} to regenerate it.
+ * {@code .ci/update} to regenerate it.
  */
 class RunbookGuideIT {
 
@@ -36,11 +37,7 @@ class RunbookGuideIT {
         OUTPUT_BLOCK
             .matcher(guide)
             .replaceAll(shown -> Matcher.quoteReplacement("```text\n" + outputs.next() + "```"));
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(GUIDE, expected);
-    } else {
-      assertThat(guide).isEqualTo(expected);
-    }
+    ExpectedText.assertFile(GUIDE, expected);
     assertThat(outputs).isExhausted();
   }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.dashboard.GrafanaFiles;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -32,12 +33,7 @@ class GrafanaDashboardsIT {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(content);
       checksums.append(HexFormat.of().formatHex(digest) + "  " + name + ".json\n");
     }
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(CHECKSUMS, checksums);
-    }
-    assertThat(CHECKSUMS)
-        .as("review %s, then accept it with -Dupdate=true", DIRECTORY)
-        .hasContent(checksums.toString());
+    ExpectedText.assertFile(CHECKSUMS, checksums.toString());
   }
 
   /** Sends range queries, as Grafana does. */

@@ -3,8 +3,8 @@ package dev.skew.serve.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** docs/reference/cli.md matches the commands' help; {@code -Dupdate=true} regenerates it. */
+/** docs/reference/cli.md matches the commands' help; {@code .ci/update} regenerates it. */
 class CommandReferenceTest {
 
   private static final Path DOCUMENT = Checkout.path("docs/reference/cli.md");
@@ -74,11 +74,7 @@ class CommandReferenceTest {
 
   @Test
   void documentMatchesTheHelpOutput() throws IOException {
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(DOCUMENT, generate());
-    }
-
-    assertThat(Files.readString(DOCUMENT)).isEqualTo(generate());
+    ExpectedText.assertFile(DOCUMENT, generate());
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The on-call guide's commands, run at the times in its headings, print the documented output and
- * earn gold; {@code -Dupdate=true} regenerates the output.
+ * earn gold; {@code .ci/update} regenerates the output.
  */
 class TutorialTest {
 
@@ -47,10 +48,7 @@ class TutorialTest {
     List<String> actual = withOutput(page, drill.answers().iterator());
     List<Score.CategoryGrade> earned = drill.score().earned();
     replaceScorecard(actual, earned);
-    if (Boolean.getBoolean("update")) {
-      Files.write(TUTORIAL, actual);
-    }
-    assertThat(Files.readAllLines(TUTORIAL)).isEqualTo(actual);
+    ExpectedText.assertFile(TUTORIAL, String.join("\n", actual) + "\n");
     assertThat(earned)
         .hasSize(4)
         .allSatisfy(each -> assertThat(each.mark().medal()).as(each.label()).isEqualTo(Medal.GOLD));

@@ -3,8 +3,8 @@ package dev.skew.rehearse.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -13,8 +13,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the list of events against the sources. Run with {@code -Dupdate=true} to regenerate it,
- * and then recompile.
+ * Checks the list of events against the sources. Run {@code .ci/update} to regenerate it, and then
+ * recompile.
  */
 class EventKindsIT {
 
@@ -39,11 +39,7 @@ class EventKindsIT {
                         owners.getOrDefault(kind, EventKinds.SHARED),
                         String.join(" ", names))));
     String events = lines.toString();
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(LIST, events);
-    }
-
-    assertThat(Files.readString(LIST)).isEqualTo(events);
+    ExpectedText.assertFile(LIST, events);
   }
 
   @Test

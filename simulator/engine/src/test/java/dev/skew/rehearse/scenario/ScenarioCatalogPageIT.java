@@ -2,6 +2,7 @@ package dev.skew.rehearse.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks the list of scenarios against the files. Add the row of a new scenario under its subject;
- * {@code -Dupdate=true} rewrites the takeaways.
+ * {@code .ci/update} rewrites the takeaways.
  */
 class ScenarioCatalogPageIT {
 
@@ -32,13 +33,11 @@ class ScenarioCatalogPageIT {
   @Test
   void everyBuiltInScenarioHasOneRowWithItsTakeaway() throws IOException, ScenarioException {
     Map<String, String> rows = rowsByPath();
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(
-          PAGE,
-          ROW.matcher(Files.readString(PAGE))
-              .replaceAll(
-                  row -> Matcher.quoteReplacement(rows.getOrDefault(row.group(1), row.group()))));
-    }
+    ExpectedText.assertFile(
+        PAGE,
+        ROW.matcher(Files.readString(PAGE))
+            .replaceAll(
+                row -> Matcher.quoteReplacement(rows.getOrDefault(row.group(1), row.group()))));
 
     assertThat(ROW.matcher(Files.readString(PAGE)).results().map(MatchResult::group))
         .containsExactlyInAnyOrderElementsOf(rows.values());

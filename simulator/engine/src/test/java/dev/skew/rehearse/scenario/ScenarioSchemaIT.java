@@ -8,6 +8,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.skew.rehearse.simulation.TestScenarios;
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +22,8 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * The published schema and key reference match the reader's tables; {@code -Dupdate=true}
- * regenerates them.
+ * The published schema and key reference match the reader's tables; {@code .ci/update} regenerates
+ * them.
  */
 class ScenarioSchemaIT {
 
@@ -48,11 +49,7 @@ class ScenarioSchemaIT {
   @Test
   void publishedSchemaIsUpToDate() throws IOException {
     Path file = DIRECTORY.resolve("schema/scenario.schema.json");
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(file, ScenarioSchema.json());
-    }
-
-    assertThat(Files.readString(file)).isEqualTo(ScenarioSchema.json());
+    ExpectedText.assertFile(file, ScenarioSchema.json());
   }
 
   @Test
@@ -62,14 +59,9 @@ class ScenarioSchemaIT {
     int begin = page.indexOf(BEGIN) + BEGIN.length();
     int end = page.indexOf(END);
     assertThat(begin).isBetween(BEGIN.length(), end);
-    if (Boolean.getBoolean("update")) {
-      String updated = page.substring(0, begin) + "\n" + ScenarioSchema.reference() + "\n";
-      page = updated + page.substring(end);
-      Files.writeString(file, page);
-    }
-
-    assertThat(page.substring(begin, page.indexOf(END)))
-        .isEqualTo("\n" + ScenarioSchema.reference() + "\n");
+    ExpectedText.assertFile(
+        file,
+        page.substring(0, begin) + "\n" + ScenarioSchema.reference() + "\n" + page.substring(end));
   }
 
   /** These are tested by their responders, and listed in docs/reference/drills.md. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import dev.skew.world.meter.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks docs/alerts/names.md. {@code -Dupdate=true} regenerates docs/reference/signals.md. */
+/** Checks docs/alerts/names.md. {@code .ci/update} regenerates docs/reference/signals.md. */
 class SignalReferenceIT {
 
   private static final Path DOCUMENT = Checkout.path("docs/alerts/names.md");
@@ -39,11 +40,7 @@ class SignalReferenceIT {
                   String.join(", ", signal.attributes()),
                   signal.description()));
     }
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(REFERENCE, table);
-    }
-
-    assertThat(Files.readString(REFERENCE)).isEqualTo(table.toString());
+    ExpectedText.assertFile(REFERENCE, table.toString());
     assertThat(Files.readString(DOCUMENT))
         .contains(MetricPresets.NAMES.stream().map(name -> "| `" + name + "` |").toList());
   }

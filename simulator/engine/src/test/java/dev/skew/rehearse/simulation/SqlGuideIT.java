@@ -11,6 +11,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /**
  * Checks the queries of docs/simulation/sql.md against their scenarios, and
- * docs/reference/sql-tables.md; {@code -Dupdate=true} regenerates the latter.
+ * docs/reference/sql-tables.md; {@code .ci/update} regenerates the latter.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SqlGuideIT {
@@ -193,11 +194,7 @@ class SqlGuideIT {
   @Test
   void theListOfTablesIsUpToDate() throws IOException, SqlQueryException {
     String regenerated = "# SQL tables\n" + listOfTables();
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(TABLES, regenerated);
-    }
-
-    assertThat(Files.readString(TABLES)).isEqualTo(regenerated);
+    ExpectedText.assertFile(TABLES, regenerated);
   }
 
   private String listOfTables() throws SqlQueryException {

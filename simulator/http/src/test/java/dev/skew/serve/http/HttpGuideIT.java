@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The requests in the HTTP guide and docs/server/http.md work, and every setting is explained; run
- * with {@code -Dupdate=true} to regenerate the table of settings.
+ * {@code .ci/update} to regenerate the table of settings.
  */
 class HttpGuideIT {
 
@@ -100,11 +101,7 @@ class HttpGuideIT {
     String guide = Files.readString(SETTINGS_PAGE);
     int begin = guide.contains(TABLE) ? guide.indexOf(TABLE) : guide.length();
     String written = guide.substring(0, begin) + TABLE + rows();
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(SETTINGS_PAGE, written);
-    }
-
-    assertThat(Files.readString(SETTINGS_PAGE)).isEqualTo(written);
+    ExpectedText.assertFile(SETTINGS_PAGE, written);
   }
 
   /** One row per key, with the comment above it; each dispatcher gets a single row. */

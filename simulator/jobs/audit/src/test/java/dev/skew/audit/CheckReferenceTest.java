@@ -1,16 +1,15 @@
 package dev.skew.audit;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Compares the reference of the checks with their list. {@code -Dupdate=true} rewrites it. */
+/** Compares the reference of the checks with their list. {@code .ci/update} rewrites it. */
 class CheckReferenceTest {
   private static final Path PAGE = Checkout.path("docs/checks/wiring.md");
   private static final String MARKER =
@@ -22,11 +21,7 @@ class CheckReferenceTest {
     String sections =
         Checks.OF_WIRING.stream().map(check -> section(check.info())).collect(Collectors.joining());
     String expected = page.substring(0, page.indexOf(MARKER)) + MARKER + sections;
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(PAGE, expected);
-    }
-
-    assertThat(Files.readString(PAGE)).as("rewrite it with -Dupdate=true").isEqualTo(expected);
+    ExpectedText.assertFile(PAGE, expected);
   }
 
   /** The links of a help text are relative to {@code docs/checks/wiring.md}. */

@@ -10,6 +10,7 @@ import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that the alerts page has the thresholds of the built-in rules and that the index links
- * every alert to a page. Run with {@code -Dupdate=true} to regenerate the table.
+ * every alert to a page. Run {@code .ci/update} to regenerate the table.
  */
 class AlertsPageIT {
 
@@ -41,11 +42,8 @@ class AlertsPageIT {
   void theTableHasTheThresholdsOfTheRules() throws IOException {
     String page = Files.readString(PAGE);
     String expected = TABLE.matcher(page).replaceFirst(Matcher.quoteReplacement(table()));
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(PAGE, expected);
-    }
-
-    assertThat(Files.readString(PAGE)).isEqualTo(expected).contains("| `ClockSkewHigh` | `> 0.1`");
+    ExpectedText.assertFile(PAGE, expected);
+    assertThat(expected).contains("| `ClockSkewHigh` | `> 0.1`");
   }
 
   /** An alert has a rule for each severity. */

@@ -11,6 +11,7 @@ import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Each command block in docs/operations prints the output shown below it. Blocks run in order, in
- * the run that the page names after them; {@code -Dupdate=true} regenerates the output.
+ * the run that the page names after them; {@code .ci/update} regenerates the output.
  */
 class OperationsPagesIT {
 
@@ -54,11 +55,7 @@ class OperationsPagesIT {
     Path file = PAGES.resolve(name + ".md");
     String page = Files.readString(file);
     String regenerated = regenerate(page);
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(file, regenerated);
-    }
-
-    assertThat(Files.readString(file)).isEqualTo(regenerated);
+    ExpectedText.assertFile(file, regenerated);
   }
 
   private static String regenerate(String page) throws IOException, ScenarioException {

@@ -1,7 +1,5 @@
 package dev.skew.rehearse.shell;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.scenario.ScenarioException;
@@ -10,15 +8,14 @@ import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.Test;
 
-/**
- * The output in docs/training/shell.md matches the shell's; {@code -Dupdate=true} regenerates it.
- */
+/** The output in docs/training/shell.md matches the shell's; {@code .ci/update} regenerates it. */
 class ShellGuideIT {
 
   private static final Path GUIDE = Checkout.path("docs/training/shell.md");
@@ -28,11 +25,7 @@ class ShellGuideIT {
   void guideMatchesShellOutput() throws IOException, ScenarioException {
     String guide = Files.readString(GUIDE);
     String regenerated = regenerate(guide);
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(GUIDE, regenerated);
-    } else {
-      assertThat(guide).isEqualTo(regenerated);
-    }
+    ExpectedText.assertFile(GUIDE, regenerated);
   }
 
   private static String regenerate(String guide) throws IOException, ScenarioException {

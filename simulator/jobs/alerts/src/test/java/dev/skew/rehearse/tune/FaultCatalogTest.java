@@ -8,9 +8,9 @@ import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import dev.skew.world.fault.Quantities;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +67,7 @@ class FaultCatalogTest {
             .collect(
                 Collectors.joining(
                     "", "| Fault | Description | Hurts users |\n| --- | --- | --- |\n", ""));
-    assertListed("planned faults", table);
+    ExpectedText.assertSection(PAGE, "planned faults", table);
   }
 
   @Test
@@ -89,7 +89,7 @@ class FaultCatalogTest {
                     "| Event | Per week | Lasts | What happens | A rule that fires |\n| --- | --: | --- | --- | --- |\n",
                     ""));
 
-    assertListed("harmless conditions", table);
+    ExpectedText.assertSection(PAGE, "harmless conditions", table);
   }
 
   @Test
@@ -132,19 +132,6 @@ class FaultCatalogTest {
               case LOGIC -> "has an error of logic";
               case ERRORS -> "may be right";
             });
-  }
-
-  private static void assertListed(String what, String table) throws IOException {
-    String begin = "<!-- " + what + " -->\n";
-    String page = Files.readString(PAGE);
-    String expected =
-        page.substring(0, page.indexOf(begin) + begin.length())
-            + table
-            + page.substring(page.indexOf("<!-- end of " + what));
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(PAGE, expected);
-    }
-    assertThat(Files.readString(PAGE)).isEqualTo(expected);
   }
 
   @Test

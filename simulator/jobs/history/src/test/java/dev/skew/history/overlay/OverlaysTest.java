@@ -14,6 +14,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.pager.UnsentRules;
 import dev.skew.observe.time.TimeRanges;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.testkit.ExpectedText;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,15 +45,12 @@ class OverlaysTest {
     Tried tried = web.counter(FAILED, minute -> 0).overlay(ABOVE_ALL_TRAFFIC, BLIND_AT_NIGHT);
 
     assertThat(tried.response(0).map(RuleResponse::reach)).contains(Reach.NEVER);
-    assertThat(tried.reason(0))
-        .isEqualTo("a total outage never fires it: recorded traffic peaks at 1/s");
     assertThat(tried.response(1).map(RuleResponse::reach)).contains(Reach.AT_TIMES);
     assertThat(tried.response(1).map(RuleResponse::isCoveredByOthers)).contains(false);
-    assertThat(tried.reason(1))
-        .isEqualTo(
-            "a total outage pages nobody from 21:30 to 08:30 UTC, when traffic is below 0.5/s");
-    assertThat(tried.overlay().summary())
-        .isEqualTo("In web, a total outage pages nobody from 21:30 to 08:30 UTC.");
+    assertThat(tried.reason(0)).contains(" 1/s");
+    assertThat(tried.reason(1)).containsSubsequence("21:30", "08:30", " 0.5/s");
+    assertThat(tried.overlay().summary()).containsSubsequence("web", "21:30", "08:30");
+    assertWording("too-few-requests", tried.reason(0), tried.reason(1), tried.overlay().summary());
   }
 
   @Test
@@ -73,13 +71,12 @@ class OverlaysTest {
     Tried warned = web.overlay(BLIND_AT_NIGHT, alert(RATIO + " > 0.3", "warning"));
     Tried unknown = web.overlay(BLIND_AT_NIGHT, alert("probe_success == 0"));
 
-    assertThat(covered.reason(0)).contains("does not fire it from 21:30");
+    assertThat(covered.reason(0)).contains("21:30");
     assertThat(covered.response(0).map(RuleResponse::isCoveredByOthers)).contains(true);
-    assertThat(warned.reason(0)).contains("pages nobody");
     assertThat(warned.response(0).map(RuleResponse::isCoveredByOthers)).contains(false);
     assertThat(warned.overlay().notified()).isGreaterThan(warned.overlay().paged());
-    assertThat(unknown.reason(0)).contains("does not fire it");
-    assertThat(unknown.overlay().summary()).endsWith("other rules may.");
+    assertThat(unknown.reason(0)).isEqualTo(covered.reason(0)).isNotEqualTo(warned.reason(0));
+    assertWording("other-rules", covered.reason(0), warned.reason(0), unknown.overlay().summary());
   }
 
   @Test
@@ -187,7 +184,8 @@ class OverlaysTest {
                 "record: 'job:requests:rate5m', expr: 'sum by (job, outcome) (rate(shop_requests_total[5m]))'",
                 alert("avg_over_time(job:requests:rate5m{outcome='error'}[10m]) > 0.5"));
 
-    assertThat(tried.reason(0)).startsWith("a total outage pages nobody from 21:30");
+    assertThat(tried.reason(0)).contains("21:30");
+    assertWording("recording-rules", tried.reason(0));
     assertThat(tried.overlay().isAssumed()).isTrue();
   }
 
@@ -248,8 +246,10 @@ class OverlaysTest {
     Traffic peaked =
         new Traffic(2 * DAY).counter(OK, minute -> minute > 610 && minute < 630 ? 600 : 6);
 
-    assertThat(peaked.overlay(ABOVE_ALL_TRAFFIC).reason(0))
-        .contains("fires it at the recorded peak of 10/s");
+    String reason = peaked.overlay(ABOVE_ALL_TRAFFIC).reason(0);
+
+    assertThat(reason).contains(" 10/s");
+    assertWording("peak", reason);
   }
 
   @Test
@@ -260,7 +260,8 @@ class OverlaysTest {
         web.counter(OK.replace("web", "api"), minute -> 120)
             .overlay(alert("sum by (job) " + errors + " > 1.5"), alert("sum" + errors + " > 2.5"));
 
-    assertThat(tried.reason(0)).startsWith("a total outage in api fires it at every time");
+    assertThat(tried.reason(0)).contains(" api ");
+    assertWording("one-service", tried.reason(0));
     assertThat(tried.response(1)).as("fires only if both fail").isEmpty();
     assertThat(tried.overlays().list())
         .filteredOn(each -> each.paged() == 0)
@@ -275,8 +276,10 @@ class OverlaysTest {
     Rule.Alerting looser = Traffic.rules(alert(RATIO + " > 0.15")).alerts().get(0);
     Rule.Alerting tighter = Traffic.rules(alert(RATIO + " > 0.015")).alerts().get(0);
 
-    assertThat(tried.overlays().lossesOf(original, looser).orElseThrow())
-        .endsWith("up to an error rate of 10%; it still detects an error rate of 25%");
+    String losses = tried.overlays().lossesOf(original, looser).orElseThrow();
+
+    assertThat(losses).containsSubsequence(" 10%", " 25%");
+    assertWording("losses", losses);
     assertThat(tried.overlays().lossesOf(original, tighter)).isEmpty();
   }
 
@@ -292,7 +295,8 @@ class OverlaysTest {
     assertThat(tried.overlays().responseOf(original, variant).map(RuleResponse::firedShare))
         .contains(1.0);
     assertThat(tried.overlays().exampleOf(original, original)).isEmpty();
-    assertThat(example.description()).startsWith("an error rate of 25% in web");
+    assertThat(example.description()).contains(" 25%", " web");
+    assertWording("example", example.description());
     assertThat(Traffic.backtest(example.history(), changed).results().get(0).firings())
         .singleElement()
         .matches(firing -> TimeRanges.of(example.range()).contains(firing.range().fromMillis()));
@@ -314,8 +318,7 @@ class OverlaysTest {
             .overlay("record: 'low:ratio', expr: \"" + RATIO + " < 0.15\"", alert(band));
 
     assertThat(tried.overlay().rows().get(0)).startsWith("00:00-02:00", "5%");
-    assertThat(tried.overlay().summary())
-        .contains("a total outage pages nobody", "a smaller fault can page");
+    assertWording("band", tried.overlay().summary());
     assertThat(tried.response(0)).isEmpty();
   }
 
@@ -328,7 +331,8 @@ class OverlaysTest {
             .overlay();
 
     assertThat(overlay.rows().get(0)).startsWith("00:00-02:00", "0.25s");
-    assertThat(overlay.summary()).contains("a slowdown by 10s pages at every time");
+    assertThat(overlay.summary()).contains(" 10s");
+    assertWording("gap-above-band", overlay.summary());
   }
 
   @Test
@@ -343,5 +347,9 @@ class OverlaysTest {
     assertThat(overlay.secondsToFire()).containsOnly(120.0);
     assertThat(overlay.secondsToNotify()).containsOnly(150.0);
     assertThat(overlay.secondsToPage()).containsOnly(330.0);
+  }
+
+  private static void assertWording(String name, String... sentences) {
+    ExpectedText.assertWording(OverlaysTest.class, name, List.of(sentences));
   }
 }

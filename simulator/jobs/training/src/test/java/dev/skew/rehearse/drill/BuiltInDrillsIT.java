@@ -10,6 +10,7 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import dev.skew.testkit.Soak;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
@@ -29,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Every built-in drill earns gold with its script and fails without a response. Run with {@code
- * -Psoak -Dupdate=true} to regenerate the table in docs/reference/drills.md.
+ * Every built-in drill earns gold with its script and fails without a response. {@code .ci/update}
+ * regenerates the tables in docs/reference/drills.md.
  */
 @Order(3)
 @ResourceLock("docs/reference/drills.md")
@@ -59,7 +60,7 @@ class BuiltInDrillsIT {
         "| Drill | Exercise | Seed | Script | No response | Restarting everything |\n"
             + "| --- | --- | --- | --- | --- | --- |\n"
             + rows;
-    assertDocumented("shipped drills", table);
+    ExpectedText.assertSection(PAGE, "shipped drills", table);
   }
 
   @Test
@@ -77,24 +78,11 @@ class BuiltInDrillsIT {
                   code(each.aliases())));
     }
 
-    assertDocumented("fault classes", table.toString());
+    ExpectedText.assertSection(PAGE, "fault classes", table.toString());
   }
 
   private static String code(List<String> words) {
     return words.stream().map(word -> "`" + word + "`").collect(joining(", "));
-  }
-
-  private static synchronized void assertDocumented(String name, String table) throws IOException {
-    String begin = "<!-- " + name + " -->\n";
-    String page = Files.readString(PAGE);
-    String expected =
-        page.substring(0, page.indexOf(begin) + begin.length())
-            + table
-            + page.substring(page.indexOf("<!-- end of " + name));
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(PAGE, expected);
-    }
-    assertThat(Files.readString(PAGE)).isEqualTo(expected);
   }
 
   private static List<Path> drills() throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import dev.skew.world.fault.nemesis.PlannedEntry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -129,18 +129,7 @@ class CourseTest {
             .collect(
                 Collectors.joining(
                     "", "| Level | Drill | Title | Runbook |\n| --- | --- | --- | --- |\n", ""));
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(
-          file,
-          Files.readString(file)
-              .replaceFirst(
-                  "(?s)(?<=<!-- drills -->\n).*(?=<!-- end of drills -->)",
-                  Matcher.quoteReplacement(table)));
-    }
-
-    assertThat(Files.readString(file))
-        .as("run with -Dupdate=true")
-        .contains("<!-- drills -->\n" + table + "<!--");
+    ExpectedText.assertSection(file, "drills", table);
   }
 
   private static String words(String text) {

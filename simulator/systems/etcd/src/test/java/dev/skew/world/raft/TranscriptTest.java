@@ -2,6 +2,7 @@ package dev.skew.world.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.testkit.ExpectedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Replays the golden transcripts in {@code src/test/resources/transcripts}. {@code -Dupdate}
+ * Replays the golden transcripts in {@code src/test/resources/transcripts}. {@code .ci/update}
  * regenerates them, and the changes must be reviewed.
  */
 class TranscriptTest {
@@ -28,15 +29,9 @@ class TranscriptTest {
   @ParameterizedTest
   @MethodSource("transcripts")
   void replayMatchesTheTranscript(Path file) throws IOException {
-    List<String> written = Files.readAllLines(file);
+    List<String> replayed = Transcript.replay(Files.readAllLines(file));
 
-    List<String> replayed = Transcript.replay(written);
-    if (System.getProperty("update") != null) {
-      Files.write(file, replayed);
-      written = replayed;
-    }
-
-    assertThat(replayed).containsExactlyElementsOf(written);
+    ExpectedText.assertFile(file, String.join("\n", replayed) + "\n");
   }
 
   @Test

@@ -1,18 +1,16 @@
 package dev.skew.world.fault.grammar;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.skew.testkit.Checkout;
+import dev.skew.testkit.ExpectedText;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.fault.spi.Verb;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that docs/reference/faults.md matches the grammar's help; run with {@code -Dupdate=true}
- * to regenerate it.
+ * Checks that docs/reference/faults.md matches the grammar's help; run {@code .ci/update} to
+ * regenerate it.
  */
 class FaultReferenceIT {
 
@@ -79,11 +77,7 @@ class FaultReferenceIT {
 
   @Test
   void documentMatchesTheGrammar() throws IOException {
-    if (Boolean.getBoolean("update")) {
-      Files.writeString(DOCUMENT, generate());
-    }
-
-    assertThat(Files.readString(DOCUMENT)).isEqualTo(generate());
+    ExpectedText.assertFile(DOCUMENT, generate());
   }
 
   private static String generate() {

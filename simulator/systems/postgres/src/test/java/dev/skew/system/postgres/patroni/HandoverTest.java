@@ -3,13 +3,14 @@ package dev.skew.system.postgres.patroni;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.system.postgres.PostgresRun;
+import dev.skew.testkit.ExpectedText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 /**
  * Switchovers and manual failovers. The comments name the functions of Patroni 3.0.2 that define
- * the results.
+ * the results. Answers and log lines are Patroni's own words, so no update may rewrite them.
  */
 class HandoverTest {
 
@@ -84,7 +85,8 @@ class HandoverTest {
 
       run.chaos("patroni switchover --candidate postgres-2").advance(15);
       assertThat(run.primaries()).containsExactly(2);
-      assertThat(run.problems()).containsExactly("Patroni is paused");
+      assertThat(run.problems()).hasSize(1);
+      ExpectedText.assertWording(HandoverTest.class, "paused", run.problems());
     }
   }
 
