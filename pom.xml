@@ -712,6 +712,38 @@
       </properties>
     </profile>
     <profile>
+      <!-- Checks the format of the modules that .ci/affected has marked, and lints them. -->
+      <id>affected</id>
+      <activation>
+        <property>
+          <name>affected</name>
+        </property>
+        <file>
+          <exists>target/affected</exists>
+        </file>
+      </activation>
+      <properties>
+        <lint.phase>verify</lint.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>affected</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Lint reads the tests too, so it needs their dependencies. -->
       <id>without-test-classes</id>
       <activation>
