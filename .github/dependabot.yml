@@ -31,6 +31,6 @@ updates:
         update-types: [minor, patch]
 
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/prepare]
     schedule:
       interval: monthly

@@ -14,30 +14,28 @@ concurrency:
 
 jobs:
   check:
+    name: ${{ matrix.stages }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # Together, these are all stages of .ci/run.
+        stages: [tree scripts lint plugins, module-tests, integration-tests]
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    # As root on Debian, .ci/run installs the real programs that the tests compare Skew with.
+    # As root on Debian, .ci/install can install the real programs that the tests compare Skew with.
     container:
-      image: node:20-bookworm
+      image: node:24-bookworm
       options: --init
     env:
       LANG: C.UTF-8
     steps:
-      - uses: actions/checkout@v5
-      - name: Trust the checkout, which belongs to the user of the runner
-        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          # The last version is the default. Trace hashes are compared with the other.
-          java-version: |
-            25
-            17
-      - name: Install micromamba, which provides Helm and Kustomize
-        uses: mamba-org/setup-micromamba@v2
-      - run: JAVA25_HOME=$JAVA_HOME_25_X64 .ci/run
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/prepare
+      - run: .ci/run install
+      - run: .ci/run ${{ matrix.stages }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
-          name: test-reports
+          name: test-reports-${{ strategy.job-index }}
           path: "**/target/*-reports*"
+          if-no-files-found: ignore

@@ -17,10 +17,10 @@ jobs:
     env:
       SKEW_CACHE: "off" # a startup cache does not pay off for a few commands
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # skew audit --since reads an earlier commit
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
