@@ -16,14 +16,17 @@ import java.util.List;
 public final class PublicRules {
 
   private static final Path REFERENCE = Checkout.path("../shared/reference").normalize();
-  private static final Path MONITORING =
-      Path.of(System.getenv().getOrDefault("SKEW_MONITORING_FILES", REFERENCE + "/monitoring"));
+  private static final Path MONITORING = directory("SKEW_MONITORING_FILES", "monitoring");
+  private static final String POSTGRES_PREFIX = "postgres-mixins/";
+  private static final Path POSTGRES = directory("SKEW_POSTGRES_MIXINS", POSTGRES_PREFIX);
 
   private PublicRules() {}
 
   /** Where a file is expected. The mixins of PostgreSQL and PgBouncer have their own directory. */
   public static Path path(String name) {
-    return (name.startsWith("postgres-mixins/") ? REFERENCE : MONITORING).resolve(name);
+    return name.startsWith(POSTGRES_PREFIX)
+        ? POSTGRES.resolve(name.substring(POSTGRES_PREFIX.length()))
+        : MONITORING.resolve(name);
   }
 
   /** The path of a file, or skips the test if it is missing. */
@@ -41,5 +44,9 @@ public final class PublicRules {
       groups.addAll(RuleFile.read(name, Files.readString(file), RuleFile.Dialect.DEFAULT).groups());
     }
     return groups;
+  }
+
+  private static Path directory(String variable, String defaultName) {
+    return Path.of(System.getenv().getOrDefault(variable, REFERENCE + "/" + defaultName));
   }
 }
