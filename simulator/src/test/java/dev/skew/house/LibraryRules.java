@@ -55,7 +55,8 @@ final class LibraryRules {
   static void onlyTheToolServerUsesTheMcpSdk(JavaClasses classes) {
     noClasses()
         .that()
-        .haveNameNotMatching(ROOT + "\\.serve\\.agent\\.ToolServer.*")
+        .haveNameNotMatching(
+            ROOT + "\\.serve\\.agent\\.(ToolServer|StdioConnection|LegacyRevisions).*")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.modelcontextprotocol..", "reactor..")

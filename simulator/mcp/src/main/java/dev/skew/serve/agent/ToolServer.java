@@ -1,140 +1,150 @@
 package dev.skew.serve.agent;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.skew.kernel.text.JsonText;
 import dev.skew.training.exam.Refusal;
+import io.modelcontextprotocol.common.McpTransportContext;
 import io.modelcontextprotocol.json.McpJsonMapper;
-import io.modelcontextprotocol.json.TypeRef;
 import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.json.schema.JsonSchemaValidator;
+import io.modelcontextprotocol.json.schema.JsonSchemaValidator.ValidationResponse;
 import io.modelcontextprotocol.json.schema.jackson2.DefaultJsonSchemaValidator;
-import io.modelcontextprotocol.server.McpServer;
-import io.modelcontextprotocol.server.McpServerFeatures.SyncToolSpecification;
-import io.modelcontextprotocol.server.McpSyncServer;
-import io.modelcontextprotocol.server.transport.StdioServerTransportProvider;
-import io.modelcontextprotocol.spec.McpSchema;
-import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
-import io.modelcontextprotocol.spec.McpServerSession;
-import io.modelcontextprotocol.spec.McpServerTransport;
-import java.io.FilterInputStream;
-import java.io.IOException;
+import io.modelcontextprotocol.modern.JsonRpc.JSONRPCRequest;
+import io.modelcontextprotocol.modern.JsonRpc.JSONRPCResponse;
+import io.modelcontextprotocol.modern.McpSchema.CacheScope;
+import io.modelcontextprotocol.modern.McpSchema.CallToolOutcome;
+import io.modelcontextprotocol.modern.McpSchema.CallToolRequest;
+import io.modelcontextprotocol.modern.McpSchema.CallToolResult;
+import io.modelcontextprotocol.modern.McpSchema.Implementation;
+import io.modelcontextprotocol.modern.McpSchema.TextContent;
+import io.modelcontextprotocol.modern.McpSchema.Tool;
+import io.modelcontextprotocol.modern.server.HmacRequestStateCodec;
+import io.modelcontextprotocol.modern.server.McpRequestContext;
+import io.modelcontextprotocol.modern.server.McpServer;
+import io.modelcontextprotocol.modern.server.McpSyncResponse;
+import io.modelcontextprotocol.modern.server.McpTransportResponse;
+import io.modelcontextprotocol.modern.server.RequestStateCodec;
+import io.modelcontextprotocol.modern.server.feature.McpSyncTool;
+import io.modelcontextprotocol.modern.server.feature.McpSyncToolRepository;
+import io.modelcontextprotocol.modern.server.feature.ToolsFeature;
+import io.modelcontextprotocol.modern.server.feature.ToolsPage;
 import java.io.InputStream;
-import java.io.OutputStream;
+import java.io.PrintStream;
+import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CountDownLatch;
-import reactor.core.publisher.Mono;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
-/** Serves a {@link ToolSet} to one client over the Model Context Protocol's stdio transport. */
+/** Serves a {@link ToolSet} to one client of the Model Context Protocol. */
 public final class ToolServer {
-  private static final int MAX_MESSAGE = 1 << 20;
+  /** The key under which the SDK carries a call's cancellation to its tool. */
+  private static final String IS_CANCELED = "isCanceled";
 
-  private final ToolSet tools;
-  private final ObjectMapper mapper = JsonText.mapper();
+  private static final int STATE_KEY_BYTES = 32;
+
+  private final ObjectMapper mapper =
+      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+  private final McpJsonMapper json = new JacksonMcpJsonMapper(mapper);
   private final JsonSchemaValidator validator = new DefaultJsonSchemaValidator(mapper);
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private volatile boolean hasInputEnded;
+  private final ToolSet tools;
+  private final LegacyRevisions legacy;
+  private final McpServer server;
 
-  public ToolServer(ToolSet tools) {
+  public ToolServer(ToolSet tools, String version) {
     this.tools = tools;
-  }
-
-  /**
-   * Serves until the connection ends.
-   *
-   * @return true if the client closed it, false if it sent something other than a message
-   */
-  public boolean serve(InputStream in, OutputStream out, String version)
-      throws InterruptedException {
-    McpJsonMapper json = new JacksonMcpJsonMapper(mapper);
-    McpSyncServer server =
-        McpServer.sync(transport(json, in, out))
-            .serverInfo("skew", version)
+    Implementation identity = Implementation.builder("skew", version).build();
+    Catalog catalog = new Catalog(tools.definitions().stream().map(this::bind).toList());
+    this.legacy = new LegacyRevisions(identity, tools.instructions());
+    this.server =
+        McpServer.builder()
+            .serverInfo(identity)
             .instructions(tools.instructions())
-            .capabilities(McpSchema.ServerCapabilities.builder().tools(false).build())
             .jsonMapper(json)
-            .jsonSchemaValidator(validator)
-            .validateToolInputs(false) // call() does, and adds the remedy
-            .immediateExecution(true) // calls run one at a time, in the order of their arrival
-            .tools(tools.definitions().stream().map(this::specification).toList())
+            .requestStateCodec(stateCodec())
+            .feature(ToolsFeature.ofSync(catalog, json, this::validate, 0, CacheScope.PRIVATE))
             .build();
-    closed.await();
-    server.close();
-    return hasInputEnded;
   }
 
-  private SyncToolSpecification specification(JsonNode entry) {
-    McpSchema.Tool tool = mapper.convertValue(entry, McpSchema.Tool.class);
-    JsonNode properties = entry.at("/inputSchema/properties");
-    return new SyncToolSpecification(
-        tool,
-        (exchange, request) ->
-            call(tool, properties, Objects.requireNonNullElse(request.arguments(), Map.of())));
+  /** No tool keeps state in a request, but the SDK logs a warning unless it is given a key. */
+  private RequestStateCodec stateCodec() {
+    byte[] key = new byte[STATE_KEY_BYTES];
+    new SecureRandom().nextBytes(key);
+    return HmacRequestStateCodec.builder().key(key).jsonMapper(json).build();
   }
 
-  private CallToolResult call(McpSchema.Tool tool, JsonNode properties, Map<String, Object> given) {
-    var validation = validator.validate(tool.inputSchema(), given);
-    if (!validation.valid()) {
-      String problem = ToolText.limited(validation.errorMessage(), "send shorter arguments");
-      String expected = properties.isEmpty() ? "no arguments" : "the arguments " + properties;
-      return result(problem + tool.name() + " takes " + expected, true);
+  /** Serves until the input has ended, and every request is answered or canceled. */
+  public void serve(InputStream in, PrintStream out) throws InterruptedException {
+    new StdioConnection(json, out, this::answer).serve(in);
+  }
+
+  private JSONRPCResponse answer(JSONRPCRequest request, BooleanSupplier isCanceled) {
+    return legacy.answer(request, current -> dispatch(current, isCanceled));
+  }
+
+  private JSONRPCResponse dispatch(JSONRPCRequest request, BooleanSupplier isCanceled) {
+    McpTransportContext context = McpTransportContext.create(Map.of(IS_CANCELED, isCanceled));
+    McpTransportResponse response = server.handleBlocking(context, request).block();
+    // No tool streams its reply.
+    return response instanceof McpTransportResponse.Result result
+        ? result.response()
+        : ((McpTransportResponse.Error) Objects.requireNonNull(response)).response();
+  }
+
+  /** Adds the remedy to the SDK's message on invalid arguments. */
+  private ValidationResponse validate(Map<String, Object> schema, Object arguments) {
+    ValidationResponse validation = validator.validate(schema, arguments);
+    if (validation.valid()) {
+      return validation;
     }
+    JsonNode properties = mapper.valueToTree(schema).path("properties");
+    String problem = ToolText.limited(validation.errorMessage(), "send shorter arguments");
+    String expected = properties.isEmpty() ? "no arguments" : "the arguments " + properties;
+    return ValidationResponse.asInvalid(problem + "This tool takes " + expected);
+  }
+
+  private McpSyncTool bind(JsonNode definition) {
+    JsonNode properties = definition.at("/inputSchema/properties");
+    return McpSyncTool.of(
+        mapper.convertValue(definition, Tool.class),
+        (context, request) -> McpSyncResponse.result(call(context, request, properties)));
+  }
+
+  private CallToolOutcome call(
+      McpRequestContext context, CallToolRequest request, JsonNode properties) {
+    Map<String, Object> given = Objects.requireNonNullElse(request.arguments(), Map.of());
     ObjectNode arguments = mapper.valueToTree(given);
     properties.forEachEntry((name, schema) -> arguments.putIfAbsent(name, schema.path("default")));
+    BooleanSupplier isCanceled = (BooleanSupplier) context.transportContext().get(IS_CANCELED);
     try {
-      return result(tools.call(tool.name(), arguments), false);
+      return result(tools.call(request.name(), arguments, isCanceled), false);
     } catch (Refusal e) {
       return result(String.valueOf(e.getMessage()), true);
     }
   }
 
   private static CallToolResult result(String text, boolean isError) {
-    return CallToolResult.builder().addTextContent(text).isError(isError).build();
+    return CallToolResult.builder()
+        .addContent(TextContent.builder(text).build())
+        .isError(isError)
+        .build();
   }
 
-  /** The SDK's transport, extended to report when and why the connection ends. */
-  private StdioServerTransportProvider transport(
-      McpJsonMapper json, InputStream in, OutputStream out) {
-    Replies replies = new Replies(out);
-    InputStream watched =
-        new FilterInputStream(PingFilter.start(in, out, MAX_MESSAGE)) {
-          @Override
-          public int read(byte[] bytes, int offset, int length) throws IOException {
-            int count = super.read(bytes, offset, length);
-            hasInputEnded = count < 0;
-            if (hasInputEnded) {
-              replies.drain();
-            }
-            return count;
-          }
-        };
-    return new StdioServerTransportProvider(json, watched, replies, MAX_MESSAGE) {
-      @Override
-      public void setSessionFactory(McpServerSession.Factory factory) {
-        super.setSessionFactory(
-            transport -> factory.create(new Watched(transport, replies, closed)));
-      }
-    };
-  }
-
-  private record Watched(McpServerTransport transport, Replies replies, CountDownLatch closed)
-      implements McpServerTransport {
+  private record Catalog(List<McpSyncTool> tools) implements McpSyncToolRepository {
     @Override
-    public Mono<Void> sendMessage(McpSchema.JSONRPCMessage message) {
-      replies.onQueued();
-      return transport.sendMessage(message);
+    public ToolsPage list(McpRequestContext context, @Nullable String cursor) {
+      return ToolsPage.of(tools.stream().map(McpSyncTool::definition).toList());
     }
 
     @Override
-    public <T> T unmarshalFrom(Object data, TypeRef<T> type) {
-      return transport.unmarshalFrom(data, type);
-    }
-
-    @Override
-    public Mono<Void> closeGracefully() {
-      return transport.closeGracefully().doOnTerminate(closed::countDown);
+    public @Nullable McpSyncTool find(McpRequestContext context, String name) {
+      return tools.stream()
+          .filter(tool -> tool.definition().name().equals(name))
+          .findFirst()
+          .orElse(null);
     }
   }
 }

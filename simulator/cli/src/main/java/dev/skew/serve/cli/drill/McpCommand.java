@@ -158,11 +158,7 @@ public final class McpCommand extends CliCommand {
     PrintStream standard = System.out;
     System.setOut(console.err()); // what a library prints must not reach the client
     try {
-      if (!new ToolServer(tools).serve(console.in(), console.out(), services.version())) {
-        throw new BadInputException(
-            "standard input must have one JSON-RPC message of up to 1 MiB on each line;"
-                + " start this command from an MCP client");
-      }
+      new ToolServer(tools, services.version()).serve(console.in(), console.out());
       return ExitCode.MET;
     } finally {
       System.setOut(standard);

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -27,6 +29,9 @@ public final class AuthorTools implements ToolSet {
   private final Map<String, Tool> toolsByName = new LinkedHashMap<>();
   private final Optional<TeamSystem> system;
 
+  /** Belongs to the running call. The threads of a map read it too. */
+  private volatile BooleanSupplier cancellation = () -> false;
+
   /** Offers only the tools for scenarios. */
   public AuthorTools(LongSupplier wallNanos) {
     this(wallNanos, Optional.empty());
@@ -39,18 +44,24 @@ public final class AuthorTools implements ToolSet {
    */
   public AuthorTools(LongSupplier wallNanos, Optional<TeamSystem> system) {
     this.system = system;
-    system.ifPresent(
-        each -> {
-          add(new DraftTools(each));
-          add(new AuditTools(each));
-          add(new MapTools(each));
-        });
-    LimitedRunner runner = new LimitedRunner(wallNanos, SIMULATION_LIMIT);
+    system
+        .map(each -> each.canceledBy(this::isCanceled))
+        .ifPresent(
+            each -> {
+              add(new DraftTools(each));
+              add(new AuditTools(each));
+              add(new MapTools(each));
+            });
+    LimitedRunner runner = new LimitedRunner(wallNanos, SIMULATION_LIMIT, this::isCanceled);
     Workspace workspace = new Workspace(runner);
     add(new ReferenceTools());
     add(new RunTools(workspace, runner, wallNanos));
     add(new ResultTools(workspace));
     add(new IncidentTools(workspace, runner));
+  }
+
+  private boolean isCanceled() {
+    return cancellation.getAsBoolean();
   }
 
   private void add(ToolGroup group) {
@@ -76,10 +87,20 @@ public final class AuthorTools implements ToolSet {
   }
 
   @Override
-  public synchronized String call(String tool, JsonNode arguments) throws Refusal {
+  public String call(String tool, JsonNode arguments) throws Refusal {
+    return call(tool, arguments, () -> false);
+  }
+
+  /** A cancellation stops the simulations of a scenario or a map. A draft is completed. */
+  @Override
+  public synchronized String call(String tool, JsonNode arguments, BooleanSupplier isCanceled)
+      throws Refusal {
+    cancellation = isCanceled;
     Tool called = Objects.requireNonNull(toolsByName.get(tool), tool);
     try {
       return ToolText.limited(called.action().apply(arguments), SHORTER);
+    } catch (CancellationException e) {
+      throw new Refusal("The call was canceled.");
     } catch (BadInputException | SandboxException e) {
       throw new Refusal(ToolText.limited(String.valueOf(e.getMessage()), SHORTER));
     } catch (RuntimeException | AssertionError | StackOverflowError e) {
