@@ -1419,7 +1419,8 @@ paths:
       operationId: scrapeSandbox
       summary: Scrape all targets of a sandbox
       description: |
-        Returns text format 0.0.4 or OpenMetrics, depending on `Accept`, with `up` for each target. Set
+        Returns the text format or OpenMetrics, with `up` for each target. The weights in `Accept` select the
+        format, and its `escaping` parameter the spelling of names with dots (default: `underscores`). Set
         `honor_labels` in the scrape configuration. The profile's metric relabeling is not applied.
       security: [{ trainer: [] }, { onCall: [] }]
       parameters: [{ $ref: "#/components/parameters/virtualTimes" }]

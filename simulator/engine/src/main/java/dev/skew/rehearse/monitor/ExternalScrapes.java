@@ -2,6 +2,7 @@ package dev.skew.rehearse.monitor;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.exposition.MetricsPage;
+import dev.skew.observe.exposition.NameEscaping;
 import dev.skew.observe.exposition.TextFormat;
 import dev.skew.observe.exposition.WallTimes;
 import dev.skew.observe.telemetry.Exporter;
@@ -95,14 +96,15 @@ public final class ExternalScrapes {
   }
 
   /** All targets on one page, without history and metric relabeling. */
-  public String combinedPage(UnaryOperator<Exporter> conversion, TextFormat format) {
+  public String combinedPage(
+      UnaryOperator<Exporter> conversion, TextFormat format, NameEscaping escaping) {
     refresh();
     List<ScrapeTarget> targets =
         listed.values().stream()
             .map(Offer::plain)
             .map(each -> each.withExporter(conversion.apply(each.exporter())))
             .toList();
-    return MetricsPage.ofAll(targets, format);
+    return MetricsPage.ofAll(targets, format, escaping);
   }
 
   /** Converts the times on a page to the clock of a scraper, which shows this Unix time now. */

@@ -15,6 +15,7 @@ import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.alert.RuleStatus;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.exposition.MetricsPage;
+import dev.skew.observe.exposition.NameEscaping;
 import dev.skew.observe.exposition.TextFormat;
 import dev.skew.observe.pager.Deliveries;
 import dev.skew.observe.pager.Routing;
@@ -393,7 +394,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
 
   /** The current metrics of all targets on one page, with times at the simulated date. */
   public String page(TextFormat format) {
-    return external.combinedPage(UnaryOperator.identity(), format);
+    return external.combinedPage(UnaryOperator.identity(), format, NameEscaping.ALLOW_UTF_8);
   }
 
   /** Its targets, for a real Prometheus. */

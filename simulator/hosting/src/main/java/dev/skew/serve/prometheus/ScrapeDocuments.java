@@ -5,6 +5,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.exposition.MetricsPage;
+import dev.skew.observe.exposition.NameEscaping;
 import dev.skew.observe.exposition.TextFormat;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.Labels;
@@ -92,12 +93,13 @@ public record ScrapeDocuments(String sandbox) {
   }
 
   /** The page of a target, on which no sample can override the label of the sandbox. */
-  public String page(Labels target, List<ScrapedSample> samples, TextFormat format) {
+  public String page(
+      Labels target, List<ScrapedSample> samples, TextFormat format, NameEscaping escaping) {
     List<ScrapedSample> marked =
         samples.stream()
             .map(each -> new ScrapedSample(each.family(), marked(each.series()), each.value()))
             .toList();
-    return MetricsPage.ofTarget(marked(target), marked, format);
+    return MetricsPage.ofTarget(marked(target), marked, format, escaping);
   }
 
   private Labels marked(Labels labels) {

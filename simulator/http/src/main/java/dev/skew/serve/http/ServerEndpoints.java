@@ -1,7 +1,6 @@
 package dev.skew.serve.http;
 
 import dev.skew.observe.exposition.MetricsPage;
-import dev.skew.observe.exposition.TextFormat;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
@@ -13,6 +12,7 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.http.routing.ScrapeFormat;
 import dev.skew.serve.journal.JournalProbe;
 import dev.skew.serve.sandbox.Sandboxes;
 import java.io.IOException;
@@ -81,7 +81,7 @@ record ServerEndpoints(
   }
 
   private CompletionStage<HttpResponse> metrics(Call call) {
-    TextFormat format = call.expositionFormat();
+    ScrapeFormat format = call.expositionFormat();
     return journal
         .metrics()
         .<Exporter, Exporter>thenCombine(
@@ -93,7 +93,8 @@ record ServerEndpoints(
                   stored.collect(sink);
                   sink.sample(LIMIT, Labels.EMPTY, maxSandboxes);
                 })
-        .thenCompose(all -> Responses.text(format.contentType(), MetricsPage.of(all, format)));
+        .thenCompose(
+            all -> Responses.text(format.contentType(), MetricsPage.of(all, format.syntax())));
   }
 
   /** The list needs the journal and the cluster, and a scrape must succeed without them. */

@@ -17,18 +17,22 @@ import java.util.TreeMap;
 /** Renders the response body of a scrape. */
 public final class MetricsPage implements MetricSink {
 
+  private static final List<String> SUFFIXES = List.of("_bucket", "_sum", "_count");
+
   private final TextFormat format;
+  private final NameEscaping escaping;
 
   /** The samples of a family must be contiguous, whatever order they arrive in. */
   private final Map<String, StringBuilder> families = new LinkedHashMap<>();
 
-  private MetricsPage(TextFormat format) {
+  private MetricsPage(TextFormat format, NameEscaping escaping) {
     this.format = format;
+    this.escaping = escaping;
   }
 
   /** Returns an exporter's current metrics as text. */
   public static String of(Exporter exporter, TextFormat format) {
-    MetricsPage page = new MetricsPage(format);
+    MetricsPage page = new MetricsPage(format, NameEscaping.ALLOW_UTF_8);
     exporter.collect(page);
     return page.text();
   }
@@ -37,8 +41,8 @@ public final class MetricsPage implements MetricSink {
    * Returns the metrics of all reachable targets on one page, and {@code up} for each target. Every
    * series has its target's labels, which a scraper keeps with {@code honor_labels}.
    */
-  public static String ofAll(List<ScrapeTarget> targets, TextFormat format) {
-    MetricsPage page = new MetricsPage(format);
+  public static String ofAll(List<ScrapeTarget> targets, TextFormat format, NameEscaping escaping) {
+    MetricsPage page = new MetricsPage(format, escaping);
     for (ScrapeTarget target : targets) {
       boolean isUp = target.responds();
       page.sample(Scraper.UP, target.labels(), isUp ? 1 : 0);
@@ -55,11 +59,15 @@ public final class MetricsPage implements MetricSink {
    *
    * @param target the labels that the scraper adds to each series that lacks them
    */
-  public static String ofTarget(Labels target, List<ScrapedSample> samples, TextFormat format) {
-    MetricsPage page = new MetricsPage(format);
+  public static String ofTarget(
+      Labels target, List<ScrapedSample> samples, TextFormat format, NameEscaping escaping) {
+    MetricsPage page = new MetricsPage(format, escaping);
     for (ScrapedSample each : samples) {
-      String series = TextFormat.series(each.series().metric(), difference(each.series(), target));
-      page.append(each.family(), series, FloatText.general(each.value()));
+      page.append(
+          each.family(),
+          each.series().metric(),
+          difference(each.series(), target),
+          FloatText.general(each.value()));
     }
     return page.text();
   }
@@ -116,16 +124,37 @@ public final class MetricsPage implements MetricSink {
   }
 
   private void line(Metric metric, String suffix, Labels labels, String value) {
-    append(metric, TextFormat.series(metric.name() + suffix, labels), value);
+    append(metric, metric.name() + suffix, labels.toMap(), value);
   }
 
-  private void append(Metric family, String series, String value) {
+  private void append(Metric family, String name, Map<String, String> labels, String value) {
     families
-        .computeIfAbsent(family.name(), name -> new StringBuilder(format.header(family)))
-        .append(series)
+        .computeIfAbsent(escaping.metricName(family.name()), escaped -> header(escaped, family))
+        .append(TextFormat.series(sampleName(family, name), escaped(labels)))
         .append(' ')
         .append(value)
         .append('\n');
+  }
+
+  private StringBuilder header(String name, Metric family) {
+    return new StringBuilder(format.header(new Metric(name, family.type(), family.help())));
+  }
+
+  /** A suffix such as {@code _bucket} is not escaped, so that the sample stays in its family. */
+  private String sampleName(Metric family, String name) {
+    String suffix = name.startsWith(family.name()) ? name.substring(family.name().length()) : "";
+    return SUFFIXES.contains(suffix)
+        ? escaping.metricName(family.name()) + suffix
+        : escaping.metricName(name);
+  }
+
+  /**
+   * A scraper rejects a duplicate label, so of two names that are escaped alike, the last stays.
+   */
+  private Map<String, String> escaped(Map<String, String> labels) {
+    Map<String, String> escaped = new LinkedHashMap<>();
+    labels.forEach((name, value) -> escaped.put(escaping.labelName(name), value));
+    return escaped;
   }
 
   private String text() {

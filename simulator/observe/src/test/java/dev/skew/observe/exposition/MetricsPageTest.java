@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
+import dev.skew.observe.telemetry.ScrapedSample;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MetricsPageTest {
@@ -24,6 +26,17 @@ class MetricsPageTest {
         sink.sample(ERRORS, Labels.EMPTY, 1);
         sink.histogram(FSYNC, Labels.EMPTY, new double[] {0.001, 1}, new long[] {5, 2, 1}, 3.5);
       };
+
+  @Test
+  void anEscapedHistogramKeepsItsSuffixes() {
+    Metric family = Metric.histogram("rpc.time", "");
+    Labels series = Labels.of(Labels.NAME, "rpc.time_sum").with("rpc.method", "get");
+    List<ScrapedSample> samples = List.of(new ScrapedSample(family, series, 2));
+
+    assertThat(
+            MetricsPage.ofTarget(Labels.EMPTY, samples, TextFormat.PROMETHEUS, NameEscaping.DOTS))
+        .isEqualTo("# TYPE rpc_dot_time histogram\nrpc_dot_time_sum{rpc_dot_method=\"get\"} 2\n");
+  }
 
   @Test
   void writesTheClassicTextFormat() {

@@ -2,7 +2,6 @@ package dev.skew.serve.http.routing;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.observe.exposition.TextFormat;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
@@ -317,9 +316,7 @@ public record Call(
   }
 
   /** The exposition format that the Accept header selects. */
-  public TextFormat expositionFormat() {
-    return header("Accept").orElse("").contains("application/openmetrics-text")
-        ? TextFormat.OPEN_METRICS
-        : TextFormat.PROMETHEUS;
+  public ScrapeFormat expositionFormat() {
+    return ScrapeFormat.acceptedBy(request);
   }
 }

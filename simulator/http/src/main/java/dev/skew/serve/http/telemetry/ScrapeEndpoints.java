@@ -1,6 +1,5 @@
 package dev.skew.serve.http.telemetry;
 
-import dev.skew.observe.exposition.TextFormat;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.observe.telemetry.ScrapedSample;
@@ -11,6 +10,7 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.http.routing.ScrapeFormat;
 import dev.skew.serve.prometheus.SandboxUrl;
 import dev.skew.serve.prometheus.ScrapeDocuments;
 import dev.skew.serve.sandbox.Sandboxes;
@@ -86,7 +86,9 @@ public record ScrapeEndpoints(Sandboxes sandboxes) {
         scrapes
             .scrape(target.withExporter(conversion.apply(target.exporter())))
             .orElseThrow(ScrapeEndpoints::failedScrape);
-    return new ScrapeDocuments(call.id()).page(target.labels(), samples, call.expositionFormat());
+    ScrapeFormat format = call.expositionFormat();
+    return new ScrapeDocuments(call.id())
+        .page(target.labels(), samples, format.syntax(), format.escaping());
   }
 
   /**
@@ -104,14 +106,14 @@ public record ScrapeEndpoints(Sandboxes sandboxes) {
   }
 
   private CompletionStage<HttpResponse> combinedPage(Call call) {
-    TextFormat format = call.expositionFormat();
+    ScrapeFormat format = call.expositionFormat();
     Function<ExternalScrapes, UnaryOperator<Exporter>> clock = clockOf(call);
     return sandboxes
         .query(
             call.id(),
             run -> {
               ExternalScrapes scrapes = run.monitoring().external();
-              return scrapes.combinedPage(clock.apply(scrapes), format);
+              return scrapes.combinedPage(clock.apply(scrapes), format.syntax(), format.escaping());
             })
         .thenCompose(page -> Responses.text(format.contentType(), page));
   }

@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.oracle.RealTools;
 import dev.skew.serve.http.RunningServer;
+import java.io.IOException;
 import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scrapes sandboxes with the on-call token, on a server behind a proxy. */
@@ -66,6 +70,33 @@ class ScrapeEndpointsIT {
         .filteredOn(line -> line.startsWith("up{") && line.endsWith(" 0"))
         .hasSize(2)
         .allMatch(line -> line.contains("instance=\"orders-1:"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          text/plain,application/openmetrics-text;q=0 | version=0.0.4 | service_name="shop"
+          application/openmetrics-text;version=1.0.0;escaping=underscores | escaping=underscores | service_name="shop"
+          application/openmetrics-text;version=1.0.0;escaping=allow-utf-8 | escaping=allow-utf-8 | "service.name"="shop"
+          text/plain;version=1.0.0;escaping=dots;q=0.5,*/*;q=0.1 | escaping=dots | service_dot_name="shop"
+          """)
+  void theAcceptHeaderSelectsTheFormatAndTheEscaping(String accept, String parameter, String label)
+      throws IOException, InterruptedException {
+    Box box = new Box("monitoring: { labels: { service.name: shop } }\n");
+    HttpRequest request =
+        HttpRequest.newBuilder(server.uri(box.path + "/metrics"))
+            .headers("Authorization", "Bearer " + box.onCall, "Accept", accept)
+            .build();
+
+    HttpResponse<String> page =
+        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+
+    String type = page.headers().firstValue("Content-Type").orElseThrow();
+    assertThat(type).contains(parameter);
+    assertThat(page.body()).contains(label);
+    assertThat(page.body().endsWith("# EOF\n")).isEqualTo(accept.startsWith("application"));
   }
 
   @ParameterizedTest
