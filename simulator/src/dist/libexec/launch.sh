@@ -59,7 +59,7 @@ choose_jvm_options() {
   esac
   # These end before C2 has finished its first methods.
   case ${1:-help} in
-    check | audit | init | list | show | test-rules | scrape-config | people | chaos | help | --help | --version)
+    check | audit | init | list | show | test-rules | scrape-config | people | chaos | help | --help | --help-all | --version)
       compiler=-XX:TieredStopAtLevel=1
       ;;
   esac
@@ -95,7 +95,7 @@ is_inquiry() {
   for word; do
     case $word in
       --) break ;;
-      --help | --help=* | --version | --version=* | -[hV]* | -v[hV]*) return 0 ;;
+      --help | --help-all | --help=* | --version | --version=* | -[hV]* | -v[hV]*) return 0 ;;
       -*) ;;
       *) subcommand=${subcommand:-$word} ;;
     esac

@@ -296,6 +296,7 @@ class LauncherIT {
         "help run",
         "run shop -vh",
         "serve --help",
+        "serve --help-all",
         "people add -h",
         "generate-completion"
       })

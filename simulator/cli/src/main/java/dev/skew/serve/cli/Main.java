@@ -262,6 +262,11 @@ public final class Main {
   }
 
   private int execute(ParseResult parsed) {
+    Optional<String> help = HelpLayout.fullPage(parsed);
+    if (help.isPresent()) {
+      help.get().lines().forEach(console.out()::println);
+      return ExitCode.MET;
+    }
     return withAdvice(new CommandLine.RunLast().execute(parsed), parsed);
   }
 

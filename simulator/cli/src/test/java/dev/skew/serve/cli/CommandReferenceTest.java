@@ -16,13 +16,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** docs/reference/cli.md matches the commands' help; {@code .ci/update} regenerates it. */
 class CommandReferenceTest {
 
+  private static final int SCREEN_LINES = 40;
+
   private static final Path DOCUMENT = Checkout.path("docs/reference/cli.md");
 
   private static final String HEAD =
       """
       # Commands
 
-      The `--help` output of every command. For the scenario format, see
+      The `--help-all` output of every command. For the scenario format, see
       [Scenarios](../simulation/scenarios.md); for fault commands, see
       [faults.md](faults.md).
 
@@ -79,7 +81,7 @@ class CommandReferenceTest {
 
   @Test
   void noCommandIsLeftOut() {
-    String overview = help("--help");
+    String overview = help("--help-all");
     Stream<String> listed =
         overview
             .lines()
@@ -91,7 +93,7 @@ class CommandReferenceTest {
 
   @Test
   void theOverviewStartsWithTheJobs() {
-    assertThat(help("--help"))
+    assertThat(help("--help-all"))
         .startsWith("Skew is a deterministic simulation")
         .containsSubsequence(
             "Validate alerts:",
@@ -125,7 +127,7 @@ class CommandReferenceTest {
   @ParameterizedTest
   @MethodSource("commands")
   void everyOptionOfALongListIsInOneGroup(String command) {
-    String help = help(command, "--help");
+    String help = help(command, "--help-all");
     int ungrouped = help.indexOf("General options:");
 
     assertThat(ownOptions(help)).doesNotHaveDuplicates();
@@ -141,7 +143,32 @@ class CommandReferenceTest {
   @ParameterizedTest
   @MethodSource("withHelp")
   void helpFitsIn100Columns(String command) {
-    assertThat(help(command, "--help").lines()).isNotEmpty().allMatch(line -> line.length() <= 100);
+    String both = help(command, "--help") + help(command, "--help-all");
+
+    assertThat(both.lines()).isNotEmpty().allMatch(line -> line.length() <= 100);
+  }
+
+  @ParameterizedTest
+  @MethodSource("withHelp")
+  void helpFitsOnOneScreenAndEndsWithTheWayToTheRest(String command) {
+    List<String> lines = help(command, "--help").lines().toList();
+
+    assertThat(lines.size())
+        .as("lines of skew %s --help", command)
+        .isLessThanOrEqualTo(SCREEN_LINES);
+    assertThat(lines).last().asString().contains("--help-all");
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void helpShowsTheEverydayOptionsOrElseAll(String command) {
+    String full = help(command, "--help-all");
+    String everyday =
+        full.contains("General options:")
+            ? full.split("Everyday options:", 2)[1].split("\n\n", 2)[0]
+            : full;
+
+    assertThat(ownOptions(help(command, "--help"))).isEqualTo(ownOptions(everyday));
   }
 
   /** The words after the program's name, up to a comment or a redirection. */
@@ -158,7 +185,7 @@ class CommandReferenceTest {
     return help.lines()
         .filter(line -> line.startsWith("  -"))
         .map(line -> line.strip().split("[ ,]", 2)[0])
-        .filter(name -> !List.of("-h", "-V", "--debug").contains(name))
+        .filter(name -> !List.of("-h", "-V", "--help-all", "--debug").contains(name))
         .toList();
   }
 
@@ -172,9 +199,9 @@ class CommandReferenceTest {
 
   private static String generate() {
     StringBuilder page = new StringBuilder(HEAD);
-    append(page, "skew", help("--help"));
+    append(page, "skew", help("--help-all"));
     for (String command : COMMANDS) {
-      append(page, "skew " + command, help(command, "--help"));
+      append(page, "skew " + command, help(command, "--help-all"));
     }
     return page.toString();
   }

@@ -55,8 +55,8 @@ import picocli.CommandLine.Option;
 @Example(
     purpose = "Let it correct the draft of your system from the source code, and map it",
     line = "skew mcp --author --from .")
-@OptionGroup(title = "Drills", names = "--course --drills --seeds --results")
-@OptionGroup(title = "A coding assistant", names = "--author --from --project --env --match")
+@OptionGroup(title = "Everyday options", names = "--drills --seeds --results --author --from")
+@OptionGroup(title = "Your own content", names = "--course --project --env --match")
 @OptionGroup(title = "Helm charts and kustomizations", names = "--render --values --namespace")
 @OptionGroup(
     title = "Connection to Prometheus",

@@ -41,8 +41,9 @@ import picocli.CommandLine.Option;
 @Example(
     purpose = "Score the course's own solution to one drill",
     line = "skew score --reference --drills member-down --seeds 1..2")
-@OptionGroup(title = "What to score", names = "--responder --reference --no-response --results")
-@OptionGroup(title = "Drills and output", names = "--drills --course --seeds --jobs --format")
+@OptionGroup(title = "Everyday options", names = "--responder --results --drills --seeds --format")
+@OptionGroup(title = "Baselines", names = "--reference --no-response")
+@OptionGroup(title = "Course and threads", names = "--course --jobs")
 public final class ScoreCommand extends CliCommand {
   @Option(
       names = "--responder",

@@ -11,10 +11,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** The help of one command: its purpose, examples, synopsis, description and options. */
-public final class CommandHelp {
+/** The help of one command, either on one screen or in full. */
+final class CommandHelp {
 
   private static final int TERM_WIDTH = 24;
+
+  /** A paragraph of a description is an empty line and a line of text. */
+  private static final int FIRST_PARAGRAPH_LINES = 2;
 
   private final CommandSpec command;
   private final HelpPage page;
@@ -24,8 +27,20 @@ public final class CommandHelp {
     page = new HelpPage(help.ansi());
   }
 
-  public static String render(Help help) {
-    return new CommandHelp(help).text();
+  /**
+   * The purpose, the examples, the first paragraph of the description, and the everyday options.
+   */
+  static String brief(Help help) {
+    return new CommandHelp(help).briefText();
+  }
+
+  /** The last line of the brief help. */
+  static String wayToTheRest(Help help) {
+    return "\nRun " + help.commandSpec().qualifiedName() + " --help-all for the full help.\n";
+  }
+
+  static String full(Help help) {
+    return new CommandHelp(help).fullText();
   }
 
   /** The first line of a command's description. */
@@ -33,15 +48,31 @@ public final class CommandHelp {
     return command.usageMessage().description()[0];
   }
 
-  private String text() {
+  private String briefText() {
+    opening();
+    description().stream().limit(FIRST_PARAGRAPH_LINES).forEach(page::prose);
+    arguments();
+    everydayOptions();
+    return page.text();
+  }
+
+  private String fullText() {
+    opening();
+    description().forEach(page::prose);
+    arguments();
+    options();
+    return page.text();
+  }
+
+  private void opening() {
     page.prose(purpose(command));
     examples();
     page.heading("Usage");
     page.verbatim(synopsis());
-    Stream.of(command.usageMessage().description()).skip(1).forEach(page::prose);
-    arguments();
-    options();
-    return page.text();
+  }
+
+  private List<String> description() {
+    return Stream.of(command.usageMessage().description()).skip(1).toList();
   }
 
   private void examples() {
@@ -70,16 +101,41 @@ public final class CommandHelp {
     }
   }
 
+  /** A command without groups has so few options that all are listed. */
+  private void everydayOptions() {
+    List<OptionSpec> own = command.options().stream().filter(each -> !isStandard(each)).toList();
+    if (groups().isEmpty() && !own.isEmpty()) {
+      list("Options", own);
+    }
+    groups().stream()
+        .filter(group -> group.title().equals(OptionGroup.EVERYDAY))
+        .forEach(group -> list(group.title(), members(group)));
+  }
+
+  private static boolean isStandard(OptionSpec option) {
+    return option.inherited()
+        || option.usageHelp()
+        || option.versionHelp()
+        || option.longestName().equals(HelpLayout.HELP_ALL);
+  }
+
   private void options() {
-    OptionGroup[] groups = command.userObject().getClass().getAnnotationsByType(OptionGroup.class);
     List<OptionSpec> remaining = new ArrayList<>(command.options());
-    for (OptionGroup group : groups) {
-      List<OptionSpec> members = Stream.of(group.names().split(" ", -1)).map(this::option).toList();
+    for (OptionGroup group : groups()) {
+      List<OptionSpec> members = members(group);
       list(group.title(), members);
       remaining.removeAll(members);
     }
     remaining.sort(Comparator.comparing(OptionSpec::inherited));
-    list(groups.length == 0 ? "Options" : "General options", remaining);
+    list(groups().isEmpty() ? "Options" : "General options", remaining);
+  }
+
+  private List<OptionGroup> groups() {
+    return List.of(command.userObject().getClass().getAnnotationsByType(OptionGroup.class));
+  }
+
+  private List<OptionSpec> members(OptionGroup group) {
+    return Stream.of(group.names().split(" ", -1)).map(this::option).toList();
   }
 
   private OptionSpec option(String name) {

@@ -2,6 +2,7 @@ package dev.skew.serve.cli.help;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Help;
 
 /** The help of {@code skew} itself: what it is, where each job starts, and the commands. */
@@ -15,6 +16,9 @@ public final class CommandOverview {
 
   private static final int STEP_WIDTH = 66;
   private static final int NAME_WIDTH = 11;
+
+  private static final String EXIT_CODES =
+      "Exit codes: 0 passed, 1 an expectation or a check failed, 2 bad input, 3 internal error.";
 
   private static final Job FIRST_RUN =
       new Job(
@@ -65,23 +69,27 @@ public final class CommandOverview {
 
   private CommandOverview() {}
 
-  /** The jobs and the everyday commands. */
+  /** The jobs, the everyday commands, and the names of the others. */
   public static String brief(Help help) {
     HelpPage page = opening(help);
     page.blankLine();
     page.prose(
-        "Run skew --help for all commands, or skew COMMAND --help for examples and options.");
+        OTHERS.stream()
+            .flatMap(section -> section.commands().stream())
+            .collect(Collectors.joining(", ", "Other commands: ", ".")));
+    page.prose(EXIT_CODES);
+    page.prose(
+        "Run skew COMMAND --help for examples and options, or skew --help-all for all commands.");
     return page.text();
   }
 
-  public static String full(Help help) {
+  static String full(Help help) {
     HelpPage page = opening(help);
     OTHERS.forEach(section -> list(section, help, page));
     page.blankLine();
     page.prose(
         "Run skew COMMAND --help for examples and options, or skew --version for the version.");
-    page.prose(
-        "Exit codes: 0 passed, 1 an expectation or a check failed, 2 bad input, 3 internal error.");
+    page.prose(EXIT_CODES);
     return page.text();
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Help;
 
 /** The end of the help of {@code skew chaos}: the fault commands, by their first word. */
@@ -15,7 +16,22 @@ final class FaultList {
 
   private FaultList() {}
 
-  static String render(Help help) {
+  /** Only the first words, which fit on a few lines. */
+  static String brief(Help help) {
+    HelpPage page = new HelpPage(help.ansi());
+    page.heading("Faults, by their first word");
+    page.entry(
+        help.commandSpec().name(),
+        GROUP_WIDTH,
+        FaultTypes.verbs().stream()
+            .map(verb -> verb.group().isEmpty() ? verb.name() : verb.group())
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(", ")));
+    return page.text();
+  }
+
+  static String full(Help help) {
     Map<String, List<String>> groups = new TreeMap<>();
     for (Verb<?> verb : FaultTypes.verbs()) {
       groups.computeIfAbsent(verb.group(), group -> new ArrayList<>()).add(verb.name());

@@ -12,6 +12,9 @@ import java.lang.annotation.Target;
 @Repeatable(OptionGroup.All.class)
 public @interface OptionGroup {
 
+  /** The title of the only group that {@code --help} shows. The others need {@code --help-all}. */
+  String EVERYDAY = "Everyday options";
+
   String title();
 
   /** One name of each option, separated by spaces, the most used first. */

@@ -52,7 +52,8 @@ import picocli.CommandLine.Parameters;
     purpose = "Draft your system from the repository in the working directory",
     line = "skew init --from .")
 @Example(purpose = "Create a starter project in a new directory", line = "skew init starter")
-@OptionGroup(title = "Everyday options", names = "--from --set --env --match --no-input --format")
+@OptionGroup(title = "Everyday options", names = "--from --set --no-input --format")
+@OptionGroup(title = "What to read", names = "--env --match")
 @OptionGroup(title = "Helm charts and kustomizations", names = "--render --values --namespace")
 @OptionGroup(
     title = "Connection to Prometheus",
