@@ -53,7 +53,7 @@ class ToolServerTest {
         new ByteArrayInputStream(second.getBytes(UTF_8)) {
           @Override
           public synchronized int read(byte[] bytes, int offset, int length) {
-            Poll.until(condition);
+            Poll.until(condition::getAsBoolean);
             return super.read(bytes, offset, length);
           }
         };
