@@ -8190,7 +8190,7 @@ components:
       required: [command]
       properties:
         command: { type: string, description: A command in timeline syntax. }
-        id: { type: string, description: Idempotency key of up to 1000 characters. A command repeated with the same ID is applied once. It is also the ID of the command's faults. The status is 409 if another command has it, or if the trainer gives the ID of a timeline entry. }
+        id: { type: string, description: "Idempotency key of up to 1000 characters. A command repeated with the same ID is applied once. It is also the ID of the command's faults. The status is 409 if another command has it, or if the trainer gives the ID of a timeline entry." }
         at: { type: string, description: "Virtual time at which to run it, measured from the start of the run (trainer only). The command is checked like a timeline entry. The default is now." }
     Done:
       type: object

@@ -183,9 +183,10 @@ class RepositoryInputsTest {
     write("skew-project.yaml", "system: scenario.yaml");
 
     assertThat(terminal.in(root).type("tune", rules, "--dry-run").err())
-        .contains("system, profile and routing are not used; name no rule files, or add --system");
+        .contains("not using this project's", "scenario.yaml", "profile.yml", "alertmanager.yml");
     assertThat(terminal.type("tune", rules, "--dry-run", "--routing", routing).err())
-        .contains("system and profile are not used");
+        .contains("scenario.yaml", "profile.yml")
+        .doesNotContain("alertmanager.yml");
 
     write("skew-project.yaml", "system: [");
     assertThat(terminal.type("tune", rules, "--dry-run").exitCode()).isZero();
