@@ -125,6 +125,7 @@ class InitKustomizeTest {
           namePrefix: prod-
           configMapGenerator: [{ name: urls, literals: [A=1] }]
           patches: [{ path: absent.yaml }]
+          patches: [{ target: { name: web } }]
           patches: [{ target: { name: web }, patch: '[{ op: move, from: /spec, path: /a }]' }]
           """)
   void whatTheBuilderCannotApplyNeedsRendering(String settings) throws Exception {

@@ -95,6 +95,9 @@ final class Patches {
   }
 
   private List<ConfigFile> documentsOf(ConfigFile entry) {
+    if (entry.has("target") && !entry.has("patch") && !entry.has("path")) {
+      return List.of();
+    }
     ConfigFile inline = entry.part("patch").orElse(entry);
     return KustomizationFile.fileOf(entry.root())
         .map(path -> repository.parse(FileNames.resolve(entry.id(), path)))
