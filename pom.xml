@@ -66,6 +66,7 @@
     <scala.version>2.13.18</scala.version>
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
+    <jsonschema-generator.version>4.38.0</jsonschema-generator.version>
     <re2j.version>1.9</re2j.version>
     <kubernetes-proto.version>27.0.1</kubernetes-proto.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
@@ -222,6 +223,11 @@
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
         <version>${error-prone.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.victools</groupId>
+        <artifactId>jsonschema-generator</artifactId>
+        <version>${jsonschema-generator.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

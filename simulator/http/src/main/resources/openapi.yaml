@@ -6585,24 +6585,11 @@ components:
           description: Baseline rules to compare with.
           allOf: [{ $ref: "#/components/schemas/Rules" }]
         alertmanager: { type: string, description: Another name for `routing`. }
-        require:
-          type: string
-          description: |
-            Requirements for the rule set as a whole. With `routing`, they apply to notifications instead of
-            firing alerts. Those on the coverage map need `system`, and `new-gaps` also needs `against` or `againstSystem`.
-        allowUntested: { type: boolean, description: Untested rules do not fail the requirements. The default is `false`. }
-        allowUndelivered: { type: boolean, description: Alerts that reach no receiver do not fail the requirements. The default is `false`. }
         monitoring:
           description: Files as for an audit, which then leads the report. An alert that they keep from Alertmanager notifies nobody. The files are not stored.
           type: array
           maxItems: 5000
           items: { $ref: "#/components/schemas/NamedFile" }
-        allowAssumed: { type: boolean, description: Rules with assumed bindings count for the requirements. The default is `false`. }
-        baseline:
-          description: Weekly rates of routine events, as an object or as `rolling-restart=2,pause=0`; `off` disables them.
-          type: [string, object]
-          additionalProperties: { type: number }
-        faults: { type: array, items: { type: string }, description: "Without a scenario, the automatic faults to run (default: all). With a `system`, a component stands for its faults." }
         system:
           description: |
             Your own system, in the same forms as `scenario` and instead of it. Every fault that applies to it
@@ -6618,26 +6605,13 @@ components:
           type: [string, object, array]
           items: { type: [string, object], additionalProperties: true }
           additionalProperties: true
-        set:
-          type: array
-          maxItems: 1000
-          description: "Answers to the `questions` of a coverage map, such as `api:postgres.timeout=none`. They edit a copy of the `system`."
-          items: { type: string }
         againstSystem:
           description: An earlier version of the `system`, whose coverage map is compared with the current one.
           type: [string, object]
           additionalProperties: true
-        perEntry: { type: boolean, description: "Treats each timeline entry of a `scenario` as a fault of its own, and runs all of them with every seed (4 by default)." }
         adopt: { type: boolean, description: Whether the names that the rules select are adopted. The default is `true`. }
         history: { $ref: "#/components/schemas/RecordedHistory" }
-        pageBudget: { type: string, description: "With `history`, the false pages that a recommended setting may cause, such as `2/week`." }
-        holdout: { type: string, description: "The last part of the `history`, such as `33%`, which takes no part in choosing a setting." }
         episodes: { type: string, description: "With `history`, the text of a file of episodes, such as `skew-episodes.yaml`. It is stored with the job." }
-        simulate:
-          type: boolean
-          description: |
-            With `history` but no `system` or `scenario`, also runs the automatic plan. The default is `false`. `faults`, `baseline`
-            and any seed imply it, as does a requirement on recall, delay or precision if the history lists no incident.
         firstQuietSeed: { type: integer, description: "With `lastQuietSeed`, up to 1,000 additional seeds that run with no fault." }
         lastQuietSeed: { type: integer }
         cache: { type: boolean, description: Whether the server's cache of runs is used. The default is `true`. }
@@ -6647,10 +6621,9 @@ components:
         export: { type: boolean, description: "Adds the missed faults and false positives as promtool tests and OpenMetrics files, in `export`." }
         firstSeed: { type: integer, description: The default is `1`. }
         lastSeed: { type: integer, description: "The range needs at least two seeds (default: 20 seeds with a scenario, 2 with a system, otherwise 4)." }
-        exhaustive: { type: boolean, description: "With a `system`, simulates every run in full. The default is `false`." }
-        until: { type: string, enum: [losses, provisional, complete], description: "With a `system`, the last stage that runs. The default is `complete`; an earlier one gives a partial map." }
-        timeBudget: { type: string, description: "With a `system`, the time after which the job ends with a partial map, such as `2m`. It starts again if the job resumes." }
         client: { $ref: "#/components/schemas/TuningClient" }
+        # Generated from TuneOptions by .ci/update.
+        # End of the generated properties.
     TuningClient:
       type: object
       description: Sent by `skew tune --server`, so that the output is that of a local tuning. No name is opened as a path.

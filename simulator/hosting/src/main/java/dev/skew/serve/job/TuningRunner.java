@@ -61,7 +61,7 @@ final class TuningRunner {
   /** A job cannot watch its time budget while it waits for a worker. */
   private static BooleanSupplier endOfRuns(TuneRequest request, JobObserver observer) {
     long startNanos = System.nanoTime();
-    long budgetNanos = request.effort().timeBudget().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+    long budgetNanos = request.options().timeBudget().map(Duration::toNanos).orElse(Long.MAX_VALUE);
     return () ->
         observer.isCanceled()
             || observer.isInterrupted()

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record Answers(List<SettingValue> values, OptionStyle style) {
   private static final String OPTION = "set";
-  private static final int MAX_ANSWERS = 1_000;
+  public static final int MAX_ANSWERS = 1_000;
 
   /**
    * Reads texts such as {@code api:postgres.timeout=none}.

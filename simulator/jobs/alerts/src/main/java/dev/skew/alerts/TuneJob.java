@@ -131,7 +131,7 @@ public final class TuneJob {
   /** The same with help from the {@linkplain #worker workers} of other processes. */
   public TuneReport run(
       JobContext context, RunCache cache, TuneListener listener, RemoteRuns remote) {
-    TimeBudget budget = TimeBudget.startingNow(request.effort().timeBudget());
+    TimeBudget budget = TimeBudget.startingNow(request.options().timeBudget());
     JobObserver observer = context.observer();
     RunSources sources =
         new RunSources(
@@ -277,12 +277,12 @@ public final class TuneJob {
   }
 
   private TuningPlan withEffort(TuningPlan plan) {
-    return request.effort().isExhaustive() ? plan : plan.quick();
+    return request.options().isExhaustive() ? plan : plan.quick();
   }
 
   private TuningSetup withComparisonAndNoise(TuningSetup faults) {
     TuningSetup compared =
-        against.map(faults::against).orElse(faults).rates(request.noise().weeklyRates());
+        against.map(faults::against).orElse(faults).rates(request.options().weeklyRates());
     return request
         .noise()
         .quietSeeds()
@@ -357,7 +357,7 @@ public final class TuneJob {
       MapStage stage = tuner.stage();
       continues =
           runBatch(tuner, context, trial -> listener.onRun(trial, progress(tuner, version)))
-              && tuner.stage().compareTo(request.effort().until()) <= 0;
+              && tuner.stage().compareTo(request.options().until()) <= 0;
       if (continues && version == Version.CURRENT && tuner.stage() != stage) {
         announceStage(tuner, stage, listener);
       }

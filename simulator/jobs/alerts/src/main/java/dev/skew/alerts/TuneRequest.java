@@ -15,9 +15,7 @@ import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.job.OptionStyle;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,39 +35,21 @@ public record TuneRequest(
     List<RepositoryFile> monitoring,
     TuneTarget target,
     Seeds seeds,
-    Effort effort,
     NoiseSources noise,
-    Gate gate,
+    TuneOptions options,
     OptionStyle style) {
-
-  /**
-   * How much a coverage map simulates. Other tunings are always exhaustive.
-   *
-   * @param timeBudget the wall time after which it reports what it knows so far
-   * @param until the last stage that runs
-   */
-  public record Effort(boolean isExhaustive, Optional<Duration> timeBudget, MapStage until) {
-    public static final Effort DEFAULT = new Effort(false, Optional.empty(), MapStage.COMPLETE);
-  }
 
   /**
    * Where a tuning looks for false positives.
    *
-   * @param weeklyRates replace the default rates of these routine events
    * @param quietSeeds additional seeds that run without a fault
    * @param policy for settings that are chosen on the history
    */
   public record NoiseSources(
-      Map<String, Double> weeklyRates,
-      Optional<Seeds> quietSeeds,
-      Optional<HistoryRequest> history,
-      SearchPolicy policy) {}
+      Optional<Seeds> quietSeeds, Optional<HistoryRequest> history, SearchPolicy policy) {}
 
   public TuneRequest {
-    if (gate.isRouted() != routing.isPresent()) {
-      throw new IllegalArgumentException(
-          "a gate must count notifications exactly if there is a routing");
-    }
+    options.validate(style);
     if (seeds.last() <= seeds.first()) {
       throw style.invalid(
           "seeds",
@@ -81,11 +61,11 @@ public record TuneRequest(
               .formatted(style.name("history")));
     }
     boolean hasSystem = target instanceof TuneTarget.OwnSystem;
-    if (effort.timeBudget().isPresent() && !hasSystem) {
+    if (options.timeBudget().isPresent() && !hasSystem) {
       throw new BadInputException(
           "a time budget applies to a coverage map; add %s".formatted(style.name("system")));
     }
-    if (effort.until() != MapStage.COMPLETE && !hasSystem) {
+    if (options.until() != MapStage.COMPLETE && !hasSystem) {
       throw new BadInputException(
           "only a coverage map has stages; add %s, or remove %s"
               .formatted(style.name("system"), style.name("until")));
@@ -93,12 +73,16 @@ public record TuneRequest(
     boolean hasBaseline =
         against.isPresent()
             || (target instanceof TuneTarget.OwnSystem own && own.earlier().isPresent());
-    for (Requirement each : gate.requirements()) {
+    for (Requirement each : options.gate(routing.isPresent()).requirements()) {
       Optional<String> missing = each.missingInput(hasSystem, hasBaseline, style.prefix());
       if (missing.isPresent()) {
         throw style.invalid("require", missing.get());
       }
     }
+  }
+
+  public Gate gate() {
+    return options.gate(routing.isPresent());
   }
 
   /**
@@ -111,13 +95,13 @@ public record TuneRequest(
     }
     return automatic.isRequested()
         || !automatic.faults().isEmpty()
-        || !noise.weeklyRates().isEmpty()
+        || !options.weeklyRates().isEmpty()
         || noise.quietSeeds().isPresent()
         || (requiresDetections() && !noise.history().get().listsIncidents());
   }
 
   private boolean requiresDetections() {
-    return gate.requirements().stream()
+    return gate().requirements().stream()
         .anyMatch(each -> each.measure() != Requirement.Measure.FALSE_PAGES);
   }
 
@@ -131,7 +115,7 @@ public record TuneRequest(
 
   /** A coverage map states the presumption in its report instead. */
   private boolean requiresPresumedPages() {
-    return gate.requirements().stream().anyMatch(each -> gate.reachFor(each) == Reach.PAGED)
+    return gate().requirements().stream().anyMatch(each -> gate().reachFor(each) == Reach.PAGED)
         && routing.isEmpty()
         && target.model().routing().equals(Routing.usual())
         && !DefaultRouting.presumedAmong(alertsOfBothVersions()).isEmpty();

@@ -13,7 +13,6 @@ import dev.skew.runs.job.MemoryCache;
 import dev.skew.runs.job.TestCaller;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,7 +50,7 @@ class PartialMapTest {
     assertThat(second.simulations).hasValue(1);
     assertThat(
             request
-                .timeBudget(Duration.ZERO)
+                .timeBudget("1ns")
                 .job()
                 .run(second.context(), cache, TuneListener.NONE)
                 .isPartial())
@@ -78,8 +77,7 @@ class PartialMapTest {
 
   @Test
   void aBudgetThatEndsBeforeTheFirstRunGivesAReportInEveryFormat() throws IOException {
-    TuneCase request =
-        site.map().timeBudget(Duration.ZERO).require("silent-harm<=5%").allowUntested();
+    TuneCase request = site.map().timeBudget("1ns").require("silent-harm<=5%").allowUntested();
     TuneReport report = request.job().run(new TestCaller().context(), cache, TuneListener.NONE);
 
     assertThat(report.isMet()).isFalse();

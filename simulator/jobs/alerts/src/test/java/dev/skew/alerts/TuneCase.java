@@ -1,6 +1,7 @@
 package dev.skew.alerts;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.alerts.report.PlanSections;
 import dev.skew.alerts.report.TuneDocument;
 import dev.skew.alerts.report.TuneFormat;
@@ -8,13 +9,10 @@ import dev.skew.alerts.report.TuneReport;
 import dev.skew.history.PressHistory;
 import dev.skew.history.load.HistoryRequest;
 import dev.skew.history.threshold.SearchPolicy;
-import dev.skew.judge.gate.Gate;
-import dev.skew.judge.gate.Requirement;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.kernel.text.WrappedText;
 import dev.skew.map.coverage.MapStage;
 import dev.skew.map.plan.TuningPlan;
-import dev.skew.map.trial.RoutineRates;
 import dev.skew.map.trial.Seeds;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.monitoring.repository.RepositoryFile;
@@ -33,10 +31,8 @@ import dev.skew.runs.job.TestCaller;
 import dev.skew.runs.parallel.Workers;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -61,12 +57,7 @@ final class TuneCase {
   private List<String> faults = List.of();
   private List<String> answers = List.of();
   private int seeds = 2;
-  private TuneRequest.Effort effort = TuneRequest.Effort.DEFAULT;
-  private Optional<Map<String, Double>> routine = Optional.empty();
-  private List<Requirement> requirements = List.of();
-  private boolean allowsUntested;
-  private boolean allowsUndelivered;
-  private boolean allowsAssumed;
+  private final ObjectNode options = JsonText.mapper().createObjectNode();
   private boolean adopts = true;
   private boolean requestsRuns;
   private boolean isDetailed;
@@ -132,47 +123,47 @@ final class TuneCase {
   }
 
   TuneCase exhaustive() {
-    effort = new TuneRequest.Effort(true, effort.timeBudget(), effort.until());
+    options.put("exhaustive", true);
     return this;
   }
 
-  TuneCase timeBudget(Duration budget) {
-    effort = new TuneRequest.Effort(effort.isExhaustive(), Optional.of(budget), effort.until());
+  TuneCase timeBudget(String budget) {
+    options.put("timeBudget", budget);
     return this;
   }
 
   TuneCase until(MapStage stage) {
-    effort = new TuneRequest.Effort(effort.isExhaustive(), effort.timeBudget(), stage);
+    options.put("until", stage.label());
     return this;
   }
 
   TuneCase routine(String rates) {
-    routine = Optional.of(RoutineRates.parse(rates));
+    options.put("baseline", rates);
     return this;
   }
 
   TuneCase withDefaultRoutine() {
-    routine = Optional.of(Map.of());
+    options.putObject("baseline");
     return this;
   }
 
   TuneCase require(String list) {
-    requirements = Requirement.parse(list);
+    options.put("require", list);
     return this;
   }
 
   TuneCase allowUntested() {
-    allowsUntested = true;
+    options.put("allowUntested", true);
     return this;
   }
 
   TuneCase allowUndelivered() {
-    allowsUndelivered = true;
+    options.put("allowUndelivered", true);
     return this;
   }
 
   TuneCase allowAssumed() {
-    allowsAssumed = true;
+    options.put("allowAssumed", true);
     return this;
   }
 
@@ -221,26 +212,21 @@ final class TuneCase {
             monitoring,
             target,
             Seeds.of(1, seeds),
-            effort,
-            new TuneRequest.NoiseSources(rates(), Optional.empty(), history, policy),
-            new Gate(
-                requirements,
-                routing.isPresent(),
-                allowsUntested,
-                allowsUndelivered,
-                allowsAssumed),
+            new TuneRequest.NoiseSources(Optional.empty(), history, policy),
+            options(),
             OptionStyle.FIELDS));
   }
 
   /** Rates would ask for runs, so a history gets none unless something else asks. */
-  private Map<String, Double> rates() {
+  private TuneOptions options() {
     boolean hasRuns =
         history.isEmpty()
             || system.isPresent()
             || scenario.isPresent()
             || !faults.isEmpty()
             || requestsRuns;
-    return routine.orElse(hasRuns ? RoutineRates.parse("off") : Map.of());
+    boolean turnsRoutineOff = hasRuns && !options.has("baseline");
+    return TuneOptions.of(turnsRoutineOff ? options.deepCopy().put("baseline", "off") : options);
   }
 
   JsonNode json() throws IOException {

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.alert;
 
 import dev.skew.alerts.TuneJob;
+import dev.skew.alerts.TuneOptions;
 import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.report.PlanSections;
@@ -8,11 +9,9 @@ import dev.skew.alerts.report.TuneFormat;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.history.threshold.SearchPolicy;
 import dev.skew.judge.gate.Gate;
-import dev.skew.judge.gate.Requirement;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.map.plan.TuningPlan;
 import dev.skew.map.report.MapCommands;
-import dev.skew.map.trial.RoutineRates;
 import dev.skew.map.trial.Seeds;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.pager.Routing;
@@ -36,18 +35,15 @@ import dev.skew.serve.cli.help.OptionGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** Evaluates alert rules over many runs and recommends better settings. */
 @Command(
@@ -113,7 +109,9 @@ public final class TuneCommand extends CliCommand {
           "Rule files, directories or built-in names (default: the project in the working directory or, with --system, the built-in rules).")
   private List<Path> rules = new ArrayList<>();
 
-  @Mixin private TuneScenarios scenarios = new TuneScenarios();
+  @Mixin private final TuneOptions options = new TuneOptions();
+
+  @Mixin private TuneScenarios scenarios = new TuneScenarios(options);
 
   @Option(
       names = "--seeds",
@@ -121,14 +119,6 @@ public final class TuneCommand extends CliCommand {
       description =
           "Seed range, at least two seeds (default: 1..100 with --scenario; 1..2 with --system; 1..4 for the automatic plan and with --per-entry).")
   private @Nullable SeedRange seeds;
-
-  @Option(
-      names = "--routine",
-      paramLabel = "RATES",
-      description =
-          "How often per week harmless events occur, which should not page, such as "
-              + "rolling-restart=2,pause=0; 'off' simulates none.")
-  private @Nullable String routine;
 
   @Option(
       names = "--quiet-seeds",
@@ -153,33 +143,6 @@ public final class TuneCommand extends CliCommand {
   private @Nullable Path routing;
 
   @Option(
-      names = "--require",
-      paramLabel = "LIST",
-      converter = Requirements.class,
-      description =
-          "Exit 1 unless the rules meet these requirements, such as "
-              + "recall>=0.95,p95-delay<=2m,false-pages<=1/week or, with --system, silent-harm<=5%%,new-gaps<=0.")
-  private List<Requirement> requirements = List.of();
-
-  @Option(
-      names = "--allow-untested",
-      description =
-          "Let --require pass although some faults are not tested, or some rules are skipped, too long or match no series.")
-  private boolean allowsUntested;
-
-  @Option(
-      names = "--allow-undelivered",
-      description = "Let --require pass although the routing drops or mutes some alerts.")
-  private boolean allowsUndelivered;
-
-  @Option(
-      names = "--allow-assumed",
-      description =
-          "Let --require rely on what Skew has assumed: the meaning of metrics that it does "
-              + "not know, and unconfirmed settings of your system.")
-  private boolean allowsAssumed;
-
-  @Option(
       names = "--jobs",
       paramLabel = "N",
       description = "Parallel runs (default: number of CPUs).")
@@ -193,30 +156,13 @@ public final class TuneCommand extends CliCommand {
 
   @Mixin private CacheOptions caching = new CacheOptions();
 
-  @Mixin private EffortOptions effort = new EffortOptions();
-
   @Mixin private TuneOutputs outputs = new TuneOutputs();
 
   @Mixin private TuneServer server = new TuneServer();
 
   @Mixin private HistoryOptions history = new HistoryOptions();
 
-  @Mixin private SearchOptions policy = new SearchOptions();
-
   @Mixin private ReviewOptions review = new ReviewOptions();
-
-  /** Reads the list of {@code --require}. */
-  static final class Requirements implements ITypeConverter<List<Requirement>> {
-
-    @Override
-    public List<Requirement> convert(String text) {
-      try {
-        return Requirement.parse(text);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(e.getMessage());
-      }
-    }
-  }
 
   @Override
   public Integer call() throws Exception {
@@ -339,7 +285,7 @@ public final class TuneCommand extends CliCommand {
         new WriteNotice(
             services.program(),
             files.inUse().rules(),
-            repeatedOptions(files),
+            repeatedArguments(files),
             history.isGiven(),
             console);
     if (output.isPresent()) {
@@ -383,15 +329,13 @@ public final class TuneCommand extends CliCommand {
             seeds == null
                 ? Seeds.of(1, target.defaultSeedCount())
                 : Seeds.of(seeds.first(), seeds.last()),
-            effort.read(),
             new TuneRequest.NoiseSources(
-                rates(),
                 Optional.ofNullable(quietSeeds).map(each -> Seeds.of(each.first(), each.last())),
                 scenarios.isDryRun()
                     ? Optional.empty()
                     : history.request(console, services, caching.isOff()),
                 scenarios.isDryRun() ? SearchPolicy.DEFAULT : searchPolicy()),
-            gate(paths),
+            options,
             OptionStyle.FLAGS);
     return new TuneInputs(
         request,
@@ -404,7 +348,7 @@ public final class TuneCommand extends CliCommand {
   }
 
   private SearchPolicy searchPolicy() {
-    SearchPolicy terms = policy.read();
+    SearchPolicy terms = options.policy();
     return history.isGiven()
         ? terms.withAnswers(review.read(services.directory(), console))
         : terms;
@@ -415,15 +359,6 @@ public final class TuneCommand extends CliCommand {
     try (LocalJob local = new LocalJob(services, console, Threads.count(jobs))) {
       return job.afterReview(local.context(), terminal::ask);
     }
-  }
-
-  private Gate gate(TeamFiles files) {
-    return new Gate(
-        requirements,
-        files.inUse().routing().isPresent(),
-        allowsUntested,
-        allowsUndelivered,
-        allowsAssumed);
   }
 
   private TuneReport run(TuneJob job, RunCache cache, BooleanSupplier isStopped) {
@@ -437,32 +372,23 @@ public final class TuneCommand extends CliCommand {
         + files.inUse().rules().stream()
             .map(path -> " --rules " + DisplayText.quoted(path.toString()))
             .collect(Collectors.joining())
-        + routingArgument(files);
+        + files
+            .inUse()
+            .routing()
+            .map(path -> " --routing " + DisplayText.quoted(path.toString()))
+            .orElse("");
   }
 
-  private String repeatedOptions(TeamFiles files) {
-    return scenarios.arguments()
-        + routingArgument(files)
-        + (routine == null ? "" : " --routine " + DisplayText.quoted(routine));
-  }
-
-  private static String routingArgument(TeamFiles files) {
-    return files
-        .inUse()
-        .routing()
-        .map(each -> " --routing " + DisplayText.quoted(each.toString()))
-        .orElse("");
-  }
-
-  private Map<String, Double> rates() {
-    try {
-      return routine == null ? Map.of() : RoutineRates.parse(routine);
-    } catch (IllegalArgumentException e) {
-      throw new BadInputException("--routine: " + e.getMessage());
-    }
+  /** The arguments with which another tuning simulates and routes the same way. */
+  private List<String> repeatedArguments(TeamFiles files) {
+    List<String> words = new ArrayList<>(scenarios.arguments());
+    files.inUse().routing().ifPresent(file -> words.addAll(List.of("--routing", file.toString())));
+    options.routine().ifPresent(rates -> words.addAll(List.of("--routine", rates)));
+    return words;
   }
 
   private void validateOptions(TeamFiles files) {
+    options.validate(OptionStyle.FLAGS);
     if (outputs.rulePath().isPresent() && files.inUse().rules().isEmpty()) {
       throw new BadInputException(TuneScenarios.NO_RULES); // the built-in rules cannot be edited
     }
@@ -478,11 +404,12 @@ public final class TuneCommand extends CliCommand {
         history.isGiven(), "--prometheus or --history", "the command line sends no history");
     Threads.count(jobs);
     caching.validate(server);
-    if (scenarios.isDryRun() && (!requirements.isEmpty() || !outputs.isDefault())) {
+    if (scenarios.isDryRun() && (options.hasRequirements() || !outputs.isDefault())) {
       throw new BadInputException(
           "--dry-run has no results; remove --require, --format, --write, --report and --export");
     }
-    outputs.format().requireContent(gate(files), OptionStyle.FLAGS);
+    Gate gate = options.gate(files.inUse().routing().isPresent());
+    outputs.format().requireContent(gate, OptionStyle.FLAGS);
   }
 
   private RuleFiles read(List<Path> paths, TuneTarget target) {

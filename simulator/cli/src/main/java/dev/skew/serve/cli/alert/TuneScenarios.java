@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.alert;
 
 import dev.skew.alerts.Answers;
+import dev.skew.alerts.TuneOptions;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.map.plan.TuningPlan;
 import dev.skew.project.NamedFiles;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,36 +47,6 @@ final class TuneScenarios {
   private List<Path> files = new ArrayList<>();
 
   @Option(
-      names = "--per-entry",
-      description =
-          "With --scenario, treat each timeline entry as a fault of its own and run all of them with every seed, as an automatic plan does.")
-  private boolean isPerEntry;
-
-  @Option(
-      names = "--simulate",
-      description =
-          "With a history, also run the automatic plan. --faults, --seeds, --quiet-seeds, "
-              + "--routine and --save-plan imply it, as does a requirement on recall, delay or "
-              + "precision if no incident is listed.")
-  private boolean simulates;
-
-  @Option(
-      names = "--faults",
-      paramLabel = "NAME",
-      split = ",",
-      description =
-          "Run only these faults; --dry-run lists the names. With --system, the name of a "
-              + "component selects its faults, and 'all' selects every fault that applies.")
-  private List<String> faults = new ArrayList<>();
-
-  @Option(
-      names = "--set",
-      paramLabel = "ANSWER",
-      description =
-          "Answer a question of the coverage map, such as api:db.timeout=none, without changing the system's file. Repeatable.")
-  private List<String> answers = new ArrayList<>();
-
-  @Option(
       names = "--save-plan",
       paramLabel = "DIR",
       description = "Write the automatic plan as scenario files.")
@@ -94,6 +64,12 @@ final class TuneScenarios {
   private @Nullable Path system;
 
   private ProfileOption profile = new ProfileOption();
+
+  private final TuneOptions options;
+
+  TuneScenarios(TuneOptions options) {
+    this.options = options;
+  }
 
   boolean hasSystem() {
     return system != null;
@@ -163,38 +139,38 @@ final class TuneScenarios {
    */
   TuneTarget read(Optional<Path> earlierSystem, boolean hasSeeds, Console console) {
     if (system != null) {
-      if (!files.isEmpty() || isPerEntry) {
+      if (!files.isEmpty() || options.isPerEntry()) {
         throw new BadInputException(
             "--system runs the faults of the catalogs, and --scenario those of a timeline; use one of them");
       }
-      Answers given = Answers.parse(answers, OptionStyle.FLAGS);
-      if (!answers.isEmpty()) {
+      Answers given = Answers.parse(options.answers(), OptionStyle.FLAGS);
+      if (options.hasAnswers()) {
         console.note(
             "--set applies only to this tuning; skew run and skew train read the file as it is");
       }
       return new TuneTarget.OwnSystem(
           given.applyTo(readSystem(system, console)),
-          faults,
+          options.faults(),
           adoption.adopts(),
           earlierSystem.map(path -> given.applyToEarlier(readSystem(path, console))));
     }
-    if (!answers.isEmpty()) {
+    if (options.hasAnswers()) {
       throw new BadInputException("--set answers the questions of a coverage map; add --system");
     }
     if (files.isEmpty()) {
       return new TuneTarget.Automatic(
           profile.value(),
           Objects.requireNonNullElse(model.value(), Model.DEFAULT),
-          faults,
+          options.faults(),
           adoption.adopts(),
-          simulates || hasSeeds || savesPlan() || isDryRun);
+          options.requestsAutomaticPlan() || hasSeeds || savesPlan() || isDryRun);
     }
-    if (!faults.isEmpty() || directory != null || isDryRun) {
+    if (!options.faults().isEmpty() || directory != null || isDryRun) {
       throw new BadInputException(
           "--faults, --save-plan and --dry-run apply to the automatic plan; remove --scenario");
     }
     return new TuneTarget.Timelines(
-        files.stream().map(path -> readScenario(path, console)).toList(), isPerEntry);
+        files.stream().map(path -> readScenario(path, console)).toList(), options.isPerEntry());
   }
 
   private ScenarioFile readScenario(Path path, Console console) {
@@ -212,7 +188,7 @@ final class TuneScenarios {
   boolean overridesProject() {
     return namedSystem != null
         || !files.isEmpty()
-        || isPerEntry
+        || options.isPerEntry()
         || namedProfile.isGiven()
         || !adoption.adopts()
         || model.value() != null;
@@ -227,20 +203,28 @@ final class TuneScenarios {
         + project.argument();
   }
 
-  /** The options with a leading space, for printed commands. */
-  String arguments() {
-    return files.stream()
-            .map(file -> " --scenario " + DisplayText.quoted(file.toString()))
-            .collect(Collectors.joining())
-        + (system == null ? "" : " --system " + DisplayText.quoted(system.toString()))
-        + (isPerEntry ? " --per-entry" : "")
-        + (faults.isEmpty() ? "" : " --faults " + String.join(",", faults))
-        + answers.stream()
-            .map(each -> " --set " + DisplayText.quoted(each))
-            .collect(Collectors.joining())
-        + profile.argument()
-        + adoption.argument()
-        + model.argument()
-        + project.argument();
+  /** The words of a command line that simulates the same runs. */
+  List<String> arguments() {
+    List<String> words = new ArrayList<>();
+    files.forEach(file -> words.addAll(List.of("--scenario", file.toString())));
+    if (system != null) {
+      words.addAll(List.of("--system", system.toString()));
+    }
+    if (options.isPerEntry()) {
+      words.add("--per-entry");
+    }
+    if (options.hasFaults()) {
+      words.addAll(List.of("--faults", String.join(",", options.faults())));
+    }
+    options.answers().forEach(answer -> words.addAll(List.of("--set", answer)));
+    profile.file().ifPresent(file -> words.addAll(List.of("--profile", file.toString())));
+    if (!adoption.adopts()) {
+      words.add("--no-adopt");
+    }
+    model().ifPresent(each -> words.addAll(List.of("--model", String.valueOf(each.number()))));
+    if (project.isIgnored()) {
+      words.add("--no-project");
+    }
+    return words;
   }
 }

@@ -2,11 +2,8 @@ package dev.skew.serve.cli.alert;
 
 import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneTarget;
-import dev.skew.judge.gate.Gate;
-import dev.skew.judge.gate.Requirement;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.map.coverage.MapStage;
 import dev.skew.map.report.MapCommands;
 import dev.skew.monitoring.input.ChartTemplate;
 import dev.skew.monitoring.input.RuleFiles;
@@ -23,14 +20,10 @@ import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.job.AuditDigest;
 import dev.skew.serve.job.ClientOptions;
-import dev.skew.world.fault.Quantities;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the inputs of {@code tune} as the body of {@code POST /api/tunings}. */
@@ -64,8 +57,8 @@ record TuningSubmission(
         json -> {
           writeFiles(json);
           writeTarget(json);
-          writeRuns(json);
-          writeGate(json);
+          writeSeeds(json);
+          writeOptions(json);
           json.put("cache", usesCache)
               .put("jobs", jobs)
               .put("format", outputs.format().name().toLowerCase(Locale.ROOT))
@@ -135,13 +128,11 @@ record TuningSubmission(
     if (target instanceof TuneTarget.OwnSystem own) {
       json.put("system", text(own.system()))
           .putIfPresent("againstSystem", own.earlier().map(TuningSubmission::text))
-          .put("faults", own.faults())
           .put("adopt", own.adopts());
     } else if (target instanceof TuneTarget.Timelines timelines) {
-      json.put("scenario", timelines.scenarios().stream().map(TuningSubmission::text).toList())
-          .put("perEntry", timelines.isPerEntry());
+      json.put("scenario", timelines.scenarios().stream().map(TuningSubmission::text).toList());
     } else if (target instanceof TuneTarget.Automatic automatic) {
-      json.put("faults", automatic.faults()).put("adopt", automatic.adopts());
+      json.put("adopt", automatic.adopts());
     }
   }
 
@@ -150,18 +141,9 @@ record TuningSubmission(
     return file.text().contains("\n") ? file.text() : file.text() + "\n";
   }
 
-  private void writeRuns(JsonObject json) {
+  private void writeSeeds(JsonObject json) {
     TuneRequest request = inputs.request();
-    json.put("firstSeed", request.seeds().first())
-        .put("lastSeed", request.seeds().last())
-        .put("baseline", new TreeMap<>(request.noise().weeklyRates()))
-        .put("exhaustive", request.effort().isExhaustive())
-        .putIfPresent(
-            "until",
-            Optional.of(request.effort().until())
-                .filter(stage -> stage != MapStage.COMPLETE)
-                .map(MapStage::label))
-        .putIfPresent("timeBudget", request.effort().timeBudget().map(Quantities::duration));
+    json.put("firstSeed", request.seeds().first()).put("lastSeed", request.seeds().last());
     request
         .noise()
         .quietSeeds()
@@ -169,14 +151,9 @@ record TuningSubmission(
             seeds -> json.put("firstQuietSeed", seeds.first()).put("lastQuietSeed", seeds.last()));
   }
 
-  private void writeGate(JsonObject json) {
-    Gate gate = inputs.request().gate();
-    json.putUnlessEmpty(
-            "require",
-            gate.requirements().stream().map(Requirement::text).collect(Collectors.joining(",")))
-        .put("allowUntested", gate.allowsUntested())
-        .put("allowUndelivered", gate.allowsUndelivered())
-        .put("allowAssumed", gate.allowsAssumed());
+  /** The text of the system already has the answers of {@code --set}. */
+  private void writeOptions(JsonObject json) {
+    inputs.request().options().toJson().remove(List.of("set")).forEachEntry(json::put);
   }
 
   private ClientOptions client() {

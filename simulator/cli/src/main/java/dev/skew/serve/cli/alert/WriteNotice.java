@@ -3,21 +3,30 @@ package dev.skew.serve.cli.alert;
 import dev.skew.map.trial.Seeds;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.job.TuningOutcome;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /**
  * Says what {@code --write} has written, and how to validate it.
  *
- * @param options the options that a validation repeats, each with a leading space
+ * @param repeatedArguments the unquoted words that the validation takes over from this tuning
  */
 record WriteNotice(
-    String program, List<Path> tunedRules, String options, boolean hasHistory, Console console) {
+    String program,
+    List<Path> tunedRules,
+    List<String> repeatedArguments,
+    boolean hasHistory,
+    Console console) {
 
-  /** Takes the path that the option names, and the files that were written there. */
+  /**
+   * Prints the notice.
+   *
+   * @param named the path that {@code --write} names
+   * @param written the files that were written there
+   */
   void print(
       RuleOutput output, Path named, List<Path> written, FinishedTuning tuning, Seeds tuned) {
     TuningOutcome outcome = tuning.outcome();
@@ -34,21 +43,21 @@ record WriteNotice(
   }
 
   private void suggestValidation(String target, List<Path> earlierRules, Seeds tuned) {
-    SeedRange used = new SeedRange(tuned.first(), tuned.last());
-    String against =
-        earlierRules.stream()
-            .map(path -> " --against " + DisplayText.quoted(path.toString()))
-            .collect(Collectors.joining());
+    List<String> words = new ArrayList<>(List.of("tune", target));
+    earlierRules.forEach(path -> words.addAll(List.of("--against", path.toString())));
+    words.addAll(repeatedArguments);
+    words.addAll(List.of("--seeds", rangeAfter(tuned)));
     console.printf(
-        "%nRecommended rules written to %s. To validate them on new seeds:%n  %s tune %s%s --seeds %d..%d%n",
-        target,
-        program,
-        DisplayText.quoted(target),
-        against + options,
-        used.last() + 1,
-        used.last() + used.count());
+        "%nRecommended rules written to %s. To validate them on new seeds:%n  %s %s%n",
+        target, program, words.stream().map(DisplayText::quoted).collect(Collectors.joining(" ")));
     if (hasHistory) {
       console.println("Repeat the history options to include its false positives.");
     }
+  }
+
+  /** As many seeds as the tuning had, none of which it has used. */
+  private static String rangeAfter(Seeds tuned) {
+    long count = tuned.last() - tuned.first() + 1;
+    return (tuned.last() + 1) + ".." + (tuned.last() + count);
   }
 }

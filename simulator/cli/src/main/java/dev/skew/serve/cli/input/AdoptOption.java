@@ -14,9 +14,4 @@ public final class AdoptOption {
   public boolean adopts() {
     return !isOff;
   }
-
-  /** The option with a leading space, for printed commands; empty if it was not given. */
-  public String argument() {
-    return isOff ? " --no-adopt" : "";
-  }
 }

@@ -16,6 +16,10 @@ public final class ProjectOption {
       description = "Ignore the project that skew init wrote to the working directory.")
   private boolean isIgnored;
 
+  public boolean isIgnored() {
+    return isIgnored;
+  }
+
   public Optional<Project> find(Services services) {
     return isIgnored ? Optional.empty() : Project.find(services.directory());
   }

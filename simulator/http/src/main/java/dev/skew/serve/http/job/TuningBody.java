@@ -1,17 +1,15 @@
 package dev.skew.serve.http.job;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.alerts.TuneRequest;
+import dev.skew.alerts.TuneOptions;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.report.TuneFormat;
 import dev.skew.history.review.AnswerReader;
 import dev.skew.history.threshold.SearchPolicy;
-import dev.skew.judge.gate.Gate;
-import dev.skew.judge.gate.Requirement;
-import dev.skew.map.coverage.MapStage;
-import dev.skew.map.trial.RoutineRates;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.map.trial.Seeds;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.rehearse.scenario.Model;
@@ -21,89 +19,71 @@ import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
 import dev.skew.serve.http.scenario.UploadedFiles;
 import dev.skew.serve.job.ClientOptions;
-import dev.skew.serve.job.TimeBudgetText;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of {@code POST /api/tunings}; openapi.yaml describes the fields.
- *
- * @param alertmanager another name for {@code routing}
- * @param audited can have credentials, and is never stored
+ * The body of {@code POST /api/tunings}: the shared options, and the fields that HTTP has in its
+ * own form, such as files. openapi.yaml describes them.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-record TuningBody(
-    @Nullable JsonNode rules,
-    @Nullable JsonNode against,
-    @Nullable String routing,
-    @Nullable String alertmanager,
-    @Nullable String profile,
-    @Nullable String require,
-    @Nullable Boolean allowUntested,
-    @Nullable Boolean allowUndelivered,
-    @Nullable Boolean allowAssumed,
-    @Nullable JsonNode baseline,
-    @Nullable JsonNode scenario,
-    @Nullable JsonNode system,
-    @Nullable List<String> faults,
-    @Nullable List<String> set,
-    @Nullable Long firstSeed,
-    @Nullable Long lastSeed,
-    @Nullable Integer model,
-    @Nullable JsonNode againstSystem,
-    @Nullable Boolean perEntry,
-    @Nullable Boolean adopt,
-    @Nullable Long firstQuietSeed,
-    @Nullable Long lastQuietSeed,
-    @Nullable JsonNode history,
-    @Nullable String pageBudget,
-    @Nullable String holdout,
-    @Nullable String episodes,
-    @Nullable Boolean simulate,
-    @Nullable Boolean cache,
-    @Nullable Integer jobs,
-    @Nullable String format,
-    @Nullable Boolean details,
-    @Nullable Boolean export,
-    @Nullable Boolean exhaustive,
-    @Nullable String timeBudget,
-    @Nullable String until,
-    @Nullable ClientOptions client,
-    @JsonProperty("monitoring") @Nullable List<@Nullable SourceText> audited) {
+final class TuningBody extends TuneOptions {
 
   private static final long MAX_SEEDS = 1000;
 
   /** A server is shared, so it runs no more seeds than this unless the request asks for them. */
   private static final int MAX_DEFAULT_SEEDS = 20;
 
-  /** A JSON null counts as an absent field. */
-  TuningBody {
-    against = nullIfAbsent(against);
-    baseline = nullIfAbsent(baseline);
-    scenario = nullIfAbsent(scenario);
-    system = nullIfAbsent(system);
-    againstSystem = nullIfAbsent(againstSystem);
-  }
+  private @Nullable JsonNode rules;
+  private @Nullable String routing;
 
-  private static @Nullable JsonNode nullIfAbsent(@Nullable JsonNode value) {
-    return RuleField.isAbsent(value) ? null : value;
-  }
+  /** Another name for {@code routing}. */
+  private @Nullable String alertmanager;
+
+  private @Nullable String profile;
+  private @Nullable Long firstSeed;
+  private @Nullable Long lastSeed;
+  private @Nullable Long firstQuietSeed;
+  private @Nullable Long lastQuietSeed;
+  private @Nullable String episodes;
+
+  @JsonSetter(nulls = Nulls.SKIP)
+  @Nullable JsonNode against;
+
+  @JsonSetter(nulls = Nulls.SKIP)
+  @Nullable JsonNode scenario;
+
+  @JsonSetter(nulls = Nulls.SKIP)
+  @Nullable JsonNode system;
+
+  @JsonSetter(nulls = Nulls.SKIP)
+  @Nullable JsonNode againstSystem;
+
+  /** Can have credentials, and is never stored. */
+  @JsonProperty("monitoring")
+  @Nullable List<@Nullable SourceText> audited;
+
+  @Nullable JsonNode history;
+  @Nullable Integer model;
+  @Nullable Boolean adopt;
+  @Nullable Boolean cache;
+  @Nullable Integer jobs;
+  @Nullable String format;
+  @Nullable Boolean details;
+  @Nullable Boolean export;
+  @Nullable ClientOptions client;
 
   /** Rejects fields that belong to different kinds of tuning. */
   void requireOneTarget() {
-    if (system != null && (scenario != null || Boolean.TRUE.equals(perEntry))) {
+    if (system != null && (scenario != null || isPerEntry())) {
       throw HttpProblem.badRequest(
           "system runs the faults of the catalogs, and scenario those of a timeline; send one of them");
     }
-    if (scenario != null && faults != null) {
+    if (scenario != null && hasFaults()) {
       throw HttpProblem.badRequest("faults selects automatic faults; remove it or the scenario");
     }
-    if (set != null && system == null) {
+    if (hasAnswers() && system == null) {
       throw HttpProblem.badRequest("set answers the questions of a coverage map; add system");
     }
     if (againstSystem != null && system == null) {
@@ -126,44 +106,15 @@ record TuningBody(
    */
   TuningBody stored(MonitoringRequest files, Model effective) {
     String redacted = files.routing() == null ? null : files.routingWithoutCredentials();
-    return new TuningBody(
-        RuleField.resolved("rules", files.rules(), effective),
-        RuleField.resolved("against", against, effective),
-        alertmanager == null ? redacted : null,
-        alertmanager == null ? null : redacted,
-        files.profile(),
-        require,
-        allowUntested,
-        allowUndelivered,
-        allowAssumed,
-        baseline,
-        scenario,
-        system,
-        faults,
-        set,
-        firstSeed,
-        lastSeed,
-        model,
-        againstSystem,
-        perEntry,
-        adopt,
-        firstQuietSeed,
-        lastQuietSeed,
-        HistoryField.of(history).map(HistoryField::stored).orElse(null),
-        pageBudget,
-        holdout,
-        episodes,
-        simulate,
-        cache,
-        jobs,
-        format,
-        details,
-        export,
-        exhaustive,
-        timeBudget,
-        until,
-        client,
-        null);
+    TuningBody stored =
+        JsonText.mapper().convertValue(toJson().remove(List.of("monitoring")), TuningBody.class);
+    stored.rules = RuleField.resolved("rules", files.rules(), effective);
+    stored.against = RuleField.resolved("against", against, effective);
+    stored.routing = alertmanager == null ? redacted : null;
+    stored.alertmanager = alertmanager == null ? null : redacted;
+    stored.profile = files.profile();
+    stored.history = HistoryField.of(history).map(HistoryField::stored).orElse(null);
+    return stored;
   }
 
   /** Why a job could not resume from the stored request. */
@@ -199,75 +150,17 @@ record TuningBody(
 
   /** Whether it asks for the automatic plan, or chooses its seeds. */
   boolean requestsRuns() {
-    return Boolean.TRUE.equals(simulate) || firstSeed != null || lastSeed != null;
+    return requestsAutomaticPlan() || firstSeed != null || lastSeed != null;
   }
 
-  TuneRequest.Effort effort() {
-    return new TuneRequest.Effort(
-        Boolean.TRUE.equals(exhaustive),
-        Optional.ofNullable(timeBudget)
-            .map(text -> HttpProblem.parse("timeBudget", () -> TimeBudgetText.parse(text))),
-        lastStage());
-  }
-
-  private MapStage lastStage() {
-    return until == null
-        ? MapStage.COMPLETE
-        : Stream.of(MapStage.values())
-            .filter(each -> each.label().equals(until))
-            .findFirst()
-            .orElseThrow(
-                () -> HttpProblem.badRequest("until must be losses, provisional or complete"));
-  }
-
-  Gate gate(boolean isRouted) {
-    List<Requirement> requirements =
-        require == null
-            ? List.of()
-            : HttpProblem.parse("require", () -> Requirement.parse(require));
-    return new Gate(
-        requirements,
-        isRouted,
-        Boolean.TRUE.equals(allowUntested),
-        Boolean.TRUE.equals(allowUndelivered),
-        Boolean.TRUE.equals(allowAssumed));
-  }
-
-  SearchPolicy policy() {
+  SearchPolicy policyWithAnswers() {
     if (episodes == null) {
-      return terms();
+      return policy();
     }
     if (HistoryField.of(history).isEmpty()) {
       throw HttpProblem.badRequest("episodes applies to recorded history; add history");
     }
-    return terms().withAnswers(AnswerReader.read("episodes", episodes));
-  }
-
-  private SearchPolicy terms() {
-    SearchPolicy budgeted =
-        pageBudget == null
-            ? SearchPolicy.DEFAULT
-            : HttpProblem.parse("pageBudget", () -> SearchPolicy.DEFAULT.withBudget(pageBudget));
-    return holdout == null
-        ? budgeted
-        : HttpProblem.parse("holdout", () -> budgeted.withHoldout(holdout));
-  }
-
-  Map<String, Double> rates() {
-    if (baseline == null) {
-      return Map.of();
-    }
-    if (!baseline.isTextual() && !baseline.isObject()) {
-      throw HttpProblem.badRequest(
-          "baseline must be \"off\" or weekly rates such as {\"rolling-restart\": 2}");
-    }
-    if (baseline.isTextual()) {
-      return HttpProblem.parse("baseline", () -> RoutineRates.parse(baseline.asText()));
-    }
-    Map<String, Double> rates = new TreeMap<>();
-    baseline.forEachEntry(
-        (event, rate) -> rates.put(event, rate.isNumber() ? rate.asDouble() : Double.NaN));
-    return HttpProblem.parse("baseline", () -> RoutineRates.checked(rates));
+    return policy().withAnswers(AnswerReader.read("episodes", episodes));
   }
 
   Seeds seeds(TuneTarget target) {

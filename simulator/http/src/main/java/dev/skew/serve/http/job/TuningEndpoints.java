@@ -73,7 +73,7 @@ public record TuningEndpoints(
 
   /** The files to audit can be as large as those of a draft. */
   private CompletionStage<TuningBody> body(Call call) {
-    return call.jsonWithFiles(TuningBody.class, TuningBody::audited, blocking);
+    return call.jsonWithFiles(TuningBody.class, body -> body.audited, blocking);
   }
 
   /** A request, and the job that has planned its runs. */
@@ -103,10 +103,10 @@ public record TuningEndpoints(
   }
 
   private CompletionStage<HttpResponse> listPlan(Call call, TuningBody body) {
-    if (body.scenario() != null) {
+    if (body.scenario != null) {
       throw HttpProblem.badRequest("a scenario has its own faults and needs no plan; remove it");
     }
-    if (body.require() != null || body.format() != null || Boolean.TRUE.equals(body.export())) {
+    if (body.hasRequirements() || body.format != null || Boolean.TRUE.equals(body.export)) {
       throw HttpProblem.badRequest("a plan has no results; remove require, format and export");
     }
     Planned planned = prepare(call, () -> reader.readForPlan(body));

@@ -74,20 +74,21 @@ public record TuningReader(
 
   private TuningSpec read(TuningBody body, boolean requestsRuns) {
     body.requireOneTarget();
+    body.validate(OptionStyle.FIELDS);
     Selection selection = select(body, requestsRuns);
     TuneTarget target = selection.target();
     TuningBody stored = body.stored(selection.files(), target.model());
     MonitoringSetup monitoring = stored.monitoring().read(selection.reference());
-    Optional<ClientOptions> client = Optional.ofNullable(body.client());
+    Optional<ClientOptions> client = Optional.ofNullable(body.client);
     Optional<ClientOptions.Names> names = client.map(ClientOptions::names);
     String routingName = names.map(ClientOptions.Names::routing).orElse("routing");
     Optional<RuleFile> against =
-        Optional.ofNullable(stored.against())
+        Optional.ofNullable(stored.against)
             .map(files -> new MonitoringRequest(files, null, null))
             .map(files -> files.read("against", selection.reference()).rules())
             .map(file -> renamed(file, names.map(ClientOptions.Names::against)));
     Optional<HistoryRequest> history =
-        HistoryField.of(body.history()).map(field -> field.read(sources));
+        HistoryField.of(body.history).map(field -> field.read(sources));
     TuneRequest request =
         new TuneRequest(
             renamed(rules(selection, monitoring), names.map(ClientOptions.Names::rules)),
@@ -96,9 +97,8 @@ public record TuningReader(
             body.uploads().orElseGet(() -> selection.files().audited(monitoring, routingName)),
             target,
             body.seeds(target),
-            body.effort(),
-            new TuneRequest.NoiseSources(body.rates(), body.quietSeeds(), history, body.policy()),
-            body.gate(monitoring.routing().isPresent()),
+            new TuneRequest.NoiseSources(body.quietSeeds(), history, body.policyWithAnswers()),
+            stored,
             client.isPresent() ? OptionStyle.FLAGS : OptionStyle.FIELDS);
 
     Optional<TuneFormat> format = body.reportFormat();
@@ -108,13 +108,13 @@ public record TuningReader(
         new JobOrder(
             JsonText.of(stored),
             monitoring.notes().with(request.notes()),
-            JobResponses.parallelRuns(body.jobs())),
+            JobResponses.parallelRuns(body.jobs)),
         new TuningTask.Options(
             monitoring.files().sources(),
-            !Boolean.FALSE.equals(body.cache()),
+            !Boolean.FALSE.equals(body.cache),
             format,
-            Boolean.TRUE.equals(body.details()),
-            Boolean.TRUE.equals(body.export()),
+            Boolean.TRUE.equals(body.details),
+            Boolean.TRUE.equals(body.export),
             client),
         body.obstacle());
   }
@@ -134,38 +134,34 @@ public record TuningReader(
   }
 
   private Selection select(TuningBody body, boolean requestsRuns) {
-    if (body.scenario() != null) {
-      return timelines(body.scenario(), body);
+    if (body.scenario != null) {
+      return timelines(body.scenario, body);
     }
-    List<String> faults = Objects.requireNonNullElse(body.faults(), List.of());
-    if (faults.stream().anyMatch(Objects::isNull)) {
-      throw HttpProblem.badRequest("faults must be a list of names, got null in it");
-    }
-    boolean adopts = !Boolean.FALSE.equals(body.adopt());
-    if (body.system() != null) {
-      return ownSystem(body, faults, adopts);
+    boolean adopts = !Boolean.FALSE.equals(body.adopt);
+    if (body.system != null) {
+      return ownSystem(body, adopts);
     }
     Model model =
-        Objects.requireNonNullElse(ScenarioDirectory.selectedModel(body.model()), Model.DEFAULT);
+        Objects.requireNonNullElse(ScenarioDirectory.selectedModel(body.model), Model.DEFAULT);
     Scenario reference = body.monitoring().referenceScenario();
     return new Selection(
-        new TuneTarget.Automatic(reference.monitoring(), model, faults, adopts, requestsRuns),
+        new TuneTarget.Automatic(
+            reference.monitoring(), model, body.faults(), adopts, requestsRuns),
         body.monitoring(),
         reference);
   }
 
-  private Selection ownSystem(TuningBody body, List<String> faults, boolean adopts) {
-    ScenarioSource source = resolve(body.system(), body);
+  private Selection ownSystem(TuningBody body, boolean adopts) {
+    ScenarioSource source = resolve(body.system, body);
     MonitoringRequest files = scenarios.monitoring(source, body.monitoring());
-    Answers answers =
-        Answers.parse(Objects.requireNonNullElse(body.set(), List.of()), OptionStyle.FIELDS);
+    Answers answers = Answers.parse(body.answers(), OptionStyle.FIELDS);
     ScenarioFile system = answers.applyTo(system(source, files));
     Optional<ScenarioFile> earlier =
-        Optional.ofNullable(body.againstSystem())
+        Optional.ofNullable(body.againstSystem)
             .map(given -> system(resolve(given, body), files))
             .map(answers::applyToEarlier);
     return new Selection(
-        new TuneTarget.OwnSystem(system, faults, adopts, earlier), files, system.scenario());
+        new TuneTarget.OwnSystem(system, body.faults(), adopts, earlier), files, system.scenario());
   }
 
   private ScenarioFile system(ScenarioSource source, MonitoringRequest files) {
@@ -186,12 +182,10 @@ public record TuningReader(
     List<ScenarioFile> read =
         all.stream().map(source -> source.asFile(factory.read(source, files))).toList();
     return new Selection(
-        new TuneTarget.Timelines(read, Boolean.TRUE.equals(body.perEntry())),
-        files,
-        read.get(0).scenario());
+        new TuneTarget.Timelines(read, body.isPerEntry()), files, read.get(0).scenario());
   }
 
   private ScenarioSource resolve(@Nullable JsonNode given, TuningBody body) {
-    return scenarios.resolve(given).withModel(body.model());
+    return scenarios.resolve(given).withModel(body.model);
   }
 }

@@ -148,6 +148,8 @@ class TuningEndpointsIT {
   void optionsThatDoNotFitAreRefused() {
     Map.<Map<String, ?>, String>of(
             Map.of("jobs", 0), "jobs must be at least 1",
+            Map.of("until", "soon"), "until: must be one of losses, provisional, complete",
+            Map.of("until", 0), "until: must be one of",
             Map.of("format", "pdf"), "format must be text",
             Map.of("format", "junit"), "add require",
             Map.of("firstQuietSeed", 5), "lastQuietSeed is required",
@@ -158,6 +160,12 @@ class TuningEndpointsIT {
         .forEach(
             (change, remedy) ->
                 assertThat(submit(change).path("detail").asText()).contains(remedy));
+  }
+
+  @Test
+  void anUnknownFieldIsRefusedWithTheNamesOfAllFields() {
+    assertThat(submit(Map.of("budget", "2m")).path("detail").asText())
+        .contains("unknown field 'budget'", "monitoring", "timeBudget");
   }
 
   @Test

@@ -18,6 +18,11 @@ public enum OptionStyle {
     return prefix() + option;
   }
 
+  /** Names an option whose flag is spelled differently from its field. */
+  public String name(String flag, String field) {
+    return name(this == FLAGS ? flag : field);
+  }
+
   public BadInputException invalid(String option, @Nullable String problem) {
     return new BadInputException(name(option) + ": " + problem);
   }

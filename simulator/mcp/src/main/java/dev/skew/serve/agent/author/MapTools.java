@@ -1,13 +1,13 @@
 package dev.skew.serve.agent.author;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.alerts.TuneJob;
 import dev.skew.alerts.TuneListener;
+import dev.skew.alerts.TuneOptions;
 import dev.skew.alerts.TuneRequest;
 import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.report.TuneReport;
-import dev.skew.history.threshold.SearchPolicy;
-import dev.skew.judge.gate.Gate;
 import dev.skew.map.coverage.MapStage;
 import dev.skew.map.trial.Seeds;
 import dev.skew.monitoring.input.RuleFiles;
@@ -27,10 +27,8 @@ import dev.skew.setup.draft.Corrections;
 import dev.skew.setup.draft.MonitoringQuestions;
 import dev.skew.setup.project.ProjectWriter;
 import dev.skew.setup.project.StoredCorrections;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -44,13 +42,12 @@ record MapTools(TeamSystem system) implements ToolGroup {
 
   private String map(JsonNode arguments) {
     TeamFiles files = TeamFiles.completedBy(project(), NamedFiles.NONE);
-    List<String> faults = arguments.path("faults").valueStream().map(JsonNode::asText).toList();
-    MapStage until = MapStage.valueOf(constant(arguments.get("until")));
-    Duration limit = Duration.ofSeconds(arguments.get("seconds").asLong());
-    var target = new TuneTarget.OwnSystem(read(files.inUse()), faults, true, Optional.empty());
+    TuneOptions options = options(arguments);
+    MapStage until = options.until();
+    var target =
+        new TuneTarget.OwnSystem(read(files.inUse()), options.faults(), true, Optional.empty());
     RuleFiles rules = RuleFiles.onSystem(files.inUse().rules(), target.system().scenario());
-    TuneRequest request =
-        request(files, target, rules, new TuneRequest.Effort(false, Optional.of(limit), until));
+    TuneRequest request = request(files, target, rules, options);
 
     TuneReport report =
         new TuneJob(request, system.cache())
@@ -59,12 +56,19 @@ record MapTools(TeamSystem system) implements ToolGroup {
 
     MapReply.View view =
         arguments.path("show").isTextual()
-            ? MapReply.View.valueOf(constant(arguments.get("show")))
-            : MapReply.View.usual(until, faults);
+            ? MapReply.View.valueOf(arguments.get("show").asText().toUpperCase(Locale.ROOT))
+            : MapReply.View.usual(until, options.faults());
     String reply =
         TerminalWriter.text(new MapReply(report, until, questions(report, request)).document(view))
             + Workspace.warnings(warnings(request));
     return ToolText.page(reply, arguments.get("page").asInt());
+  }
+
+  /** Every argument is an option of the tuning, except those that shape the reply. */
+  private static TuneOptions options(JsonNode arguments) {
+    ObjectNode properties = arguments.deepCopy();
+    properties.put("timeBudget", arguments.get("seconds").asLong() + "s");
+    return TuneOptions.of(properties.remove(List.of("seconds", "show", "page")));
   }
 
   /** The questions that the draft asks, but of the project's files as they are now. */
@@ -75,10 +79,6 @@ record MapTools(TeamSystem system) implements ToolGroup {
             report.plan().orElseThrow().adoption(), request.routing(), name -> name, notes)
         .ask(stored);
     return notes.questions();
-  }
-
-  private static String constant(JsonNode label) {
-    return label.asText().toUpperCase(Locale.ROOT);
   }
 
   private Project project() {
@@ -103,7 +103,7 @@ record MapTools(TeamSystem system) implements ToolGroup {
   }
 
   private static TuneRequest request(
-      TeamFiles files, TuneTarget target, RuleFiles rules, TuneRequest.Effort effort) {
+      TeamFiles files, TuneTarget target, RuleFiles rules, TuneOptions options) {
     Optional<SourceText> routing = files.routingFile();
     return new TuneRequest(
         rules.merged(),
@@ -112,10 +112,8 @@ record MapTools(TeamSystem system) implements ToolGroup {
         files.toAudit(rules.sources()),
         target,
         Seeds.of(1, target.defaultSeedCount()),
-        effort,
-        new TuneRequest.NoiseSources(
-            Map.of(), Optional.empty(), Optional.empty(), SearchPolicy.DEFAULT),
-        new Gate(List.of(), routing.isPresent(), false, false, false),
+        new TuneRequest.NoiseSources(Optional.empty(), Optional.empty(), options.policy()),
+        options,
         OptionStyle.FIELDS);
   }
 
