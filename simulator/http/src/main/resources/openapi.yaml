@@ -6623,6 +6623,20 @@ components:
         lastSeed: { type: integer, description: "The range needs at least two seeds (default: 20 seeds with a scenario, 2 with a system, otherwise 4)." }
         client: { $ref: "#/components/schemas/TuningClient" }
         # Generated from TuneOptions by .ci/update.
+        allowAssumed: {"type":"boolean","description":"Let the requirements rely on what Skew has assumed: the meaning of metrics that it does not know, and unconfirmed settings of your system."}
+        allowUndelivered: {"type":"boolean","description":"Let the requirements pass although the routing drops or mutes some alerts."}
+        allowUntested: {"type":"boolean","description":"Let the requirements pass although some faults are not tested, or some rules are skipped, too long or match no series."}
+        baseline: {"description":"How often per week harmless events occur, which should not page, such as rolling-restart=2,pause=0; 'off' simulates none. It can also be an object with the rate of each event.","type":["string","object"],"additionalProperties":{"type":"number"}}
+        exhaustive: {"type":"boolean","description":"Simulate every run of a coverage map in full, instead of only the part that decides its result."}
+        faults: {"description":"Run only these faults (default: the planned faults). In a coverage map, the name of a component selects its faults, and 'all' selects every fault that applies.","type":"array","items":{"type":"string"}}
+        holdout: {"type":"string","description":"Share of the history, at its end, that is set aside to check the recommended settings (default: 33%)."}
+        pageBudget: {"type":"string","description":"False pages that one rule may cause in the history (default: 2/week). If you set this, recurring episodes outside your incidents are noise even for a rule that has no incident."}
+        perEntry: {"type":"boolean","description":"Treat each timeline entry of a scenario as a fault of its own and run all of them with every seed, as an automatic plan does."}
+        require: {"type":"string","description":"Requirements on the rules, such as recall>=0.95,p95-delay<=2m,false-pages<=1/week or, for a coverage map, silent-harm<=5%,new-gaps<=0. With `routing`, they apply to notifications instead of firing alerts. `new-gaps` needs `against` or `againstSystem`."}
+        set: {"description":"Answer a question of the coverage map, such as api:db.timeout=none, without changing the system's file.","type":"array","items":{"type":"string"},"maxItems":1000}
+        simulate: {"type":"boolean","description":"With a history, also run the automatic plan. A choice of faults, seeds or routine events implies it, as does a requirement on recall, delay or precision if no incident is listed."}
+        timeBudget: {"type":"string","description":"Stop a coverage map after this time, such as 2m, and report which faults were not run. The next call continues from the cache. The time starts again if the job resumes."}
+        until: {"type":"string","enum":["losses","provisional","complete"],"description":"End a coverage map after this stage (default: complete). 'losses' runs the total loss of each component, as a quick check. 'provisional' runs every fault, with the assumed settings. 'complete' adds the reruns with other settings, which give the questions and the final results."}
         # End of the generated properties.
     TuningClient:
       type: object

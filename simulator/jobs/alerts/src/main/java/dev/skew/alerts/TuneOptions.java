@@ -40,8 +40,8 @@ public class TuneOptions {
       paramLabel = "NAME",
       split = ",",
       description = {
-        "Run only these faults. In a coverage map, the name of a component selects its faults, "
-            + "and 'all' selects every fault that applies.",
+        "Run only these faults (default: the planned faults). In a coverage map, the name of a "
+            + "component selects its faults, and 'all' selects every fault that applies.",
         "--dry-run lists the names."
       })
   private @Nullable List<String> faults;

@@ -94,8 +94,9 @@ import picocli.CommandLine.Parameters;
 @OptionGroup(
     title = "What is simulated",
     names =
-        "--dry-run --save-plan --scenario --per-entry --seeds --quiet-seeds --routine "
-            + "--profile --no-adopt --model --no-project")
+        "--dry-run --save-plan --scenario --seeds --quiet-seeds --profile --no-adopt --model "
+            + "--no-project",
+    restOf = TuneOptions.class)
 @OptionGroup(title = "Where it runs", names = "--jobs --cache --no-cache --server --token")
 @OptionGroup(
     title = "Connection to Prometheus",

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.help;
 
+import java.lang.reflect.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -135,7 +136,19 @@ final class CommandHelp {
   }
 
   private List<OptionSpec> members(OptionGroup group) {
-    return Stream.of(group.names().split(" ", -1)).map(this::option).toList();
+    List<OptionSpec> grouped = groups().stream().flatMap(this::namedBy).toList();
+    Stream<OptionSpec> rest =
+        command.options().stream()
+            .filter(each -> isDeclaredIn(group.restOf(), each) && !grouped.contains(each));
+    return Stream.concat(namedBy(group), rest).toList();
+  }
+
+  private Stream<OptionSpec> namedBy(OptionGroup group) {
+    return Stream.of(group.names().split(" ", -1)).map(this::option);
+  }
+
+  private static boolean isDeclaredIn(Class<?> mixin, OptionSpec option) {
+    return option.userObject() instanceof Member member && member.getDeclaringClass() == mixin;
   }
 
   private OptionSpec option(String name) {

@@ -20,6 +20,9 @@ public @interface OptionGroup {
   /** One name of each option, separated by spaces, the most used first. */
   String names();
 
+  /** A mixin whose options this group also lists, unless a group names them. */
+  Class<?> restOf() default Void.class;
+
   /** Holds the repeated annotations. */
   @Retention(RetentionPolicy.RUNTIME)
   @Target(ElementType.TYPE)
