@@ -62,7 +62,7 @@ final class TuningBody extends TuneOptions {
 
   /** Can have credentials, and is never stored. */
   @JsonProperty("monitoring")
-  @Nullable List<@Nullable SourceText> audited;
+  private @Nullable List<@Nullable SourceText> audited;
 
   @Nullable JsonNode history;
   @Nullable Integer model;
@@ -73,6 +73,10 @@ final class TuningBody extends TuneOptions {
   @Nullable Boolean details;
   @Nullable Boolean export;
   @Nullable ClientOptions client;
+
+  @Nullable List<@Nullable SourceText> audited() {
+    return audited;
+  }
 
   /** Rejects fields that belong to different kinds of tuning. */
   void requireOneTarget() {

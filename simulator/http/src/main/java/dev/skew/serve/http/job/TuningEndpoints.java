@@ -73,7 +73,7 @@ public record TuningEndpoints(
 
   /** The files to audit can be as large as those of a draft. */
   private CompletionStage<TuningBody> body(Call call) {
-    return call.jsonWithFiles(TuningBody.class, body -> body.audited, blocking);
+    return call.jsonWithFiles(TuningBody.class, TuningBody::audited, blocking);
   }
 
   /** A request, and the job that has planned its runs. */
