@@ -78,10 +78,14 @@ final class StepVerdicts {
         progress
             .held
             .flatMap(held -> conditions.missingSeries(held, endNanos))
-            .or(() -> problemOfAlternatives(step))
-            .or(() -> heldRegardless(progress));
+            .or(() -> problemOfAlternatives(step));
     if (doubt.isPresent()) {
       return notTested(progress, awaited(step), doubt.get());
+    }
+    if (hasHeldRegardless(progress)) {
+      String reason = "it already held before the first fault, so it shows no consequence of it";
+      expect(progress, awaited(step), CheckResult.fails(reason));
+      return result(progress, Status.MISSED, OptionalLong.of(atNanos), reason);
     }
     progress.held.ifPresent(
         held ->
@@ -177,12 +181,12 @@ final class StepVerdicts {
   }
 
   /** A command can wait for a normal state, but an observation must follow from the faults. */
-  private Optional<String> heldRegardless(StepProgress progress) {
+  private boolean hasHeldRegardless(StepProgress progress) {
     return progress
         .held
         .filter(held -> progress.step.command().isEmpty())
         .filter(held -> conditions.precedesFaults(held, progress.waitingNanos.orElseThrow()))
-        .map(held -> "it already held before the first fault, so it shows no consequence of it");
+        .isPresent();
   }
 
   /** Why none of the conditions for which a required step has waited in vain could have held. */

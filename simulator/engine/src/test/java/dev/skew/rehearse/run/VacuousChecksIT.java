@@ -48,7 +48,7 @@ class VacuousChecksIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"up == 0, EMERGED", "up == bool 0, NOT_CHECKED"})
+  @CsvSource({"up == 0, EMERGED", "up == bool 0, MISSED"})
   void aStepDoesNotEmergeFromWhatHeldBeforeTheFault(String query, StepResult.Status status) {
     String step = ", { after: down, when: { metric: %s } }]".formatted(query);
 

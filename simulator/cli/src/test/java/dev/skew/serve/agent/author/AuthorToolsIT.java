@@ -96,7 +96,7 @@ class AuthorToolsIT {
     assertThat(author.call("check", "scenario", Author.SCENARIO))
         .startsWith("Replay check: matches");
     assertThat(author.call("check", "scenario", Author.SCENARIO.replace("== 0", "== 1")))
-        .startsWith("Replay check: unchecked");
+        .startsWith("Replay check: not-reproduced");
     String byTheClock = "== 1 and on() (vector(time() % 60) > 25)";
     assertThat(author.call("check", "scenario", Author.SCENARIO.replace("== 0", byTheClock)))
         .startsWith("Replay check: not-reproduced");

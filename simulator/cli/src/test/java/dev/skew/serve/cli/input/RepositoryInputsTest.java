@@ -185,8 +185,7 @@ class RepositoryInputsTest {
     assertThat(terminal.in(root).type("tune", rules, "--dry-run").err())
         .contains("not using this project's", "scenario.yaml", "profile.yml", "alertmanager.yml");
     assertThat(terminal.type("tune", rules, "--dry-run", "--routing", routing).err())
-        .contains("scenario.yaml", "profile.yml")
-        .doesNotContain("alertmanager.yml");
+        .containsPattern("not using this project's \\S*scenario.yaml, \\S*profile.yml\\R");
 
     write("skew-project.yaml", "system: [");
     assertThat(terminal.type("tune", rules, "--dry-run").exitCode()).isZero();

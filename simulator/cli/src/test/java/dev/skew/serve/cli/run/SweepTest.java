@@ -110,7 +110,7 @@ class SweepTest {
     assertThat(text.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(text.out())
         .containsSubsequence(
-            "not met in 0 runs: a split brain is seen",
+            "met     in 0 runs: a split brain is seen",
             "5 passed, 0 failed",
             "FAILED: 1 expectation met by no seed",
             "What to do",

@@ -2,13 +2,11 @@ package dev.skew.history.threshold;
 
 import dev.skew.judge.statistics.RoundNumbers;
 import dev.skew.observe.telemetry.LabelMatcher;
-import dev.skew.observe.time.TimeRange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The levels and extremes of some series, from one pass over their values. */
@@ -158,15 +156,6 @@ final class ValueProfile {
     return isUpper
         ? Math.max(earlier.highest, later.highest)
         : Math.min(earlier.lowest, later.lowest);
-  }
-
-  /** The extreme of the buckets that overlap a range; NaN if they are empty. */
-  double extremeIn(TimeRange range, boolean isUpper) {
-    DoubleStream values =
-        IntStream.rangeClosed(bucketOf(range.fromMillis()), bucketOf(range.toMillis()))
-            .mapToDouble(bucket -> isUpper ? highs[bucket] : lows[bucket])
-            .filter(Double::isFinite);
-    return (isUpper ? values.max() : values.min()).orElse(Double.NaN);
   }
 
   long bucketMillis() {

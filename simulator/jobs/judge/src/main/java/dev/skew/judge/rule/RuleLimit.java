@@ -140,10 +140,6 @@ public final class RuleLimit {
     return threshold.symbol();
   }
 
-  public boolean isFactor() {
-    return multiple.isPresent();
-  }
-
   /** Whether the expression is nothing but this comparison. */
   public boolean isUnguarded() {
     return ExprTrees.stripParens(comparable).equals(threshold.comparison());
