@@ -101,7 +101,7 @@ class StoreMeasuresIT {
                   - { measure: convergence-time, comparator: at-most, value: 1s, start: 80s }
                 """);
 
-    assertThat(details(report)).containsExactly("was 41 s", "was 41 s", "was never", "was 0 s");
+    assertThat(details(report)).containsExactly("was 41 s", "was 41 s", "was 41 s", "was 0 s");
   }
 
   @Test

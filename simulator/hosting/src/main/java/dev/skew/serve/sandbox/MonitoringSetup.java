@@ -14,7 +14,6 @@ import dev.skew.runs.report.AlertWarnings;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -69,7 +68,7 @@ public record MonitoringSetup(
       return List.of();
     }
     Adoption asWritten = Adoption.onSystem(rules.groups(), List.of(), scenario, false);
-    Map<Rule, String> reasons = new IdentityHashMap<>(); // never iterated
+    IdentityHashMap<Rule, String> reasons = new IdentityHashMap<>(); // never iterated
     asWritten.alerts().stream()
         .filter(each -> !each.coverage().isTestable() && !RuleSet.contains(builtIn, each.rule()))
         .forEach(each -> reasons.put(each.rule(), each.reason(rules.skipped())));
