@@ -84,12 +84,20 @@ class InvalidCommandsIT {
     assertThat(report.verdict()).isEqualTo(Report.Verdict.UNDECIDED);
   }
 
+  @Test
+  void aKindOfFaultThatNeverStartsIsNotInvalidButLeavesTheRunUndecided() throws Exception {
+    Report report = run("etcd", "node crash --nodes all", "node pause --nodes leader");
+
+    assertThat(report.invalidCommands()).isEmpty();
+    assertThat(report.verdict()).isEqualTo(Report.Verdict.UNDECIDED);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
-      etcd     | node crash --nodes all                                  | node pause --nodes leader
+      etcd     | node crash --nodes all                                  | node crash --nodes leader
       etcd     | node crash --nodes etcd-0                               | etcd compact --via etcd-0
       etcd     | network heal                                            | writes resume
       etcd     | host cpu-hog --nodes etcd-0 --process job --duration 1s | host stop --nodes etcd-0 --process job
