@@ -366,13 +366,13 @@ public final class CourseReader {
         texts(
             paths.apply(FilePart.RUNBOOKS),
             "runbooks",
-            CourseDocuments::isRunbook,
-            CourseDocuments::runbook),
+            CourseResources::isRunbook,
+            CourseResources::runbook),
         texts(
             paths.apply(FilePart.DASHBOARDS),
             "dashboards in JSON",
-            CourseDocuments::isDashboard,
-            CourseDocuments::dashboard));
+            CourseResources::isDashboard,
+            CourseResources::dashboard));
   }
 
   private List<SourceText> rules(List<Path> paths, Scenario scenario) {

@@ -11,9 +11,9 @@ import dev.skew.training.course.GrafanaDashboard;
 import java.nio.file.Path;
 
 /** Recognizes and validates the runbooks and dashboards of a course. */
-final class CourseDocuments {
+final class CourseResources {
 
-  private CourseDocuments() {}
+  private CourseResources() {}
 
   static boolean isRunbook(Path file) {
     return TeamRunbooks.isMarkdown(file.toString())
