@@ -118,6 +118,13 @@ final class StepVerdicts {
           describe(unmet.get()) + violated.map(each -> "; " + whyStopped(each)).orElse(""));
     }
 
+    return asWritten(progress, results);
+  }
+
+  /** The result of a step that has happened and met its expectations. */
+  private StepResult asWritten(StepProgress progress, List<ExpectationResult> results) {
+    StoryStep step = progress.step;
+    long atNanos = progress.happenedNanos();
     String evidence =
         Stream.concat(
                 progress.held.map(StepCondition::describe).stream(),
