@@ -19,6 +19,8 @@ public final class PrimaryWatch {
   }
 
   /**
+   * Records which server is the primary at a time.
+   *
    * @param running the primary whose data counts now; empty while none runs
    */
   public void update(long atNanos, Optional<NodeId> running) {
