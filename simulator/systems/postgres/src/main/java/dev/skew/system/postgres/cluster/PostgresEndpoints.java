@@ -141,7 +141,7 @@ final class PostgresEndpoints implements Endpoints {
   /** A proxy judges a server by Patroni's port, even if a firewall blocks that of the queries. */
   private boolean isLinked(NodeId node) {
     Firewalls firewalls = new Firewalls(cluster);
-    return isProxied && firewalls.coverAllServers()
+    return (isProxied && firewalls.coverAllServers())
         ? firewalls.pass(client.id(), node, Packet.to(Patroni.PORT))
         : cluster.isLinked(client.id(), node);
   }
