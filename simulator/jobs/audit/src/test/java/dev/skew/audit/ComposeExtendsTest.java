@@ -87,6 +87,21 @@ class ComposeExtendsTest {
   void whatCannotBeFollowedMayMountTheRules(String reference) {
     Team team = Team.ON_COMPOSE.replacing(RULES_MOUNT, "    extends: " + reference + "\n");
 
-    assertThat(team.findings()).doesNotContain("error");
+    assertThat(team.findings()).doesNotContain("error").contains("note invalid-file");
+    assertThat(team.path("WebDown").isWired()).isEqualTo(Answer.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"prometheus, UNKNOWN", "alertmanager, UNKNOWN", "web, UNKNOWN", "host, YES"})
+  void anUnreadBaseLeavesOnlyWhatDependsOnTheServiceUnknown(String service, Answer isWired) {
+    String definition = "(?m)^  %s:.*\n(    .*\n)*".formatted(service);
+    String extending = "  %s: { extends: { file: common.yaml, service: base } }\n";
+    Team missing =
+        Team.ON_COMPOSE.replacing(
+            Team.COMPOSE, Team.COMPOSE.replaceFirst(definition, extending.formatted(service)));
+    Team invalid = missing.adding("common.yaml", "services: { base: { image: [a");
+
+    assertThat(missing.path("WebDown").isWired()).isEqualTo(isWired);
+    assertThat(invalid.path("WebDown").isWired()).isEqualTo(isWired);
   }
 }

@@ -145,6 +145,14 @@ public record Container(
     return definitions.stream().anyMatch(each -> each.has(key));
   }
 
+  /** The place of an {@code extends} that could not be followed. */
+  public Optional<Origin> unreadBase() {
+    return definitions.stream()
+        .flatMap(each -> each.part("extends").stream())
+        .findFirst()
+        .map(ConfigFile::origin);
+  }
+
   /** The directory from which Compose builds its image. It can lie outside the repository. */
   public Optional<String> buildContext() {
     return definitions.stream()

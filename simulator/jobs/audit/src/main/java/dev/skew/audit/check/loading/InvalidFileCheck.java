@@ -54,6 +54,7 @@ public final class InvalidFileCheck implements Check {
   public List<AuditFinding> run(Inspection inspection) {
     Wiring wiring = inspection.wiring();
     List<AuditFinding> findings = new ArrayList<>(new JinjaRefusals(wiring).findings());
+    findings.addAll(new UnreadServices(wiring).findings());
     wiring.unread().stream()
         .filter(each -> each.cause() == UnreadFile.Cause.INVALID)
         .forEach(each -> findings.addAll(unparsed(each, wiring)));
