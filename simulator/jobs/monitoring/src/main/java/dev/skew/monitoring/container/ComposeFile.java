@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** Finds the services of a Compose file, and the services that they extend. */
+/** Finds the services of a Compose file and the services that they extend, and merges them. */
 public final class ComposeFile {
   private static final int MAX_DEPTH = 10;
 
@@ -18,6 +18,9 @@ public final class ComposeFile {
    * @param file the file to which its paths are relative
    */
   public record Definition<F>(YamlValue value, F file) {}
+
+  /** The value of a key of a service, as one definition states it. */
+  public record Attribute<F>(String key, YamlValue value, F file) {}
 
   /** Opens the files that {@code extends} names. */
   public interface Opener<F> {
@@ -87,6 +90,35 @@ public final class ComposeFile {
       errors.accept(reference, "extends an unknown service; define it, or correct the name");
     }
     return parent.map(each -> new Definition<>(each, file.get()));
+  }
+
+  /**
+   * The values that remain when definitions are merged, in their order. A later value of a key adds
+   * its entries to an earlier one.
+   */
+  public static <F> List<Attribute<F>> merge(List<Definition<F>> definitions) {
+    List<Attribute<F>> remaining = new ArrayList<>();
+    for (Definition<F> definition : definitions) {
+      definition
+          .value()
+          .entries()
+          .forEach(
+              (key, value) -> {
+                boolean isStated = !value.hasTag("!reset") && !value.isEmpty();
+                if (discardsEarlier(value) || (isStated && key.matches("command|entrypoint"))) {
+                  remaining.removeIf(each -> each.key().equals(key));
+                }
+                if (isStated) {
+                  remaining.add(new Attribute<>(key, value, definition.file()));
+                }
+              });
+    }
+    return remaining;
+  }
+
+  /** Whether a service or a value has a tag that removes what earlier definitions state. */
+  public static boolean discardsEarlier(YamlValue value) {
+    return value.hasTag("!reset") || value.hasTag("!override");
   }
 
   /** An entry of {@code ports} in the short syntax, which has a colon if it is published. */

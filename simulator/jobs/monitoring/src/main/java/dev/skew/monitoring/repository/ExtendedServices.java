@@ -44,14 +44,14 @@ final class ExtendedServices implements ComposeFile.Opener<ConfigFile> {
     if (chain.size() == 1 || chain.get(0).value().at("extends") != null) {
       return service;
     }
+    chain.stream()
+        .filter(each -> !each.file().id().equals(compose.id()) && holdsTemplates(each.file().id()))
+        .forEach(each -> templates.add(each.file().originOf(each.value())));
     Map<String, ConfigTree> merged = new LinkedHashMap<>();
-    for (Definition<ConfigFile> each : chain) {
-      ConfigFile definition = each.file().part(each.value());
-      if (!definition.id().equals(compose.id()) && holdsTemplates(definition.id())) {
-        templates.add(definition.origin());
-      }
-      String directory = FileNames.directoryFrom(compose.id(), definition.id());
-      definition.entries().forEach((key, value) -> apply(key, value, directory, merged));
+    for (ComposeFile.Attribute<ConfigFile> each : ComposeFile.merge(chain)) {
+      String directory = FileNames.directoryFrom(compose.id(), each.file().id());
+      ConfigTree value = moved(each.key(), each.file().part(each.value()), directory);
+      merged.merge(each.key(), value, ExtendedServices::combine);
     }
     return new Mapping(merged, service.origin()).without("extends").toFile(service);
   }
@@ -65,16 +65,6 @@ final class ExtendedServices implements ComposeFile.Opener<ConfigFile> {
   private static boolean holdsTemplates(String file) {
     String name = FileNames.last(file);
     return !name.contains("compose") || name.matches(".*(base|common|shared|template).*");
-  }
-
-  private static void apply(
-      String key, ConfigFile value, String directory, Map<String, ConfigTree> merged) {
-    if (value.root().hasTag("!reset") || value.root().hasTag("!override")) {
-      merged.remove(key);
-    }
-    if (!value.root().hasTag("!reset") && !value.root().isEmpty()) {
-      merged.merge(key, moved(key, value, directory), (old, own) -> merge(key, old, own));
-    }
   }
 
   /** A value whose paths start in the directory of the extending file. */
@@ -106,8 +96,8 @@ final class ExtendedServices implements ComposeFile.Opener<ConfigFile> {
     return moved.isEmpty() ? "." : ComposeMount.asPath(moved);
   }
 
-  private static ConfigTree merge(String key, ConfigTree inherited, ConfigTree own) {
-    if (key.matches("command|entrypoint") || own instanceof ConfigTree.Scalar) {
+  private static ConfigTree combine(ConfigTree inherited, ConfigTree own) {
+    if (own instanceof ConfigTree.Scalar) {
       return own;
     }
     if (inherited instanceof Sequence first && own instanceof Sequence second) {

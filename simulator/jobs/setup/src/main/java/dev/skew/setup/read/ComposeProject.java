@@ -2,11 +2,13 @@ package dev.skew.setup.read;
 
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.monitoring.container.ComposeFile;
+import dev.skew.monitoring.container.ComposeFile.Definition;
 import dev.skew.monitoring.container.Variables;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.setup.question.Weights;
+import dev.skew.setup.read.ComposeService.Scope;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,7 +20,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Compose files, merged in order as {@code docker compose -f A -f B} does. */
-public final class ComposeProject {
+public final class ComposeProject implements ComposeFile.Opener<Scope> {
 
   private static final int MAX_SERVICES = 1_000;
   private static final List<String> SERVICE_KEYS =
@@ -39,6 +41,7 @@ public final class ComposeProject {
 
   private final Documents documents;
   private final Notes notes;
+  private final Map<String, List<Definition<Scope>>> definitions = new LinkedHashMap<>();
   private final Map<String, ComposeService> services = new LinkedHashMap<>();
   private final Set<String> loaded = new HashSet<>();
 
@@ -72,6 +75,8 @@ public final class ComposeProject {
     ComposeProject project = new ComposeProject(documents, notes);
     Variables variables = EnvironmentFiles.beside(files.get(0), notes);
     project.load(files, variables, List.of());
+    project.definitions.forEach(
+        (name, all) -> project.services.put(name, new ComposeService(name, all, notes)));
     project.applyProfiles(variables.get("COMPOSE_PROFILES").orElse(""), files.get(0));
     Set<String> known = new HashSet<>();
     inventory.components().forEach(each -> known.add(each.name()));
@@ -153,9 +158,7 @@ public final class ComposeProject {
       for (YamlValue document : documents.of(file)) {
         document.itemsAt("include").forEach(each -> include(each, file, variables));
         ComposeFile.services(document)
-            .forEach(
-                (name, value) ->
-                    define(name, new ComposeService.Definition(value, files.get(0), variables)));
+            .forEach((name, value) -> define(name, value, new Scope(files.get(0), variables)));
       }
     }
   }
@@ -186,42 +189,34 @@ public final class ComposeProject {
     return found;
   }
 
-  private void define(String name, ComposeService.Definition definition) {
-    if (definition.value().isEmpty()
-        && !definition.value().hasTag("!reset")
-        && !services.containsKey(name)) {
-      definition.value().reject("is empty; give it an image, or remove it");
+  private void define(String name, YamlValue value, Scope scope) {
+    if (value.isEmpty() && !value.hasTag("!reset") && !definitions.containsKey(name)) {
+      value.reject("is empty; give it an image, or remove it");
     }
-    if (definition.value().hasTag("!reset") || definition.value().hasTag("!override")) {
-      services.remove(name);
+    if (ComposeFile.discardsEarlier(value)) {
+      definitions.remove(name);
     }
-    if (!definition.value().hasTag("!reset") && !definition.value().isEmpty()) {
-      apply(services.computeIfAbsent(name, key -> new ComposeService(key, notes)), definition);
+    if (!value.hasTag("!reset") && !value.isEmpty()) {
+      definitions
+          .computeIfAbsent(name, key -> new ArrayList<>())
+          .addAll(
+              ComposeFile.withExtended(new Definition<>(value, scope), this, YamlValue::reject));
     }
-    if (services.size() > MAX_SERVICES) {
+    if (definitions.size() > MAX_SERVICES) {
       throw new InitException(
-          definition.base().name() + ": more than " + MAX_SERVICES + " services; name fewer files");
+          scope.base().name() + ": more than " + MAX_SERVICES + " services; name fewer files");
     }
   }
 
-  /** Applies what a definition extends, and then the definition. */
-  private void apply(ComposeService service, ComposeService.Definition own) {
-    ComposeFile.Opener<SourceFile> opener =
-        new ComposeFile.Opener<>() {
-          @Override
-          public Optional<SourceFile> open(SourceFile from, YamlValue path) {
-            return files(path, from, own.variables()).stream().findFirst();
-          }
+  @Override
+  public Optional<Scope> open(Scope from, YamlValue path) {
+    return files(path, from.base(), from.variables()).stream()
+        .findFirst()
+        .map(file -> new Scope(file, from.variables()));
+  }
 
-          @Override
-          public List<YamlValue> documentsOf(SourceFile file) {
-            return documents.of(file);
-          }
-        };
-    for (ComposeFile.Definition<SourceFile> each :
-        ComposeFile.withExtended(
-            new ComposeFile.Definition<>(own.value(), own.base()), opener, YamlValue::reject)) {
-      service.apply(new ComposeService.Definition(each.value(), each.file(), own.variables()));
-    }
+  @Override
+  public List<YamlValue> documentsOf(Scope scope) {
+    return documents.of(scope.base());
   }
 }

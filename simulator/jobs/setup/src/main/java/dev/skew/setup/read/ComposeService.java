@@ -25,7 +25,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** One service of a Compose project, to which each of its definitions is applied in turn. */
+/** What the merged definitions of a Compose service say about a component. */
 final class ComposeService {
 
   private static final int MAX_REPLICAS = 500;
@@ -36,11 +36,11 @@ final class ComposeService {
       Pattern.compile("\\./.*(Caddyfile|\\.(conf|cfg|cnf|ini|toml|ya?ml|properties|template))");
 
   /**
-   * A definition of a service.
+   * Where a definition is read.
    *
    * @param base the file to which its paths are relative
    */
-  record Definition(YamlValue value, SourceFile base, Variables variables) {}
+  record Scope(SourceFile base, Variables variables) {}
 
   private final String name;
   private final String spelling;
@@ -59,36 +59,24 @@ final class ComposeService {
   /** The file to which the context of its build is relative. */
   private Optional<SourceFile> buildBase = Optional.empty();
 
-  ComposeService(String name, Notes notes) {
+  ComposeService(String name, List<ComposeFile.Definition<Scope>> definitions, Notes notes) {
     this.name = name.toLowerCase(Locale.ROOT);
     this.spelling = name;
     this.notes = notes;
+    for (ComposeFile.Attribute<Scope> each : ComposeFile.merge(definitions)) {
+      apply(each.key(), each.value(), each.file());
+      locate(each.key(), each.value());
+    }
   }
 
-  void apply(Definition definition) {
-    definition
-        .value()
-        .entries()
-        .forEach(
-            (key, value) -> {
-              if (value.hasTag("!reset") || value.hasTag("!override")) {
-                attributes.remove(key);
-              }
-              if (!value.hasTag("!reset") && !value.isEmpty()) {
-                apply(key, value, definition);
-                locate(key, value);
-              }
-            });
-  }
-
-  private void apply(String key, YamlValue value, Definition definition) {
-    Variables variables = definition.variables();
+  private void apply(String key, YamlValue value, Scope scope) {
+    Variables variables = scope.variables();
     Map<String, String> entries = attribute(key);
     switch (key) {
       case "image", "restart", "container_name", "hostname", "command", "entrypoint" ->
           entries.put("", String.join(" ", texts(value, variables)));
       case "environment", "labels" -> pairs(value, variables, entries);
-      case "env_file" -> oneOrMore(value).forEach(each -> readFile(each, definition));
+      case "env_file" -> oneOrMore(value).forEach(each -> readFile(each, scope));
       case "profiles", "links", "expose" ->
           texts(value, variables).forEach(each -> entries.put(each, ""));
       case "ports" ->
@@ -106,10 +94,9 @@ final class ComposeService {
       case "volumes" ->
           value
               .items()
-              .forEach(
-                  each -> mount(ComposeMount.ofVolume(each, variables::expand), definition.base()));
-      case "configs" -> value.itemsAt().forEach(each -> mountConfig(each, definition));
-      case "build" -> setBuild(value, definition);
+              .forEach(each -> mount(ComposeMount.ofVolume(each, variables::expand), scope.base()));
+      case "configs" -> value.itemsAt().forEach(each -> mountConfig(each, scope));
+      case "build" -> setBuild(value, scope);
       case "scale" -> setReplicas(value, variables);
       case "deploy" -> {
         Optional.ofNullable(value.at("replicas")).ifPresent(each -> setReplicas(each, variables));
@@ -174,13 +161,12 @@ final class ComposeService {
             });
   }
 
-  private void readFile(YamlValue entry, Definition definition) {
-    String path =
-        definition.variables().expand(entry.isMap() ? entry.textAt("path") : entry.text());
-    EnvironmentFiles.find(definition.base(), path, notes)
+  private void readFile(YamlValue entry, Scope scope) {
+    String path = scope.variables().expand(entry.isMap() ? entry.textAt("path") : entry.text());
+    EnvironmentFiles.find(scope.base(), path, notes)
         .ifPresentOrElse(
             file -> {
-              attribute("env_file").putAll(definition.variables().read(file.name(), file.text()));
+              attribute("env_file").putAll(scope.variables().read(file.name(), file.text()));
               Variables.linesOf(file.text())
                   .forEach((key, line) -> fileLines.put(key, new SourceLine(file.path(), line)));
             },
@@ -209,33 +195,34 @@ final class ComposeService {
   }
 
   /** An entry of {@code configs} names a file or a text in the top-level section of that name. */
-  private void mountConfig(YamlValue entry, Definition definition) {
+  private void mountConfig(YamlValue entry, Scope scope) {
     ComposeMount mount = ComposeMount.ofConfig(entry);
     String config = mount.source();
-    YamlValue section = definition.value().parent();
+    YamlValue service = entry.parent().parent();
+    YamlValue section = service.parent();
     YamlValue root = section.path().isEmpty() ? section : section.parent();
     YamlValue content = root.at("configs", config, "content");
     String file = root.textAt("configs", config, "file");
     if (content != null) {
-      String text = definition.variables().expand(content.textAt());
+      String text = scope.variables().expand(content.textAt());
       keep(
           new Setting(config, text, Setting.Origin.FILE)
               .statedAt(SourceLine.ofText(content))
               .placedAt(mount.target()));
     } else {
-      mount(new ComposeMount(ComposeMount.asPath(file), mount.target()), definition.base());
+      mount(new ComposeMount(ComposeMount.asPath(file), mount.target()), scope.base());
     }
   }
 
-  private void setBuild(YamlValue build, Definition definition) {
-    buildBase = Optional.of(definition.base());
+  private void setBuild(YamlValue build, Scope scope) {
+    buildBase = Optional.of(scope.base());
     Map<String, YamlValue> keys = build.isMap() ? build.peekEntries() : Map.of("context", build);
     keys.forEach(
         (key, value) -> {
           if (key.equals("args") && (value.isMap() || value.isList())) {
-            pairs(value, definition.variables(), attribute("build.args"));
+            pairs(value, scope.variables(), attribute("build.args"));
           } else if (key.matches("context|dockerfile|target")) {
-            attribute("build").put(key, definition.variables().expand(value.textAt()));
+            attribute("build").put(key, scope.variables().expand(value.textAt()));
           }
         });
   }
