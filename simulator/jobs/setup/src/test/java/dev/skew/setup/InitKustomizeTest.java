@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drafts from kustomizations, without {@code --render}. */
 class InitKustomizeTest {
@@ -133,6 +134,22 @@ class InitKustomizeTest {
 
     assertThat(repository.refusal())
         .contains("only kustomize can apply prod/kustomization.yaml:2; add --render");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"prod", "base"})
+  void anInvalidKustomizationIsNamedWithItsError(String directory) throws Exception {
+    writeOverlay("namespace: shop");
+    repository.write(directory + "/kustomization.yaml", "namespace: shop\nresources: [web.yaml");
+
+    assertThat(repository.refusal()).contains(directory + "/kustomization.yaml:2", "expected ','");
+  }
+
+  @Test
+  void anInvalidKustomizationWithoutABaseIsNamedWithItsError() throws Exception {
+    repository.write("kustomization.yaml", "namespace: shop\nresources: [web.yaml");
+
+    assertThat(repository.refusal()).contains("kustomization.yaml:2", "expected ','");
   }
 
   @Test

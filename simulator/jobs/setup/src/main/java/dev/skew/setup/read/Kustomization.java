@@ -67,6 +67,14 @@ final class Kustomization {
     return incomplete.stream().findFirst();
   }
 
+  /** The first of it and its bases that cannot be parsed, and so can list any file. */
+  Optional<SourceFile> invalidFile() {
+    return files().stream()
+        .filter(each -> is(each) && documents.of(each).isEmpty())
+        .filter(each -> documents.firstProblem(each).isPresent())
+        .findFirst();
+  }
+
   /** The files that it refers to, directly or not, in the order in which they are listed. */
   List<SourceFile> referencedFiles() {
     return links.stream().flatMap(each -> each.file().stream()).toList();

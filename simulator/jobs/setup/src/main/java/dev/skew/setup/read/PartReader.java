@@ -49,6 +49,11 @@ record PartReader(
   List<SourceFile> kustomization(Part part) {
     String label = part.label();
     Kustomization kustomization = new Kustomization(part.file(), documents);
+    SourceFile invalid = kustomization.invalidFile().orElse(null);
+    if (invalid != null) {
+      unread.addInvalid(invalid.name(), documents.firstProblem(invalid));
+      return List.of();
+    }
     Optional<String> incomplete = kustomization.incompleteFile();
     if (incomplete.isPresent()) {
       String problem =

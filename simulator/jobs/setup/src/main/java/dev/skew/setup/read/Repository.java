@@ -133,7 +133,9 @@ record Repository(
             .forEach(included::add);
         directories.add(file.directory());
         if (!documents.text(file, "kind").equals("Component")) {
-          boolean deploys = anyDeploys(each.resources()) || each.incompleteFile().isPresent();
+          boolean isPartlyRead =
+              each.incompleteFile().isPresent() || each.invalidFile().isPresent();
+          boolean deploys = anyDeploys(each.resources()) || isPartlyRead;
           parts.add(part(Part.Kind.KUSTOMIZATION, file, each.resources(), deploys));
         }
       }
