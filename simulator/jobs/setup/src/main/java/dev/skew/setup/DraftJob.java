@@ -10,6 +10,7 @@ import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.HistoryException;
+import dev.skew.runs.job.JobContext;
 import dev.skew.setup.draft.CorrectedPagers;
 import dev.skew.setup.draft.Corrections;
 import dev.skew.setup.draft.Starter;
@@ -69,13 +70,19 @@ public final class DraftJob {
 
   /**
    * The same, except that a correction of the request must take effect. One that the project has
-   * stored earlier only raises a question.
+   * stored earlier only raises a question. A canceled draft stops its run, and writes nothing.
    *
    * @throws BadInputException also if one has no effect, in which case nothing has been written
    */
-  public static DraftReport runStrictly(DraftRequest request, SimulationRunner runner)
+  public static DraftReport runStrictly(DraftRequest request, JobContext context)
       throws BadFileException {
-    return run(request, runner, report -> report.requireApplied(request.corrections()));
+    return run(
+        request,
+        context.cancelableRunner(),
+        report -> {
+          report.requireApplied(request.corrections());
+          context.observer().stopIfCanceled();
+        });
   }
 
   private static DraftReport run(

@@ -7,12 +7,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.project.Project;
 import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.runs.job.JobContext;
+import dev.skew.runs.job.MemoryLimit;
+import dev.skew.runs.job.TestCaller;
+import dev.skew.runs.parallel.Workers;
 import dev.skew.setup.source.Rendering;
 import dev.skew.setup.source.Source;
 import dev.skew.setup.source.Uploads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -78,12 +83,18 @@ class DraftJobTest {
             Optional.of(out));
     DraftJob.run(request, InitRepository.BRIEF_RUN);
 
-    DraftJob.runStrictly(request.with(List.of("mail=external")), InitRepository.BRIEF_RUN);
+    JobContext context =
+        new JobContext(
+            InitRepository.BRIEF_RUN,
+            Workers.CALLER,
+            MemoryLimit.ofHeap(),
+            Instant.EPOCH,
+            new TestCaller());
+    DraftJob.runStrictly(request.with(List.of("mail=external")), context);
     assertThatThrownBy(
             () ->
                 DraftJob.runStrictly(
-                    request.with(List.of("zones=2", "web:Stok_API=optional")),
-                    InitRepository.BRIEF_RUN))
+                    request.with(List.of("zones=2", "web:Stok_API=optional")), context))
         .hasMessageContainingAll("fits nothing", "stock")
         .hasMessageNotContaining("gone");
 

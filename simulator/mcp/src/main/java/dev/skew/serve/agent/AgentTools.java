@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.skew.kernel.text.BundledText;
-import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.drill.ClaimReader;
 import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.shell.ShellAnswer;
@@ -21,13 +20,14 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs the tools in {@code tools.json}. No answer contains a seed, even after the end, because
- * the agent could infer the seeds of later plays from it.
+ * Performs the tools in {@code AgentTools.json}. No answer contains a seed, even after the end,
+ * because the agent could infer the seeds of later plays from it.
  */
 public final class AgentTools implements ToolSet, AutoCloseable {
   private static final int MAX_NOTICES = 30;
@@ -52,45 +52,32 @@ public final class AgentTools implements ToolSet, AutoCloseable {
   }
 
   @Override
-  public List<JsonNode> definitions() {
-    List<JsonNode> tools =
-        JsonText.parse(BundledText.read(AgentTools.class, "tools.json")).valueStream().toList();
-    for (JsonNode each : tools) {
-      if (each.get("name").asText().equals("claim")) {
-        String description = each.get("description").asText();
-        ((ObjectNode) each).put("description", description + "\n\n" + ClaimReader.usage());
-      }
-    }
-    return tools;
+  public List<Tool> tools() {
+    return List.of(
+        tool("list_drills", arguments -> exam.listing()),
+        tool("start_drill", arguments -> start(arguments.path("drill").textValue())),
+        tool("get_briefing", arguments -> briefing(running().allNotices())),
+        tool("run_command", this::runCommand),
+        tool("search_traces", arguments -> perform("traces", options(arguments))),
+        tool("get_trace", arguments -> trace(arguments.get("id"))),
+        tool("wait", arguments -> pause(seconds(arguments, "seconds"))),
+        tool("read_runbook", arguments -> perform("runbook", Stream.of(arguments.path("name")))),
+        tool("list_components", arguments -> listComponents(arguments.path("component"))),
+        tool("claim", this::claim).withParagraph(ClaimReader.usage()),
+        tool("post_status_update", arguments -> perform(Remark.COMMAND, updateWords(arguments))),
+        tool("finish", arguments -> finish()));
   }
 
+  private static Tool tool(String name, Tool.Action action) {
+    return Tool.of(AgentTools.class, name, action);
+  }
+
+  /** A step of a drill is completed even if it is canceled, because it changes the drill. */
   @Override
-  public synchronized String call(String tool, JsonNode arguments) throws Refusal {
+  public synchronized String call(Tool tool, JsonNode arguments, BooleanSupplier isCanceled)
+      throws Refusal {
     try {
-      return switch (tool) {
-        case "list_drills" -> exam.listing();
-        case "start_drill" -> start(arguments.path("drill").textValue());
-        case "get_briefing" -> briefing(running().allNotices());
-        case "run_command" ->
-            run(arguments.get("command").asText(), seconds(arguments, "timeout_seconds"));
-        case "wait" -> pause(seconds(arguments, "seconds"));
-        case "read_runbook" -> perform("runbook", Stream.of(arguments.path("name")));
-        case "claim" ->
-            perform(
-                "claim",
-                Stream.concat(
-                    Stream.of(arguments.get("cause")), arguments.path("components").valueStream()));
-        case "search_traces" -> perform("traces", options(arguments));
-        case "get_trace" ->
-            perform("traces", Stream.of(TextNode.valueOf("--verbose"), arguments.get("id")));
-        case "list_components" ->
-            perform(
-                arguments.path("component").isTextual() ? "claim --for" : "claim",
-                Stream.of(arguments.path("component")));
-        case "post_status_update" -> perform(Remark.COMMAND, updateWords(arguments));
-        case "finish" -> finish();
-        default -> throw new IllegalArgumentException("unknown tool " + tool);
-      };
+      return tool.action().apply(arguments);
     } catch (UncheckedIOException e) {
       close();
       throw new Refusal("The server has an I/O error; tell its operator: " + e.getMessage());
@@ -153,10 +140,24 @@ public final class AgentTools implements ToolSet, AutoCloseable {
     return limited(briefing.plainText()) + "\n" + lines(notices) + running().status();
   }
 
-  private String run(String line, Duration timeout) throws Refusal {
-    ShellAnswer answer = running().run(line, timeout);
+  private String runCommand(JsonNode arguments) throws Refusal {
+    String line = arguments.get("command").asText();
+    ShellAnswer answer = running().run(line, seconds(arguments, "timeout_seconds"));
     String exit = answer.exitCode() == 0 ? "" : "[exit code " + answer.exitCode() + "]\n";
     return limited(answer.text()) + exit + news();
+  }
+
+  private String trace(JsonNode id) throws Refusal {
+    return perform("traces", Stream.of(TextNode.valueOf("--verbose"), id));
+  }
+
+  private String listComponents(JsonNode component) throws Refusal {
+    return perform(component.isTextual() ? "claim --for" : "claim", Stream.of(component));
+  }
+
+  private String claim(JsonNode arguments) throws Refusal {
+    Stream<JsonNode> components = arguments.path("components").valueStream();
+    return perform("claim", Stream.concat(Stream.of(arguments.get("cause")), components));
   }
 
   /** Runs a program of the shell with these words, which stay text. */

@@ -13,13 +13,13 @@ import io.modelcontextprotocol.json.schema.JsonSchemaValidator.ValidationRespons
 import io.modelcontextprotocol.json.schema.jackson2.DefaultJsonSchemaValidator;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCRequest;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCResponse;
+import io.modelcontextprotocol.modern.McpSchema;
 import io.modelcontextprotocol.modern.McpSchema.CacheScope;
 import io.modelcontextprotocol.modern.McpSchema.CallToolOutcome;
 import io.modelcontextprotocol.modern.McpSchema.CallToolRequest;
 import io.modelcontextprotocol.modern.McpSchema.CallToolResult;
 import io.modelcontextprotocol.modern.McpSchema.Implementation;
 import io.modelcontextprotocol.modern.McpSchema.TextContent;
-import io.modelcontextprotocol.modern.McpSchema.Tool;
 import io.modelcontextprotocol.modern.server.HmacRequestStateCodec;
 import io.modelcontextprotocol.modern.server.McpRequestContext;
 import io.modelcontextprotocol.modern.server.McpServer;
@@ -57,7 +57,7 @@ public final class ToolServer {
   public ToolServer(ToolSet tools, String version) {
     this.tools = tools;
     Implementation identity = Implementation.builder("skew", version).build();
-    Catalog catalog = new Catalog(tools.definitions().stream().map(this::bind).toList());
+    Catalog catalog = new Catalog(tools.tools().stream().map(this::bind).toList());
     this.legacy = new LegacyRevisions(identity, tools.instructions());
     this.server =
         McpServer.builder()
@@ -106,21 +106,20 @@ public final class ToolServer {
     return ValidationResponse.asInvalid(problem + "This tool takes " + expected);
   }
 
-  private McpSyncTool bind(JsonNode definition) {
-    JsonNode properties = definition.at("/inputSchema/properties");
+  private McpSyncTool bind(Tool tool) {
     return McpSyncTool.of(
-        mapper.convertValue(definition, Tool.class),
-        (context, request) -> McpSyncResponse.result(call(context, request, properties)));
+        mapper.convertValue(tool.definition(), McpSchema.Tool.class),
+        (context, request) -> McpSyncResponse.result(call(tool, context, request)));
   }
 
-  private CallToolOutcome call(
-      McpRequestContext context, CallToolRequest request, JsonNode properties) {
+  private CallToolOutcome call(Tool tool, McpRequestContext context, CallToolRequest request) {
     Map<String, Object> given = Objects.requireNonNullElse(request.arguments(), Map.of());
     ObjectNode arguments = mapper.valueToTree(given);
+    JsonNode properties = tool.definition().at("/inputSchema/properties");
     properties.forEachEntry((name, schema) -> arguments.putIfAbsent(name, schema.path("default")));
     BooleanSupplier isCanceled = (BooleanSupplier) context.transportContext().get(IS_CANCELED);
     try {
-      return result(tools.call(request.name(), arguments, isCanceled), false);
+      return result(tools.call(tool, arguments, isCanceled), false);
     } catch (Refusal e) {
       return result(String.valueOf(e.getMessage()), true);
     }

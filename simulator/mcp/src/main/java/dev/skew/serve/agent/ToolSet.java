@@ -10,22 +10,14 @@ public interface ToolSet {
   /** What the client tells its model about the server. */
   String instructions();
 
-  /** The tools, each as the protocol lists it. */
-  List<JsonNode> definitions();
+  /** The tools, in the order in which a client lists them. */
+  List<Tool> tools();
 
   /**
    * Performs one call.
    *
    * @param arguments valid for the tool's schema, with its defaults
-   */
-  String call(String tool, JsonNode arguments) throws Refusal;
-
-  /**
-   * Performs a call that the client can cancel. By default, the call is completed in any case.
-   *
    * @param isCanceled once it is true, the client no longer waits for the reply
    */
-  default String call(String tool, JsonNode arguments, BooleanSupplier isCanceled) throws Refusal {
-    return call(tool, arguments);
-  }
+  String call(Tool tool, JsonNode arguments, BooleanSupplier isCanceled) throws Refusal;
 }

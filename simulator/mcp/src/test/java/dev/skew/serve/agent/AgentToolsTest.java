@@ -1,9 +1,9 @@
 package dev.skew.serve.agent;
 
+import static dev.skew.serve.agent.ToolCalls.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.training.DrillJob;
 import dev.skew.training.DrillReport;
@@ -26,11 +26,6 @@ class AgentToolsTest {
 
   private final Exam exam =
       new Exam(new PlaySelection(List.of(DRILL), List.of(1L, 2L)), List.of(), board -> {});
-
-  private static String call(AgentTools tools, String name, Map<String, Object> arguments)
-      throws Refusal {
-    return tools.call(name, JsonText.parse(JsonText.of(arguments)));
-  }
 
   private static String run(AgentTools tools, String command, int seconds) throws Refusal {
     return call(tools, "run_command", Map.of("command", command, "timeout_seconds", seconds));

@@ -4,15 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
+import dev.skew.serve.agent.Tool;
 import dev.skew.serve.agent.ToolSet;
 import dev.skew.serve.agent.ToolText;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.training.exam.Refusal;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
@@ -26,7 +25,7 @@ public final class AuthorTools implements ToolSet {
   private static final Duration SIMULATION_LIMIT = Duration.ofMinutes(2);
   private static final String SHORTER = "ask for less at once";
 
-  private final Map<String, Tool> toolsByName = new LinkedHashMap<>();
+  private final List<Tool> tools = new ArrayList<>();
   private final Optional<TeamSystem> system;
 
   /** Belongs to the running call. The threads of a map read it too. */
@@ -48,24 +47,20 @@ public final class AuthorTools implements ToolSet {
         .map(each -> each.canceledBy(this::isCanceled))
         .ifPresent(
             each -> {
-              add(new DraftTools(each));
-              add(new AuditTools(each));
-              add(new MapTools(each));
+              tools.addAll(new DraftTools(each).tools());
+              tools.addAll(new AuditTools(each).tools());
+              tools.addAll(new MapTools(each).tools());
             });
     LimitedRunner runner = new LimitedRunner(wallNanos, SIMULATION_LIMIT, this::isCanceled);
     Workspace workspace = new Workspace(runner);
-    add(new ReferenceTools());
-    add(new RunTools(workspace, runner, wallNanos));
-    add(new ResultTools(workspace));
-    add(new IncidentTools(workspace, runner));
+    tools.addAll(new ReferenceTools().tools());
+    tools.addAll(new RunTools(workspace, runner, wallNanos).tools());
+    tools.addAll(new ResultTools(workspace).tools());
+    tools.addAll(new IncidentTools(workspace, runner).tools());
   }
 
   private boolean isCanceled() {
     return cancellation.getAsBoolean();
-  }
-
-  private void add(ToolGroup group) {
-    group.tools().forEach(tool -> toolsByName.put(tool.name(), tool));
   }
 
   @Override
@@ -82,23 +77,17 @@ public final class AuthorTools implements ToolSet {
   }
 
   @Override
-  public List<JsonNode> definitions() {
-    return toolsByName.values().stream().map(Tool::definition).toList();
+  public List<Tool> tools() {
+    return List.copyOf(tools);
   }
 
+  /** A {@link BadInputException} of a tool says what the caller has to change. */
   @Override
-  public String call(String tool, JsonNode arguments) throws Refusal {
-    return call(tool, arguments, () -> false);
-  }
-
-  /** A cancellation stops the simulations of a scenario or a map. A draft is completed. */
-  @Override
-  public synchronized String call(String tool, JsonNode arguments, BooleanSupplier isCanceled)
+  public synchronized String call(Tool tool, JsonNode arguments, BooleanSupplier isCanceled)
       throws Refusal {
     cancellation = isCanceled;
-    Tool called = Objects.requireNonNull(toolsByName.get(tool), tool);
     try {
-      return ToolText.limited(called.action().apply(arguments), SHORTER);
+      return ToolText.limited(tool.action().apply(arguments), SHORTER);
     } catch (CancellationException e) {
       throw new Refusal("The call was canceled.");
     } catch (BadInputException | SandboxException e) {

@@ -6,22 +6,21 @@ import dev.skew.kernel.text.BundledText;
 import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.HistoryException;
+import dev.skew.serve.agent.Tool;
 import dev.skew.setup.DraftJob;
 import dev.skew.setup.DraftReport;
 import java.util.List;
 import java.util.Optional;
 
 /** The tools {@code system_guide}, {@code draft} and {@code answer}. */
-record DraftTools(TeamSystem system) implements ToolGroup {
-  private static final String DEFINITIONS = "DraftTools.json";
+record DraftTools(TeamSystem system) {
   private static final String NOTHING_KEPT = "No answer of this call was kept.";
 
-  @Override
-  public List<Tool> tools() {
+  List<Tool> tools() {
     return List.of(
-        Tool.of(DEFINITIONS, "system_guide", arguments -> guide()),
-        Tool.of(DEFINITIONS, "draft", arguments -> reply(draft(List.of()), arguments)),
-        Tool.of(DEFINITIONS, "answer", arguments -> reply(answer(arguments), arguments)));
+        Tool.of(DraftTools.class, "system_guide", arguments -> guide()),
+        Tool.of(DraftTools.class, "draft", arguments -> reply(draft(List.of()), arguments)),
+        Tool.of(DraftTools.class, "answer", arguments -> reply(answer(arguments), arguments)));
   }
 
   private static String guide() {
@@ -45,7 +44,7 @@ record DraftTools(TeamSystem system) implements ToolGroup {
 
   private DraftReport draft(List<String> corrections) {
     try {
-      return DraftJob.runStrictly(system.inputs().with(corrections), system.jobs().runner());
+      return DraftJob.runStrictly(system.inputs().with(corrections), system.jobs());
     } catch (BadFileException e) {
       throw new BadInputException(e.problems());
     } catch (HistoryException e) {

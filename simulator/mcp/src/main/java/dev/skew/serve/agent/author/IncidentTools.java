@@ -20,21 +20,22 @@ import dev.skew.runs.document.Block;
 import dev.skew.runs.document.Document;
 import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.ScenarioFile;
+import dev.skew.serve.agent.Tool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The tools {@code check} and {@code try_item}. */
-record IncidentTools(Workspace workspace, LimitedRunner runner) implements ToolGroup {
-  private static final String DEFINITIONS = "IncidentTools.json";
+record IncidentTools(Workspace workspace, LimitedRunner runner) {
 
-  @Override
-  public List<Tool> tools() {
+  List<Tool> tools() {
     return List.of(
         Tool.of(
-            DEFINITIONS, "check", arguments -> reply(workspace.read(arguments), Questions.NONE)),
+            IncidentTools.class,
+            "check",
+            arguments -> reply(workspace.read(arguments), Questions.NONE)),
         Tool.of(
-            DEFINITIONS,
+            IncidentTools.class,
             "try_item",
             arguments -> reply(workspace.read(arguments), items(arguments))));
   }

@@ -22,6 +22,7 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.job.OptionStyle;
+import dev.skew.serve.agent.Tool;
 import dev.skew.serve.agent.ToolText;
 import dev.skew.setup.draft.Corrections;
 import dev.skew.setup.draft.MonitoringQuestions;
@@ -33,11 +34,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The tool {@code map}, which asks what {@code skew tune} asks in the project's directory. */
-record MapTools(TeamSystem system) implements ToolGroup {
+record MapTools(TeamSystem system) {
 
-  @Override
-  public List<Tool> tools() {
-    return List.of(Tool.of("MapTools.json", "map", this::map));
+  List<Tool> tools() {
+    return List.of(Tool.of(MapTools.class, "map", this::map));
   }
 
   private String map(JsonNode arguments) {

@@ -3,6 +3,7 @@ package dev.skew.serve.agent.author;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.serve.agent.Tool;
 import dev.skew.serve.agent.author.Topic.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,8 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tools {@code guide}, {@code find} and {@code example}. */
-final class ReferenceTools implements ToolGroup {
-  private static final String DEFINITIONS = "ReferenceTools.json";
+final class ReferenceTools {
   private static final int MAX_COMMANDS_OR_KEYS = 6;
   private static final int MAX_OTHERS = 3;
   private static final int MAX_OF_ONE_KIND = 20;
@@ -26,12 +26,11 @@ final class ReferenceTools implements ToolGroup {
   /** Built by the first search. */
   private @Nullable TopicIndex index;
 
-  @Override
-  public List<Tool> tools() {
+  List<Tool> tools() {
     return List.of(
-        Tool.of(DEFINITIONS, "guide", arguments -> guide()),
-        Tool.of(DEFINITIONS, "find", this::find),
-        Tool.of(DEFINITIONS, "example", ReferenceTools::example));
+        Tool.of(ReferenceTools.class, "guide", arguments -> guide()),
+        Tool.of(ReferenceTools.class, "find", this::find),
+        Tool.of(ReferenceTools.class, "example", ReferenceTools::example));
   }
 
   private static String guide() {

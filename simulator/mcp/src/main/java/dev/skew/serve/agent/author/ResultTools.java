@@ -14,6 +14,7 @@ import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.report.BriefRun;
 import dev.skew.runs.result.DisplayText;
+import dev.skew.serve.agent.Tool;
 import dev.skew.serve.agent.author.Workspace.LastRun;
 import dev.skew.serve.prometheus.ExplainedQuery;
 import dev.skew.serve.prometheus.QueryText;
@@ -25,8 +26,7 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /** The tools {@code query} and {@code events}, which read the last run. */
-record ResultTools(Workspace workspace) implements ToolGroup {
-  private static final String DEFINITIONS = "ResultTools.json";
+record ResultTools(Workspace workspace) {
   private static final Limit SERIES = new Limit(12);
   private static final Limit LINES = new Limit(40);
 
@@ -42,11 +42,11 @@ record ResultTools(Workspace workspace) implements ToolGroup {
     }
   }
 
-  @Override
-  public List<Tool> tools() {
+  List<Tool> tools() {
     return List.of(
-        Tool.of(DEFINITIONS, "query", arguments -> readLastRun(run -> query(arguments, run))),
-        Tool.of(DEFINITIONS, "events", arguments -> readLastRun(run -> events(arguments, run))));
+        Tool.of(ResultTools.class, "query", arguments -> readLastRun(run -> query(arguments, run))),
+        Tool.of(
+            ResultTools.class, "events", arguments -> readLastRun(run -> events(arguments, run))));
   }
 
   private String readLastRun(Function<LastRun, String> reader) {

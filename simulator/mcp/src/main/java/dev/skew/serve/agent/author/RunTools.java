@@ -11,6 +11,7 @@ import dev.skew.runs.SeedRequest.Detail;
 import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.report.BriefRun;
 import dev.skew.runs.report.OverviewSections;
+import dev.skew.serve.agent.Tool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,16 +19,13 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The tools {@code validate} and {@code run}. */
-record RunTools(Workspace workspace, LimitedRunner runner, LongSupplier wallNanos)
-    implements ToolGroup {
-  private static final String DEFINITIONS = "RunTools.json";
+record RunTools(Workspace workspace, LimitedRunner runner, LongSupplier wallNanos) {
   private static final int MAX_NODES = 40;
 
-  @Override
-  public List<Tool> tools() {
+  List<Tool> tools() {
     return List.of(
-        Tool.of(DEFINITIONS, "validate", arguments -> validate(workspace.read(arguments))),
-        Tool.of(DEFINITIONS, "run", arguments -> run(workspace.read(arguments))));
+        Tool.of(RunTools.class, "validate", arguments -> validate(workspace.read(arguments))),
+        Tool.of(RunTools.class, "run", arguments -> run(workspace.read(arguments))));
   }
 
   private static String validate(Replay replay) {

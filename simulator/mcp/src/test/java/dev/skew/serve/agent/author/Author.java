@@ -1,6 +1,6 @@
 package dev.skew.serve.agent.author;
 
-import dev.skew.kernel.text.JsonText;
+import dev.skew.serve.agent.ToolCalls;
 import dev.skew.training.exam.Refusal;
 import java.util.Map;
 
@@ -32,6 +32,6 @@ record Author(AuthorTools tools) {
   }
 
   String call(String tool, Map<String, Object> arguments) throws Refusal {
-    return tools.call(tool, JsonText.parse(JsonText.of(arguments)));
+    return ToolCalls.call(tools, tool, arguments);
   }
 }

@@ -8,6 +8,7 @@ import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.runs.input.BuiltIns;
 import dev.skew.serve.agent.AgentTools;
+import dev.skew.serve.agent.Tool;
 import dev.skew.serve.agent.ToolSet;
 import dev.skew.testkit.Checkout;
 import dev.skew.training.PlaySelection;
@@ -76,7 +77,7 @@ class AuthorToolsTest {
   }
 
   private static List<String> names(ToolSet tools) {
-    return tools.definitions().stream().map(each -> each.get("name").asText()).toList();
+    return tools.tools().stream().map(Tool::name).toList();
   }
 
   @Test
