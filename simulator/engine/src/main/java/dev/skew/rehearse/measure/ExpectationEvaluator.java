@@ -18,11 +18,13 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
+import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /** Evaluates one expectation of a scenario during a run and at its end. */
 final class ExpectationEvaluator {
@@ -62,6 +64,11 @@ final class ExpectationEvaluator {
 
   /** Why a count of 0 events would prove nothing, if it would not. */
   private Optional<CheckResult> doubtOfZero = Optional.empty();
+
+  /** What the measure leaves out at the current time, and what it did at the end of the span. */
+  private Supplier<Optional<Caveat>> omission = Optional::empty;
+
+  private Optional<Caveat> omissionAtEnd = Optional.empty();
 
   /** Why the last value could not be compared; empty if it could. */
   private String undecidedAtEnd = "";
@@ -118,6 +125,11 @@ final class ExpectationEvaluator {
     doubtOfZero = Optional.of(reason);
   }
 
+  /** Qualifies the result with what the measure leaves out at the end of the span. */
+  void qualifyWith(Supplier<Optional<Caveat>> currentOmission) {
+    omission = currentOmission;
+  }
+
   /** Keeps the span from starting, until {@link #countFrom} gives it a time. */
   void postpone() {
     startNanos = Long.MAX_VALUE;
@@ -172,26 +184,32 @@ final class ExpectationEvaluator {
   /**
    * @param whyUnreached why no request can meet the fault; empty if one can
    */
-  void onFault(long atNanos, String command, Optional<String> whyUnreached) {
-    if (covers(atNanos) && atNanos < endNanos) {
-      exposure.onFault(command, whyUnreached);
+  void onFault(long atNanos, FaultEvent.Injected event, Optional<String> whyUnreached) {
+    if (needsOperations && !ended && atNanos < endNanos) {
+      exposure.onStart(event, whyUnreached);
     }
   }
 
-  private void onOperation(long atNanos) {
+  void onFaultEnded(long atNanos, FaultEvent.Cleared event) {
+    if (!ended) {
+      exposure.onEnd(atNanos, event, started);
+    }
+  }
+
+  private void onOperation(long atNanos, Invocation invocation) {
     if (covers(atNanos)) {
       hadOperations = true;
-      exposure.onOperation();
+      exposure.onOperation(invocation);
     }
   }
 
   void onInvoked(Invocation invocation) {
-    onOperation(invocation.invokedNanos());
+    onOperation(invocation.invokedNanos(), invocation);
     meterAt(invocation.invokedNanos()).onInvoked(invocation);
   }
 
   void onCompleted(Invocation invocation, Completion completion) {
-    onOperation(completion.atNanos());
+    onOperation(completion.atNanos(), invocation);
     meterAt(completion.atNanos()).onCompleted(invocation, completion);
   }
 
@@ -260,6 +278,7 @@ final class ExpectationEvaluator {
       }
       value = measured(atNanos);
       undecidedAtEnd = explainUndecided(value, atNanos);
+      omissionAtEnd = omission.get();
     }
   }
 
@@ -317,6 +336,7 @@ final class ExpectationEvaluator {
             .filter(error -> Double.isNaN(reportedValue()))
             .map(Caveat::notTested)
             .or(() -> telemetry.caveat(expectation, value, startNanos, endNanos, stoppedNanos))
+            .or(() -> omissionAtEnd.filter(any -> isUpperBound() && measured.met()))
             .map(caveat -> caveat.applyTo(measured))
             .orElse(measured);
 
@@ -353,8 +373,7 @@ final class ExpectationEvaluator {
     if (!ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model())) {
       return Optional.empty();
     }
-    boolean isUpperBound = edge != Edge.ANY && !subject.holds(Double.POSITIVE_INFINITY);
-    if (isUpperBound && endNanos >= endOfRunNanos && meter.isStillGrowing()) {
+    if (isUpperBound() && endNanos >= endOfRunNanos && meter.isStillGrowing()) {
       return Optional.of(
           CheckResult.inconclusive(
               "it was %s and still growing at the end".formatted(subject.format(value)),
@@ -363,6 +382,10 @@ final class ExpectationEvaluator {
     return doubtOfZero
         .filter(any -> value + baselineMeter.value(endNanos) == 0)
         .or(() -> needsOperations && !readsLedger() ? exposure.problem() : Optional.empty());
+  }
+
+  private boolean isUpperBound() {
+    return edge != Edge.ANY && !subject.holds(Double.POSITIVE_INFINITY);
   }
 
   private String detail(boolean isIncomplete) {

@@ -186,7 +186,10 @@ record MeterFactory(
       case WRITE_AVAILABILITY -> availability(kinds::isWrite);
       case READ_AVAILABILITY -> availability(kinds::isRead);
       case OPERATIONS -> OperationMeters.invoked();
-      case OPERATIONS_FAILED -> completedWith(kinds, Outcome.FAILED);
+      case OPERATIONS_FAILED ->
+          FailedOperationsMeter.suits(cluster.scenario())
+              ? new FailedOperationsMeter(kinds)
+              : completedWith(kinds, Outcome.FAILED);
       case OPERATIONS_UNKNOWN -> completedWith(kinds, Outcome.UNKNOWN);
       case FAILED_TIME -> degradation(DegradationMeter::failedSeconds);
       case DEGRADED_TIME -> degradation(DegradationMeter::degradedSeconds);

@@ -195,6 +195,9 @@ public final class Observers implements StepObserver, HistoryObserver {
     recovery.listenTo(trace);
     audit.listenTo(trace);
     trace.on(FaultEvent.Injected.class, this::onInjected);
+    trace.on(
+        FaultEvent.Cleared.class,
+        (atNanos, event) -> evaluators.forEach(each -> each.onFaultEnded(atNanos, event)));
 
     for (Meter meter : meters) {
       trace.listen(meter::onTrace, meter.subjects());
@@ -213,7 +216,7 @@ public final class Observers implements StepObserver, HistoryObserver {
           cluster.deployments().stream()
               .flatMap(system -> system.whyUnreached(fault, event.nodes()).stream())
               .findFirst();
-      evaluators.forEach(each -> each.onFault(atNanos, event.line(), whyUnreached));
+      evaluators.forEach(each -> each.onFault(atNanos, event, whyUnreached));
     }
   }
 
@@ -351,6 +354,9 @@ public final class Observers implements StepObserver, HistoryObserver {
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
     boolean isUsers = cluster.isFromWorkload(invocation);
+    if (isUsers) {
+      cluster.faultStarts().onCompleted(invocation, completion);
+    }
     if (isUsers && tracksRecovery) {
       recovery.onCompleted(invocation, completion);
       recovery.storm().onCompleted(invocation, completion);
@@ -395,6 +401,11 @@ public final class Observers implements StepObserver, HistoryObserver {
         && probe.type() == Measure.COMMIT_WAIT_GROWTH) {
       evaluator.compareWith(
           Objects.requireNonNullElse(factory.of(probe.type(), WorkloadScope.ALL), UNUSED));
+    }
+    if (expectation.probe() instanceof Probe.OfMeasure probe
+        && StoppedReplicas.areLeftOutOf(probe.type(), scenario)) {
+      WorkloadScope scope = WorkloadScope.of(scenario, expectation.workload());
+      evaluator.qualifyWith(() -> StoppedReplicas.caveat(scope, cluster));
     }
     if (expectation.probe() instanceof Probe.OfEvent probe) {
       EventDoubt.of(probe, cluster)

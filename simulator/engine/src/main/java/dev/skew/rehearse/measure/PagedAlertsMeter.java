@@ -1,6 +1,7 @@
 package dev.skew.rehearse.measure;
 
 import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.monitor.AlertTiming;
 import dev.skew.rehearse.simulation.Alarm;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -22,11 +23,6 @@ final class PagedAlertsMeter implements Meter {
 
   @Override
   public double value(long atNanos) {
-    return (double)
-        pagesUntil.apply(atNanos).stream()
-            .filter(each -> each.fromNanos() >= startNanos && each.fromNanos() <= atNanos)
-            .map(Alarm::alert)
-            .distinct()
-            .count();
+    return AlertTiming.alertsPaged(pagesUntil.apply(atNanos), startNanos, atNanos).size();
   }
 }

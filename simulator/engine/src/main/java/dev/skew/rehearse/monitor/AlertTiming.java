@@ -1,24 +1,78 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.rehearse.simulation.Alarm;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the alerts of a run with the times of its faults. */
 public record AlertTiming(Monitoring monitoring) {
 
   /**
-   * Whether an alert was active before the first fault, and still was when that fault started. Its
-   * firing then says nothing about the faults, as with an inverted comparison.
+   * The alerts that were active before the first fault, and still were when that fault started.
+   * Their firing says nothing about the faults, as with an inverted comparison.
    */
-  boolean precedesFaults(String alert) {
-    return monitoring.cluster().faultStarts().firstNanos().stream()
-        .map(monitoring::millisAt)
-        .anyMatch(
-            faultMillis ->
-                firings(alert)
-                    .anyMatch(
-                        each -> each.activeAtMillis() < faultMillis && faultMillis < endOf(each)));
+  Set<String> standingAlerts() {
+    OptionalLong faultNanos = monitoring.cluster().faultStarts().firstNanos();
+    if (faultNanos.isEmpty()) {
+      return Set.of();
+    }
+    long faultMillis = monitoring.millisAt(faultNanos.getAsLong());
+    return monitoring.episodes().stream()
+        .filter(each -> each.firedAtMillis().isPresent())
+        .filter(each -> each.activeAtMillis() < faultMillis && faultMillis < endOf(each))
+        .map(AlertEpisode::alertName)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The names of the alerts whose pages start in a period, each once. */
+  public static List<String> alertsPaged(List<Alarm> pages, long fromNanos, long toNanos) {
+    return pages.stream()
+        .filter(each -> fromNanos <= each.fromNanos() && each.fromNanos() <= toNanos)
+        .map(Alarm::alert)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Whether an alert has been active since its rule could first be evaluated, although the faults
+   * have ended. If they started that early too, nothing shows that the alert is ever inactive.
+   */
+  boolean wasNeverInactive(String alert) {
+    OptionalLong endNanos = monitoring.cluster().faultStarts().lastEndNanos();
+    if (endNanos.isEmpty() || !monitoring.cluster().injections().isEmpty()) {
+      return false;
+    }
+    long reactionMillis = reactionMillis(alert);
+    long nowMillis = monitoring.millisAt(monitoring.cluster().queue().nowNanos());
+    return monitoring.millisAt(endNanos.getAsLong()) + reactionMillis < nowMillis
+        && firings(alert)
+            .filter(each -> each.endedAtMillis().isEmpty())
+            .anyMatch(each -> each.activeAtMillis() <= monitoring.millisAt(0) + reactionMillis);
+  }
+
+  /** The longest time from a change until a scrape and an evaluation of an alert have seen it. */
+  public long reactionMillis(String alert) {
+    return monitoring.scrapeSettings().intervalNanos() / SimTime.MILLISECOND
+        + monitoring.rules().stream()
+            .filter(each -> each.rule().name().equals(alert))
+            .mapToLong(each -> each.group().intervalMillis())
+            .max()
+            .orElse(0);
+  }
+
+  /** Whether an alert started to fire in a period. */
+  boolean firesWithin(String alert, long fromNanos, long toNanos) {
+    long fromMillis = monitoring.millisAt(fromNanos);
+    long toMillis = monitoring.millisAt(toNanos);
+    return firings(alert)
+        .mapToLong(each -> each.firedAtMillis().getAsLong())
+        .anyMatch(atMillis -> fromMillis <= atMillis && atMillis <= toMillis);
   }
 
   /** Whether an alert started to fire before a time, and was still firing then. */

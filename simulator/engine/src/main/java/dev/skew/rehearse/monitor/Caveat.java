@@ -28,11 +28,11 @@ public record Caveat(Kind kind, String reason, String remedy) {
     return new Caveat(Kind.FAILURE, reason, "");
   }
 
-  static Caveat inconclusive(String reason, String remedy) {
+  public static Caveat inconclusive(String reason, String remedy) {
     return new Caveat(Kind.INCONCLUSIVE, reason, remedy);
   }
 
-  static Caveat note(String reason) {
+  public static Caveat note(String reason) {
     return new Caveat(Kind.NOTE, reason, "");
   }
 

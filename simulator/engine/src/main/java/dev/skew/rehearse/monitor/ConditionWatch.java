@@ -173,7 +173,7 @@ public final class ConditionWatch {
     OptionalLong faultNanos = each.monitoring().cluster().faultStarts().firstNanos();
     return faultNanos.isPresent()
         && faultNanos.getAsLong() <= waitingNanos
-        && timing.precedesFaults(each.alert())
+        && timing.standingAlerts().contains(each.alert())
         && timing.isFiringAt(each.alert(), waitingNanos);
   }
 

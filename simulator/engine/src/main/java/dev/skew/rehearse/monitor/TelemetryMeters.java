@@ -109,12 +109,13 @@ public final class TelemetryMeters {
   /** The pages, except for alerts that were active before the first fault. */
   public LongFunction<List<Alarm>> pagesForFaults() {
     LongFunction<List<Alarm>> all = pages();
-    return nowNanos ->
-        all.apply(nowNanos).stream()
-            .filter(
-                each ->
-                    !needsEvidence() || !new AlertTiming(monitoring()).precedesFaults(each.alert()))
-            .toList();
+    if (!needsEvidence()) {
+      return all;
+    }
+    return nowNanos -> {
+      Set<String> standing = new AlertTiming(monitoring()).standingAlerts();
+      return all.apply(nowNanos).stream().filter(each -> !standing.contains(each.alert())).toList();
+    };
   }
 
   private boolean needsEvidence() {
@@ -150,7 +151,7 @@ public final class TelemetryMeters {
     }
     return probe instanceof Probe.OfMeasure measure
             && measure.type() == Measure.LONGEST_UNPAGED_OUTAGE
-        ? gate.ignoredPages(audit(nowNanos).alarms())
+        ? gate.unpagedOutage(audit(nowNanos).alarms())
         : Optional.empty();
   }
 

@@ -6,6 +6,7 @@ import dev.skew.rehearse.scenario.Expectation.Condition;
 import dev.skew.rehearse.simulation.Alarm;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Keeps an expectation from being met by an alert that fires whatever happens, or by the stale
@@ -20,8 +21,7 @@ record TimingGate(Monitoring monitoring, long fromNanos, long toNanos) {
   Optional<Caveat> alert(String alert, Condition condition, double count) {
     AlertTiming timing = new AlertTiming(monitoring);
     if (!condition.holds(0)) {
-      return Optional.of(Caveat.inconclusive(precedesFaults(alert), CORRECT_RULE))
-          .filter(caveat -> isStanding(alert) && !condition.holds(count - 1));
+      return whyUnrelated(alert).filter(any -> count > 0);
     }
     if (count == 0 && timing.isFiringAt(alert, fromNanos)) {
       return Optional.of(
@@ -35,24 +35,28 @@ record TimingGate(Monitoring monitoring, long fromNanos, long toNanos) {
 
   /** Checks an expectation on the number of alerts that page in the window. */
   Optional<Caveat> alertsPaged(Condition condition, List<Alarm> pages) {
-    List<String> paged =
-        pages.stream()
-            .filter(each -> fromNanos <= each.fromNanos() && each.fromNanos() <= toNanos)
-            .map(Alarm::alert)
-            .distinct()
-            .toList();
-    List<String> standing = standingAmong(paged);
-    return standing.stream()
+    List<String> paged = AlertTiming.alertsPaged(pages, fromNanos, toNanos);
+    List<Caveat> unrelated = paged.stream().flatMap(alert -> whyUnrelated(alert).stream()).toList();
+    return unrelated.stream()
         .findFirst()
-        .filter(alert -> !condition.holds(paged.size() - standing.size()))
-        .map(alert -> Caveat.inconclusive(precedesFaults(alert), CORRECT_RULE));
+        .filter(any -> !condition.holds(paged.size() - unrelated.size()));
   }
 
-  /** Says which pages the longest unpaged outage has left out. */
-  Optional<Caveat> ignoredPages(List<Alarm> pages) {
-    return standingAmong(pages.stream().map(Alarm::alert).distinct().toList()).stream()
+  /** Checks the pages that end the unpaged time of outages, and says which ones are left out. */
+  Optional<Caveat> unpagedOutage(List<Alarm> pages) {
+    AlertTiming timing = new AlertTiming(monitoring);
+    Set<String> standing = timing.standingAlerts();
+    List<String> paged = AlertTiming.alertsPaged(pages, 0, toNanos);
+    Optional<Caveat> leftOut =
+        paged.stream()
+            .filter(standing::contains)
+            .findFirst()
+            .map(alert -> Caveat.note(precedesFaults(alert) + ", so its pages do not count"));
+    return paged.stream()
+        .filter(alert -> !standing.contains(alert) && timing.wasNeverInactive(alert))
         .findFirst()
-        .map(alert -> Caveat.note(precedesFaults(alert) + ", so its pages do not count"));
+        .map(TimingGate::neverInactive)
+        .or(() -> leftOut);
   }
 
   /** Checks an expectation on a query, which reads stale samples while Prometheus is stopped. */
@@ -70,14 +74,30 @@ record TimingGate(Monitoring monitoring, long fromNanos, long toNanos) {
         .filter(caveat -> readsStaleSamples);
   }
 
-  private List<String> standingAmong(List<String> alerts) {
-    return alerts.stream().filter(this::isStanding).toList();
+  /**
+   * Why the firing of an alert in the window is no reaction to the faults; empty if it can be one.
+   * A window that ends before the first fault is about what the scenario's settings cause.
+   */
+  private Optional<Caveat> whyUnrelated(String alert) {
+    long faultNanos = monitoring.cluster().faultStarts().firstNanos().orElse(toNanos);
+    if (faultNanos >= toNanos) {
+      return Optional.empty();
+    }
+    AlertTiming timing = new AlertTiming(monitoring);
+    if (timing.standingAlerts().contains(alert)) {
+      return Optional.of(Caveat.inconclusive(precedesFaults(alert), CORRECT_RULE));
+    }
+    if (!timing.firesWithin(alert, faultNanos, toNanos)) {
+      return Optional.of(
+          Caveat.inconclusive(alert + " fired only before the first fault", CORRECT_RULE));
+    }
+    return Optional.of(neverInactive(alert)).filter(any -> timing.wasNeverInactive(alert));
   }
 
-  /** A window that ends before the first fault is about what the scenario's settings cause. */
-  private boolean isStanding(String alert) {
-    return monitoring.cluster().faultStarts().firstNanos().orElse(toNanos) < toNanos
-        && new AlertTiming(monitoring).precedesFaults(alert);
+  private static Caveat neverInactive(String alert) {
+    return Caveat.inconclusive(
+        alert + " was active from its first evaluation until after the faults had ended",
+        "correct its rule, or start the first fault later");
   }
 
   private static String precedesFaults(String alert) {

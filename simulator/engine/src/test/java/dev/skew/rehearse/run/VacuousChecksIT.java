@@ -11,6 +11,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.StepResult;
 import dev.skew.rehearse.simulation.TestScenarios;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +28,8 @@ class VacuousChecksIT {
       """;
   private static final String CRASH =
       "timeline: [{ id: down, at: 1m, for: 70s, fault: chaos node crash --nodes pay-0 }]\n";
+  private static final String PAGES_IN_TIME =
+      expect("measure: longest-unpaged-outage, comparator: at-most, value: 1m");
 
   @ParameterizedTest
   @CsvSource(
@@ -45,6 +48,131 @@ class VacuousChecksIT {
   void anAlertThatAlreadyFiresProvesNothing(String rule, String expectation, Verdict verdict)
       throws Exception {
     assertThat(run(SHOP + CRASH + expect(expectation), rule).verdict()).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          up == 0 | at: 5s, fault: chaos service retries --count 1  | PASSED
+          up == 1 | at: 5s, fault: chaos service retries --count 1  | FAILED
+          up == 0 | at: 40s, fault: chaos unit stop --nodes pay-0   | PASSED
+          up == 1 | at: 40s, fault: chaos unit stop --nodes pay-0   | FAILED
+          """)
+  void anEarlierActionExcusesOnlyTheAlertsThatItCauses(String rule, String action, Verdict verdict)
+      throws Exception {
+    String timeline = CRASH.replace("70s", "100s").replace("]\n", ", { " + action + " }]\n");
+
+    assertThat(run(SHOP + timeline + PAGES_IN_TIME, rule).verdict()).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          up == 0 | alert: Down                                                     | PASSED
+          up == 1 | alert: Down                                                     | UNDECIDED
+          up == 0 | measure: longest-unpaged-outage, comparator: at-most, value: 1m | PASSED
+          up == 1 | measure: longest-unpaged-outage, comparator: at-most, value: 1m | UNDECIDED
+          """)
+  void anAlertThatIsNeverInactiveProvesNothingAboutAnEarlyFault(
+      String rule, String expectation, Verdict verdict) throws Exception {
+    String early = CRASH.replace("at: 1m", "at: 1s");
+
+    assertThat(run(SHOP + early + expect(expectation), rule).verdict()).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          'up{instance=~"pay.*"} == 1'  | alert: Down                                           | already active
+          count_over_time(up[1h]) < 3   | alert: Down                                           | only before
+          count_over_time(up[1h]) < 3   | measure: alerts-paged, comparator: at-least, value: 1 | only before
+          """)
+  void aFiringThatTheFaultDidNotCauseMeetsNoExpectation(
+      String rule, String expectation, String reason) throws Exception {
+    Report report = run(SHOP + CRASH + expect(expectation), "'" + rule + "'");
+
+    assertThat(report.verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(report.expectations().get(0).detail()).contains(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0s, 0s, FAILED", "90s, 0s, UNDECIDED", "90s, 80s, PASSED"})
+  void aFaultThatEndsBeforeTheLoadIsNotSurvived(String load, String window, Verdict verdict) {
+    String scenario =
+        SHOP.replace("start: 1s", "start: " + load)
+            + "timeline: [{ at: 10s, for: 20s, fault: chaos service fail --service pay }]\n"
+            + expect(
+                "measure: request-success, comparator: at-least, value: 99%, start: " + window);
+
+    assertThat(verdictOf(scenario)).isEqualTo(verdict);
+  }
+
+  @Test
+  void aFaultOfAnUncalledServiceIsNotSurvivedInAWindowThatStartsDuringIt() {
+    String uncalled = SHOP.replace("[{ from: web, to: pay }]", "[]");
+    String succeeds =
+        expect("measure: request-success, comparator: at-least, value: 99%, start: 70s");
+
+    assertThat(verdictOf(uncalled + CRASH + succeeds)).isEqualTo(Verdict.UNDECIDED);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          node pause --nodes web-0        | operations-failed  | UNDECIDED
+          node pause --nodes web-0        | operations-unknown | PASSED
+          service slow --service web --factor 2 | operations-failed | PASSED
+          """)
+  void operationsThatTimeOutMayHaveFailed(String fault, String second, Verdict verdict) {
+    String scenario =
+        """
+        timeline: [{ at: 1m, for: 40s, fault: chaos %s }]
+        expect:
+          - { measure: operations-failed, comparator: equal, value: 0 }
+          - { measure: %s, comparator: at-most, value: 1000 }
+        """;
+
+    assertThat(verdictOf(SHOP + scenario.formatted(fault, second))).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, UNDECIDED, no replica was left", "3, PASSED, without mysql-1"})
+  void theLagSaysWhichReplicasItLeavesOut(int servers, Verdict verdict, String detail) {
+    Report report =
+        TestScenarios.simulate(
+            database(servers)
+                + "timeline: [{ at: 10s, fault: chaos node crash --nodes mysql-1 }]\n"
+                + expect("measure: replica-lag-max, comparator: at-most, value: 1s"));
+
+    assertThat(report.verdict()).isEqualTo(verdict);
+    assertThat(report.expectations().get(0).detail()).contains(detail);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8s, PASSED", "1h, UNDECIDED"})
+  void aGapBetweenWritesThatOutlastsTheRunHasNoUpperBound(String length, Verdict verdict) {
+    String crash = "timeline: [{ at: 10s, for: %s, fault: chaos node pause --nodes mysql-0 }]\n";
+    String isShort = expect("measure: longest-write-gap, comparator: at-most, value: 1m");
+
+    assertThat(verdictOf(database(2) + crash.formatted(length) + isShort)).isEqualTo(verdict);
+  }
+
+  private static String database(int servers) {
+    return """
+        name: orders
+        duration: 40s
+        topology: { nodes: [{ role: mysql, count: %d }] }
+        workloads: [{ name: orders, target: replicas, open: { rate: 5/s }, mix: { write: 1 } }]
+        """
+        .formatted(servers);
   }
 
   @ParameterizedTest

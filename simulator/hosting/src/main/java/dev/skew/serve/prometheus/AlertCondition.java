@@ -1,6 +1,5 @@
 package dev.skew.serve.prometheus;
 
-import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.Downtime;
@@ -64,9 +63,7 @@ public record AlertCondition(Monitoring monitoring, String name, boolean whileFi
     if (!downtime.isDownWithin(Downtime.Server.PROMETHEUS, endedMillis - 1, endedMillis)) {
       return false;
     }
-    long warmUpMillis =
-        monitoring.scrapeSettings().intervalNanos() / SimTime.MILLISECOND
-            + rules().stream().mapToLong(each -> each.group().intervalMillis()).max().orElse(0);
+    long warmUpMillis = new AlertTiming(monitoring).reactionMillis(name);
     long nowMillis = monitoring.millisAt(nowNanos);
     return hasInstance(AlertState.PENDING)
         || downtime.isDownWithin(Downtime.Server.PROMETHEUS, nowMillis - warmUpMillis, nowMillis);
