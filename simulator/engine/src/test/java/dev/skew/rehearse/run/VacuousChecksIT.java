@@ -165,6 +165,21 @@ class VacuousChecksIT {
     assertThat(verdictOf(database(2) + crash.formatted(length) + isShort)).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"oom-killed, UNDECIDED", "container-exited, PASSED"})
+  void anEventThatLeavesOutContainersIsNotCountedAsZeroForPods(String event, Verdict verdict) {
+    String pods =
+        """
+        name: pods
+        duration: 20s
+        topology: { nodes: [{ role: kubernetes }] }
+        kubernetes: { objects: [{ kind: Deployment, metadata: { name: web } }] }
+        """;
+
+    assertThat(verdictOf(pods + expect("event: %s, comparator: equal, value: 0".formatted(event))))
+        .isEqualTo(verdict);
+  }
+
   private static String database(int servers) {
     return """
         name: orders
