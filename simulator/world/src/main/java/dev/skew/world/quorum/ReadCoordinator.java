@@ -6,7 +6,6 @@ import dev.skew.world.kv.Consistency;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.quorum.StoreCounters.Counter;
-import dev.skew.world.quorum.StoreMessage.Cause;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,15 +17,26 @@ import org.jspecify.annotations.Nullable;
  * Serves client reads from R replicas and repairs stale ones (Dynamo section 4.5; Cassandra 4's
  * read path, with whole rows instead of digests).
  *
+ * <p>A read queries R live replicas, and one more if they are slow or a response is in doubt. It
+ * responds with the merge of their rows, after any blocking {@link ReadRepair}. It is forgotten
+ * when the last queried replica has responded, or at its deadline. Nodes are identified by their
+ * position on the ring, which is called their place.
+ *
  * <p>A linearizable read queries enough replicas to overlap every acknowledged write, and repairs
  * before it responds. Without consensus, a write that timed out can still appear later.
  */
 final class ReadCoordinator {
 
+  /** The estimated heap of a {@link ReadOperation} with its rows. */
+  private static final long BYTES_PER_READ = 600;
+
+  /** The estimated heap of a task in the {@link ReadStage}. */
+  private static final long BYTES_PER_TASK = 64;
+
   private final StoreContext context;
   private final Replica replica;
   private final FailureDetector liveness;
-  private final CommitLog log;
+  private final ReadRepair repair;
   private final Consumer<Accusation> accuser;
   private final Masking masking;
   private final ReadStage stage;
@@ -46,7 +56,7 @@ final class ReadCoordinator {
     this.context = context;
     this.replica = replica;
     this.liveness = liveness;
-    this.log = log;
+    this.repair = new ReadRepair(context, replica, log);
     this.accuser = accuser;
     this.masking = new Masking(context);
     this.stage = new ReadStage(context, replica.engine(), this::onLocalRead);
@@ -73,11 +83,7 @@ final class ReadCoordinator {
     int range = context.ring.rangeOf(get.key());
     int[] replicas = replicas(keyspace, range);
     if (replicas.length < needed) {
-      context.counters.add(Counter.UNAVAILABLE, requester.count());
-      context.counters.add(Counter.READS_FAILED, requester.count());
-      context.counters.add(Counter.READS_UNAVAILABLE, requester.count());
-      Reason error = StoreError.READ_UNAVAILABLE.with(needed, replicas.length);
-      requester.fail(context, Outcome.FAILED, error);
+      rejectAsUnavailable(requester, needed, replicas.length);
       return;
     }
     ReadOperation read =
@@ -87,7 +93,7 @@ final class ReadCoordinator {
     boolean readsAll = context.random.nextBoolean(probability);
     reads.put(read.id, read);
     query(read, readsAll ? read.replicas.length : read.needed);
-    if (reads.get(read.id) != null) {
+    if (reads.get(read.id) != null) { // The local replica may have completed the read at once.
       deadlines.add(read.id);
       if (couldSpeculate(read.id) && context.settings.requests().speculativeRetryNanos() > 0) {
         speculations.add(read.id);
@@ -95,6 +101,14 @@ final class ReadCoordinator {
     }
   }
 
+  private void rejectAsUnavailable(Requester requester, int needed, int live) {
+    context.counters.add(Counter.UNAVAILABLE, requester.count());
+    context.counters.add(Counter.READS_FAILED, requester.count());
+    context.counters.add(Counter.READS_UNAVAILABLE, requester.count());
+    requester.fail(context, Outcome.FAILED, StoreError.READ_UNAVAILABLE.with(needed, live));
+  }
+
+  /** The places of the live nodes that can serve a range, in the order in which to query them. */
   private int[] replicas(int keyspace, int range) {
     int copies = Placement.copies(context, keyspace);
     int[] live =
@@ -148,8 +162,9 @@ final class ReadCoordinator {
         includesSelf = true;
         continue;
       }
-      message =
-          message == null ? new StoreMessage.Read(context.stamp(), read.id, read.key) : message;
+      if (message == null) { // A stamp advances the hybrid clock, so take one only to send it.
+        message = new StoreMessage.Read(context.stamp(), read.id, read.key);
+      }
       context.send(read.replicas[i], message);
     }
     if (includesSelf) {
@@ -174,7 +189,7 @@ final class ReadCoordinator {
     }
   }
 
-  /** Handles a replica's response. */
+  /** Handles a replica's response, whose row is null if it lacks the key. */
   void onFound(int from, long id, @Nullable Row row) {
     ReadOperation read = reads.get(id);
     int index = read == null ? -1 : read.indexOf(from);
@@ -236,7 +251,7 @@ final class ReadCoordinator {
     int alreadyAccused = read.accusedMask;
     read.refute(comparison.refuted(), comparison.accused());
     for (Accusation accusation : comparison.accusations()) {
-      if ((alreadyAccused & 1 << read.indexOf(accusation.accused())) == 0) {
+      if (!ReadOperation.includes(alreadyAccused, read.indexOf(accusation.accused()))) {
         accuser.accept(accusation);
       }
     }
@@ -246,7 +261,7 @@ final class ReadCoordinator {
   private List<NodeId> responders(ReadOperation read) {
     List<NodeId> peers = new ArrayList<>();
     for (int i = 0; i < read.queried; i++) {
-      if ((read.repliedMask & 1 << i) != 0) {
+      if (read.hasReplied(i)) {
         peers.add(context.ring.at(read.replicas[i]));
       }
     }
@@ -256,58 +271,10 @@ final class ReadCoordinator {
   private void onQuorum(ReadOperation read) {
     read.result = read.merged;
     if (read.needed > 1 && context.settings.repair().isReadRepairBlocking()) {
-      read.isRepairing = true;
-      repair(read, true);
+      repair.startBlocking(read);
     }
-    if (read.repairMask == 0) {
+    if (!read.awaitsRepair()) {
       respond(read);
-    }
-  }
-
-  /** Sends the merged row to the replicas whose responses were stale. */
-  private void repair(ReadOperation read, boolean isBlocking) {
-    Row merged = read.merged;
-    if (merged == null) {
-      return;
-    }
-    int staleMask = 0;
-    for (int i = 0; i < read.queried; i++) {
-      staleMask |= read.isStale(i) ? 1 << i : 0;
-    }
-    read.repairMask = isBlocking ? staleMask : read.repairMask;
-    if (staleMask == 0) {
-      return;
-    }
-    KeyedRow keyed = new KeyedRow(read.key, markHearsay(read, merged));
-    for (int i = 0; i < read.queried; i++) {
-      if ((staleMask & 1 << i) != 0) {
-        repair(read, i, keyed, isBlocking);
-      }
-    }
-  }
-
-  /** Marks writes with too few witnesses as hearsay. */
-  private Row markHearsay(ReadOperation read, Row merged) {
-    return context.settings.detectsByzantine()
-        ? merged.vouched(
-            write -> read.witnesses(write) < context.settings.byzantine().witnessesNeeded())
-        : merged;
-  }
-
-  private void repair(ReadOperation read, int index, KeyedRow keyed, boolean isBlocking) {
-    int place = read.replicas[index];
-    read.rows[index] = keyed.row();
-    read.refutedMask &= ~(1 << index);
-    context.counters.increment(
-        isBlocking ? Counter.READ_REPAIRS_BLOCKING : Counter.READ_REPAIRS_BACKGROUND);
-    context.record(
-        new StoreEvent.ReadRepaired(context.self, context.ring.at(place), read.key, isBlocking));
-    Cause cause = Cause.READ_REPAIR;
-    if (place == context.place) {
-      replica.apply(keyed, cause);
-      log.acknowledgeWhenDurable(new CommitLog.Ack(place, read.id, cause));
-    } else {
-      context.send(place, new StoreMessage.Mutate(context.stamp(), read.id, keyed, cause, -1));
     }
   }
 
@@ -315,11 +282,11 @@ final class ReadCoordinator {
   void onRepaired(int from, long id) {
     ReadOperation read = reads.get(id);
     int index = read == null ? -1 : read.indexOf(from);
-    if (read == null || index < 0 || read.repairMask == 0) {
+    if (read == null || index < 0 || !read.awaitsRepair()) {
       return;
     }
-    read.repairMask &= ~(1 << index);
-    if (read.repairMask == 0 && !read.isAnswered) {
+    read.onRepaired(index);
+    if (!read.awaitsRepair() && !read.isAnswered) {
       respond(read);
       finishIfComplete(read);
     }
@@ -329,6 +296,7 @@ final class ReadCoordinator {
     read.isAnswered = true;
     context.counters.add(Counter.READS_OK, read.requester.count());
     Row row = read.result;
+    // The client's causal context grows by what this read has shown it.
     String seen = read.requester.request().context();
     if (row == null) {
       read.requester.succeed(context, List.of(), seen);
@@ -357,11 +325,13 @@ final class ReadCoordinator {
 
   private void repairIfResolved(ReadOperation read) {
     boolean isUnresolved = checkContradictions(read);
-    if (read.maxFaulty > 0 ? masking.withhold(read) : !isUnresolved) {
-      repair(read, false);
+    boolean isTrusted = read.maxFaulty > 0 ? masking.withhold(read) : !isUnresolved;
+    if (isTrusted) {
+      repair.startInBackground(read);
     }
   }
 
+  /** Whether a read still lacks responses, and has another replica to query. */
   private boolean couldSpeculate(long id) {
     ReadOperation read = reads.get(id);
     return read != null
@@ -392,8 +362,7 @@ final class ReadCoordinator {
     }
     reads.remove(id);
     for (int i = 0; i < read.queried; i++) {
-      boolean isMissing = ((~read.repliedMask | read.repairMask) & 1 << i) != 0;
-      if (isMissing && read.replicas[i] != context.place) {
+      if (read.isWaitingFor(i) && read.replicas[i] != context.place) {
         liveness.onTimeout(read.replicas[i]);
       }
     }
@@ -412,6 +381,6 @@ final class ReadCoordinator {
 
   /** Estimated heap of the reads in progress. */
   long estimatedBytes() {
-    return reads.size() * 600L + (stage.active() + stage.pending()) * 64L;
+    return reads.size() * BYTES_PER_READ + (stage.active() + stage.pending()) * BYTES_PER_TASK;
   }
 }

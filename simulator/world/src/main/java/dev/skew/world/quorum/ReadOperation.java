@@ -3,7 +3,10 @@ package dev.skew.world.quorum;
 import dev.skew.world.quorum.Claim.WriteId;
 import org.jspecify.annotations.Nullable;
 
-/** The coordinator's state of a read in flight. */
+/**
+ * The coordinator's state of a read in flight. A mask is a set of replicas: bit {@code i} stands
+ * for {@code replicas[i]}.
+ */
 final class ReadOperation {
 
   final long id;
@@ -19,19 +22,21 @@ final class ReadOperation {
   /** The number of replicas queried so far. */
   int queried;
 
-  /** Masks by replica: those that responded, and those that a blocking repair waits for. */
   int repliedMask;
 
+  /** The replicas that a blocking repair waits for. */
   int repairMask;
 
-  /** Replicas whose responses are refuted, and those of them that claimed to be witnesses. */
+  /** The replicas whose responses are proven wrong. */
   int refutedMask;
 
+  /** The refuted replicas that claimed to be witnesses. */
   int accusedMask;
 
-  /** Replicas whose responses are unconfirmed, and the number of Byzantine replicas to mask. */
+  /** The replicas whose responses are unconfirmed. */
   int withheldMask;
 
+  /** The number of Byzantine replicas to mask. */
   int maxFaulty;
 
   boolean hasContradiction;
@@ -63,7 +68,30 @@ final class ReadOperation {
   }
 
   boolean hasReplied(int index) {
-    return (repliedMask & 1 << index) != 0;
+    return includes(repliedMask, index);
+  }
+
+  static boolean includes(int mask, int index) {
+    return (mask & 1 << index) != 0;
+  }
+
+  /** Whether a replica owes its response, or the acknowledgment of a blocking repair. */
+  boolean isWaitingFor(int index) {
+    return !hasReplied(index) || includes(repairMask, index);
+  }
+
+  boolean awaitsRepair() {
+    return repairMask != 0;
+  }
+
+  void onRepaired(int index) {
+    repairMask &= ~(1 << index);
+  }
+
+  /** Takes the row that repairs a replica as its response, so that it is repaired only once. */
+  void replaceResponse(int index, Row repaired) {
+    rows[index] = repaired;
+    refutedMask &= ~(1 << index);
   }
 
   void addResponse(int index, @Nullable Row row) {
@@ -93,7 +121,7 @@ final class ReadOperation {
     int count = 0;
     for (int i = 0; i < queried; i++) {
       Row row = rows[i];
-      if (row != null && (refutedMask & 1 << i) == 0) {
+      if (row != null && !includes(refutedMask, i)) {
         for (Claim claim : row.claims()) {
           count += claim.write().equals(write) && !claim.isHearsay() ? 1 : 0;
         }
@@ -133,7 +161,7 @@ final class ReadOperation {
     Row all = null;
     for (int i = 0; i < queried; i++) {
       Row row = rows[i];
-      if (row != null && (responses & 1 << i) != 0) {
+      if (row != null && includes(responses, i)) {
         all = all == null ? row : all.merge(row);
       }
     }
@@ -148,8 +176,16 @@ final class ReadOperation {
     return Integer.bitCount(repliedMask);
   }
 
-  /** Whether a replica's response is older than the merged row. */
-  boolean isStale(int index) {
+  /** The mask of the responses that are refuted or older than the merged row. */
+  int staleMask() {
+    int stale = 0;
+    for (int i = 0; i < queried; i++) {
+      stale |= isStale(i) ? 1 << i : 0;
+    }
+    return stale;
+  }
+
+  private boolean isStale(int index) {
     Row row = rows[index];
     int bit = 1 << index;
     if ((repliedMask & bit) == 0 || ((accusedMask | withheldMask) & bit) != 0 || merged == null) {
