@@ -18,6 +18,9 @@ public abstract class Job {
   final List<Backend> sessions = new ArrayList<>();
   boolean isDone;
 
+  /**
+   * @param client the host from which it connects; null for a local connection
+   */
   Job(@Nullable NodeId client) {
     this.client = client;
   }

@@ -4,12 +4,16 @@ import static dev.skew.system.postgres.fault.PostgresCommands.fault;
 import static dev.skew.system.postgres.fault.PostgresCommands.refuseStandby;
 import static dev.skew.system.postgres.fault.PostgresCommands.searchOnPrimary;
 
-import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.postgres.cluster.PostgresDeployment;
+import dev.skew.system.postgres.engine.BulkLoadJob;
+import dev.skew.system.postgres.engine.ConnectionLeakJob;
+import dev.skew.system.postgres.engine.DeadlockJob;
+import dev.skew.system.postgres.engine.IdleTransactionJob;
 import dev.skew.system.postgres.engine.Job;
-import dev.skew.system.postgres.engine.Jobs;
+import dev.skew.system.postgres.engine.MigrationJob;
+import dev.skew.system.postgres.engine.SlowQueryJob;
 import dev.skew.system.postgres.server.DatabaseHost;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.Quantities;
@@ -91,7 +95,7 @@ public final class JobFaults {
                       args -> new ConnectionLeak(args.get(RATE)))
                   .phrase("leak connections to PostgreSQL at {rate}"),
               false,
-              (fault, client) -> new Jobs.Leak(client, fault.perSecond())),
+              (fault, client) -> new ConnectionLeakJob(client, fault.perSecond())),
           job(
                   fault("idle-transaction", IdleTransaction.class)
                       .with(ROWS, IdleTransaction::rowShare)
@@ -100,7 +104,7 @@ public final class JobFaults {
                           args -> new IdleTransaction(args.get(ROWS)))
                       .phrase("leave a transaction open[ that has updated {rows} of the rows]"),
                   false,
-                  (fault, client) -> new Jobs.IdleTransaction(client, fault.rowShare()))
+                  (fault, client) -> new IdleTransactionJob(client, fault.rowShare()))
               .search(searchOnPrimary("idle transaction", "--rows 10%", "--rows 100%")),
           job(
               fault("migration", Migration.class)
@@ -110,21 +114,21 @@ public final class JobFaults {
                       args -> new Migration(args.get(LOCK_TIME)))
                   .phrase("rewrite the table under an exclusive lock, which takes {takes}"),
               true,
-              (fault, client) -> new Jobs.Migration(client, fault.takes().toNanos(), false)),
+              (fault, client) -> MigrationJob.rewritingTable(client, fault.takes().toNanos())),
           job(
               fault("lock-queue", LockQueue.class)
                   .make(
                       "start an ALTER TABLE that waits for an idle transaction",
                       args -> new LockQueue()),
               true,
-              (fault, client) -> new Jobs.Migration(client, 10 * SimTime.MILLISECOND, true)),
+              (fault, client) -> MigrationJob.behindReader(client)),
           job(
               fault("slow-query", SlowQuery.class)
                   .with(COUNT, SlowQuery::count)
                   .make("run reports that do not end", args -> new SlowQuery(args.get(COUNT)))
                   .phrase("run reports that do not end, {count} at a time"),
               false,
-              (fault, client) -> new Jobs.SlowQuery(client, fault.count())),
+              (fault, client) -> new SlowQueryJob(client, fault.count())),
           job(
               fault("deadlocks", Deadlocks.class)
                   .with(DEADLOCK_RATE, Deadlocks::perSecond)
@@ -133,7 +137,7 @@ public final class JobFaults {
                       args -> new Deadlocks(args.get(DEADLOCK_RATE)))
                   .phrase("start a batch job whose sessions deadlock at {rate}"),
               true,
-              (fault, client) -> new Jobs.Deadlocks(client, fault.perSecond())),
+              (fault, client) -> new DeadlockJob(client, fault.perSecond())),
           job(
               fault("bulk-load", BulkLoad.class)
                   .with(WAL, BulkLoad::walBytes)
@@ -145,7 +149,7 @@ public final class JobFaults {
                       "start a batch job that writes {wal} of WAL per second"
                           + "[, in transactions at {transactions}]"),
               true,
-              (fault, client) -> new Jobs.BulkLoad(client, fault.walBytes(), fault.perSecond())));
+              (fault, client) -> new BulkLoadJob(client, fault.walBytes(), fault.perSecond())));
 
   private JobFaults() {}
 
