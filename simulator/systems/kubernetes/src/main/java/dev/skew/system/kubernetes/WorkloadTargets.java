@@ -7,7 +7,7 @@ import dev.skew.system.kubernetes.api.CronJob;
 import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
-import dev.skew.system.kubernetes.api.PodSpec;
+import dev.skew.system.kubernetes.api.PodRestartPolicy;
 import dev.skew.system.kubernetes.api.Quota;
 import dev.skew.system.kubernetes.api.Resources;
 import dev.skew.system.kubernetes.api.Scalable;
@@ -75,7 +75,7 @@ record WorkloadTargets(KubernetesSettings settings, FaultScope scope) {
   private static boolean isRetried(CronJob.Spec cron) {
     return !cron.isSuspended()
         && cron.job().backoffLimit() > 0
-        && cron.job().template().spec().restartPolicy().equals(PodSpec.NEVER);
+        && cron.job().template().spec().restartPolicy() == PodRestartPolicy.NEVER;
   }
 
   /** The longest time between two runs in the first week, in seconds, and at most a week. */

@@ -25,7 +25,7 @@ public final class Job extends ApiObject<Job.Spec> implements Templated {
     static Spec read(Fields spec) {
       spec.required().at("completionMode").choice("NonIndexed");
       return new Spec(
-          Template.read(spec.at("template"), PodSpec.NEVER, PodSpec.ON_FAILURE),
+          Template.read(spec.at("template"), PodRestartPolicy.NEVER, PodRestartPolicy.ON_FAILURE),
           spec.at("parallelism").count(0, Scalable.MAX_REPLICAS),
           spec.at("completions").count(0, Scalable.MAX_REPLICAS),
           spec.at("backoffLimit").count(0, Integer.MAX_VALUE),

@@ -17,7 +17,7 @@ public final class ReplicaSet extends ApiObject<ReplicaSet.Spec> implements Scal
 
   public record Spec(int replicas, Selector selector, Template template, long minReadyNanos) {
     static Spec read(Fields spec) {
-      Template template = Template.read(spec.required().at("template"), PodSpec.ALWAYS);
+      Template template = Template.read(spec.required().at("template"), PodRestartPolicy.ALWAYS);
       return new Spec(
           spec.at("replicas").count(0, Integer.MAX_VALUE),
           Template.selector(spec, template),

@@ -22,9 +22,9 @@ public record Template(
   /**
    * @param restartPolicies the restart policies that its controller allows
    */
-  static Template read(Fields template, String... restartPolicies) {
+  static Template read(Fields template, PodRestartPolicy... restartPolicies) {
     PodSpec spec = PodSpec.read(template.required().at("spec"));
-    template.at("spec", "restartPolicy").choice(restartPolicies);
+    PodRestartPolicy.read(template.at("spec", "restartPolicy"), restartPolicies);
     return new Template(
         template.map(),
         template.at("metadata", "labels").texts(),
@@ -34,7 +34,7 @@ public record Template(
 
   /** Reads the template of a deployment or a stateful set. */
   public static Template of(Map<String, Object> tree) {
-    return read(new Fields(tree, List.of()), PodSpec.ALWAYS);
+    return read(new Fields(tree, List.of()), PodRestartPolicy.ALWAYS);
   }
 
   /** The selector next to a template, which must match it. */

@@ -5,7 +5,7 @@ import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.Namespace;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
-import dev.skew.system.kubernetes.api.PodSpec;
+import dev.skew.system.kubernetes.api.PodRestartPolicy;
 import dev.skew.system.kubernetes.api.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ public final class Shorthand {
     Object selected = Trees.get(data, "spec", "selector", "matchLabels");
     Object full = orElse(data, labels, selected == null ? Trees.map("app", name) : selected);
     if (isTask) {
-      full = orElse(full, path(template, "spec", "restartPolicy"), PodSpec.NEVER);
+      full = orElse(full, path(template, "spec", "restartPolicy"), PodRestartPolicy.NEVER.label());
     } else {
       full =
           orElse(

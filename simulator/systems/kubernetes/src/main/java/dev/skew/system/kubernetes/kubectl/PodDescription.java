@@ -55,7 +55,7 @@ record PodDescription(Sheet sheet, Times times) {
       pod.conditions().forEach(each -> sheet.row("  " + each.type() + " ", each.status().label()));
     }
     volumes("", spec);
-    sheet.field("QoS Class", pod.spec().qosClass());
+    sheet.field("QoS Class", pod.spec().qosClass().label());
     placement("", pod.spec(), pod.spec().constraints().tolerations());
   }
 

@@ -127,7 +127,7 @@ record Statuses(ObjectStore store, Times times) {
         "phase", status.phase().label(),
         "reason", unlessEmpty(status.reason()),
         "message", unlessEmpty(status.message()),
-        "qosClass", pod.spec().qosClass(),
+        "qosClass", pod.spec().qosClass().label(),
         "hostIP",
             status
                 .sandbox()

@@ -8,6 +8,7 @@ import dev.skew.observe.telemetry.Metric;
 import dev.skew.system.kubernetes.api.Container;
 import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Pod;
+import dev.skew.system.kubernetes.api.QosClass;
 import dev.skew.system.kubernetes.api.Resources;
 import dev.skew.system.kubernetes.node.ContainerProcess;
 import dev.skew.system.kubernetes.node.PodWorker;
@@ -84,8 +85,9 @@ final class CgroupSeries {
 
   /** As the cgroup driver cgroupfs names it. */
   private static String path(Pod pod) {
-    String qos = pod.spec().qosClass().toLowerCase(Locale.ROOT);
-    return "/kubepods/" + (qos.equals("guaranteed") ? "" : qos + "/") + "pod" + pod.uid();
+    QosClass qos = pod.spec().qosClass();
+    String parent = qos == QosClass.GUARANTEED ? "" : qos.label().toLowerCase(Locale.ROOT) + "/";
+    return "/kubepods/" + parent + "pod" + pod.uid();
   }
 
   /**

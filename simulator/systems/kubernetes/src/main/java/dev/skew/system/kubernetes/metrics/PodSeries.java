@@ -10,9 +10,11 @@ import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Pod;
+import dev.skew.system.kubernetes.api.QosClass;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The series of kube-state-metrics for pods. */
 final class PodSeries {
@@ -53,7 +55,8 @@ final class PodSeries {
   static final List<String> PHASES =
       List.of("Pending", "Succeeded", "Failed", "Unknown", "Running");
 
-  private static final List<String> QOS_CLASSES = List.of("BestEffort", "Burstable", "Guaranteed");
+  private static final List<String> QOS_CLASSES =
+      Stream.of(QosClass.values()).map(QosClass::label).toList();
 
   private PodSeries() {}
 
@@ -81,7 +84,7 @@ final class PodSeries {
             .max());
     page.oneOf(PHASE, own, "phase", PHASES, status.phase().label());
     page.oneOf(REASON, own, "reason", List.of("Evicted"), status.reason());
-    page.oneOf(QOS, own, "qos_class", QOS_CLASSES, pod.spec().qosClass());
+    page.oneOf(QOS, own, "qos_class", QOS_CLASSES, pod.spec().qosClass().label());
     pod.condition(Condition.READY)
         .ifPresent(ready -> page.status(READY, own, "condition", ready.status()));
     pod.condition(Pod.SCHEDULED)

@@ -7,7 +7,8 @@ import dev.skew.observe.log.LogLine;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.system.kubernetes.api.Container;
 import dev.skew.system.kubernetes.api.ContainerStatus;
-import dev.skew.system.kubernetes.api.PodSpec;
+import dev.skew.system.kubernetes.api.PodRestartPolicy;
+import dev.skew.system.kubernetes.api.QosClass;
 import dev.skew.world.host.Cgroup;
 import java.time.Duration;
 import java.util.Collections;
@@ -59,7 +60,7 @@ public final class ContainerProcess {
             image.milliCpu(),
             pod.nodeCores(),
             ModelFeature.WORK_ON_HOST_CPUS.isIn(pod.services().cluster().scenario().model()));
-    boolean isTask = !pod.pod().spec().restartPolicy().equals(PodSpec.ALWAYS);
+    boolean isTask = pod.pod().spec().restartPolicy() != PodRestartPolicy.ALWAYS;
     this.runNanos =
         image
             .runs()
@@ -186,7 +187,7 @@ public final class ContainerProcess {
 
   /** The kernel kills the process with the highest score, to which the QoS class adds. */
   long oomScore(long nodeBytes) {
-    boolean isGuaranteed = pod.pod().spec().qosClass().equals("Guaranteed");
+    boolean isGuaranteed = pod.pod().spec().qosClass() == QosClass.GUARANTEED;
     return memoryBytes() + (isGuaranteed ? -nodeBytes : nodeBytes - spec.requests().memoryBytes());
   }
 

@@ -4,7 +4,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.system.kubernetes.api.Container;
 import dev.skew.system.kubernetes.api.ContainerStatus;
 import dev.skew.system.kubernetes.api.Event;
-import dev.skew.system.kubernetes.api.PodSpec;
+import dev.skew.system.kubernetes.api.PodRestartPolicy;
 import dev.skew.system.kubernetes.api.Probe;
 import java.util.Map;
 import java.util.Optional;
@@ -73,10 +73,11 @@ public final class ContainerWorker {
 
   /** Whether it has exited, and its pod does not restart it. */
   boolean isDone() {
-    String policy = pod.pod().spec().restartPolicy();
+    PodRestartPolicy policy = pod.pod().spec().restartPolicy();
     return process == null
         && last != null
-        && (policy.equals(PodSpec.NEVER) || (policy.equals(PodSpec.ON_FAILURE) && hasSucceeded()));
+        && (policy == PodRestartPolicy.NEVER
+            || (policy == PodRestartPolicy.ON_FAILURE && hasSucceeded()));
   }
 
   boolean hasSucceeded() {
