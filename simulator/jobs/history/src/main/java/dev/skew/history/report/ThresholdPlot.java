@@ -201,13 +201,7 @@ final class ThresholdPlot {
         setting.name(),
         FIRST_LANE + settings.indexOf(setting) * LANE_HEIGHT,
         hasThreshold ? level(threshold(setting)) : null,
-        marks(outcome(setting.position())));
-  }
-
-  private Outcome outcome(Position position) {
-    return chart
-        .outcomes()
-        .get(chart.outcomeOf().get(position.threshold()).get(position.duration()));
+        marks(chart.outcomeAt(setting.position())));
   }
 
   private Marks marks(Outcome outcome) {
@@ -226,7 +220,7 @@ final class ThresholdPlot {
 
   private Row row(Setting setting) {
     Position position = setting.position();
-    Outcome outcome = outcome(position);
+    Outcome outcome = chart.outcomeAt(position);
     Double medianSeconds = outcome.medianSeconds();
     int incidents = chart.incidents().size();
     return Row.of(

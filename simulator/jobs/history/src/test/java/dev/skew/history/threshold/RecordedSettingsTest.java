@@ -149,7 +149,7 @@ class RecordedSettingsTest {
   private static ThresholdChart.Outcome cellOf(ThresholdChart chart, Rule.Alerting rule) {
     int threshold = chart.expressions().indexOf(PromqlEngine.format(rule.expression()));
     int duration = chart.forSeconds().indexOf(rule.forMillis() / 1000.0);
-    return chart.outcomes().get(chart.outcomeOf().get(threshold).get(duration));
+    return chart.outcomeAt(new ThresholdChart.Position(threshold, duration));
   }
 
   private static RuleHistory study(RuleSet rules, IntToDoubleFunction values, SearchPolicy policy) {
