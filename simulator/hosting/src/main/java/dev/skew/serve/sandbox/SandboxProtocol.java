@@ -17,14 +17,22 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of a {@link SandboxEntity}. */
+/**
+ * The messages of a {@link SandboxEntity}, which owns the journal of one sandbox.
+ *
+ * <p>The public messages are requests. Each gets one {@link StatusReply}, whose error says why it
+ * was rejected. A request that records what responders do is answered with all their activity so
+ * far. The other messages are internal; most come from the actor that executes the run. They name
+ * that actor, so that the entity can ignore a run that it has since unloaded.
+ */
 public final class SandboxProtocol {
 
   private SandboxProtocol() {}
 
+  /** Any message to the entity. */
   public sealed interface Command {
 
-    /** Null for internal messages. */
+    /** The recipient of the reply; null for a message that gets none. */
     default @Nullable ActorRef<? extends StatusReply<?>> replyTo() {
       return null;
     }
@@ -39,7 +47,12 @@ public final class SandboxProtocol {
     ActorRef<? extends StatusReply<?>> replyTo();
   }
 
-  /** Creates the sandbox; rejected if it exists. */
+  /**
+   * Creates the sandbox, and is rejected if it exists.
+   *
+   * @param past the commands that it inherits from a fork or a recording
+   * @param handling the acknowledgments and silences with which it starts
+   */
   public record Create(
       SandboxDefinition plan,
       Pace pace,
@@ -51,7 +64,7 @@ public final class SandboxProtocol {
   /** Requests the URL of the hosting server, which is empty for a standalone server. */
   public record Locate(ActorRef<StatusReply<String>> replyTo) implements Lookup, RemoteCommand {}
 
-  /** A local command that was sent after the sandbox had moved. */
+  /** Replaces a request that only the hosting server may send, after the sandbox has moved away. */
   record Misrouted(ActorRef<StatusReply<Object>> replyTo) implements Command {}
 
   /** Stops the entity so that it can restart on another server. */
@@ -59,7 +72,10 @@ public final class SandboxProtocol {
     MOVE
   }
 
-  /** A change of the commands, for which the run is held at its current time. */
+  /**
+   * A request to add or remove a command of the run. The run pauses until the change is stored, so
+   * that a replay sees it at the same virtual time.
+   */
   sealed interface CommandChange extends Command {
     @Override
     ActorRef<? extends StatusReply<?>> replyTo();
@@ -69,10 +85,11 @@ public final class SandboxProtocol {
    * Executes a fault command or operator action.
    *
    * @param id the idempotency key, unique in the sandbox
-   * @param byTrainer whether its faults count as hidden faults of the drill
+   * @param byTrainer whether the trainer injects it, which makes it a hidden fault of the drill. A
+   *     trainer can also issue a command as a responder would.
    * @param isOnCall whether the caller has the on-call role, whose commands are limited
    * @param by the person who issues it; empty if unknown
-   * @param typed the shell line of a trainee that issues it; otherwise empty
+   * @param typed the shell line that a trainee typed to issue it; empty for other commands
    * @param atNanos when to execute it; empty for the current time
    */
   public record Execute(
@@ -86,7 +103,7 @@ public final class SandboxProtocol {
       ActorRef<StatusReply<CommandResult>> replyTo)
       implements CommandChange {
 
-    /** A command for the current time. */
+    /** Creates a command for the current time that was not typed in a shell. */
     public Execute(
         String id,
         String line,
@@ -99,15 +116,15 @@ public final class SandboxProtocol {
   }
 
   /**
-   * Withdraws a scheduled command. The reply is false if it is unknown or its time has come, and
-   * true also for a repetition.
+   * Withdraws a scheduled command. The reply is true if the command is now canceled, even by an
+   * earlier request, and false if it is unknown or its time has come.
    */
   public record Cancel(String id, ActorRef<StatusReply<Boolean>> replyTo)
       implements CommandChange {}
 
   /**
-   * Starts a {@link ClockMove}, or joins the one that it repeats. The reply comes when that has
-   * ended.
+   * Starts a {@link ClockMove}, and is answered when the move has ended. A repeated request waits
+   * for the move that the first one started.
    *
    * @param nowNanos the current virtual time
    */
@@ -118,6 +135,7 @@ public final class SandboxProtocol {
       ActorRef<StatusReply<ClockMove>> replyTo)
       implements Command {}
 
+  /** Changes how fast the run advances. The reply is the new pace. */
   public record SetPace(UnaryOperator<Pace> change, ActorRef<StatusReply<Pace>> replyTo)
       implements Command {}
 
@@ -130,6 +148,7 @@ public final class SandboxProtocol {
     }
   }
 
+  /** Requests the stored state of the sandbox. */
   public record Describe(ActorRef<StatusReply<Description>> replyTo) implements Lookup {}
 
   /**
@@ -138,6 +157,7 @@ public final class SandboxProtocol {
    * @param actions the responders' commands, in time order
    * @param canceled the commands that were canceled before their time
    * @param score the final score as JSON; null until it is stored
+   * @param rejectedAlerts a message for each alert that an external recipient has refused
    */
   public record Description(
       SandboxDefinition plan,
@@ -151,6 +171,7 @@ public final class SandboxProtocol {
       SandboxStatus status,
       List<String> rejectedAlerts) {}
 
+  /** Stores a silence of alerts. */
   public record Silence(
       ResponderActivity.StoredSilence silence, ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
@@ -167,9 +188,11 @@ public final class SandboxProtocol {
       ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
+  /** Stores a responder's claim or request for a hint. It is rejected once the score is final. */
   public record AddClaimOrHint(ClaimOrHint entry, ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
+  /** Stores a status update or a refused claim for the debrief. */
   public record AddRemark(Remark remark, ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
@@ -178,7 +201,11 @@ public final class SandboxProtocol {
       ResponderActivity.Line line, ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
-  /** Stores what is new in a shell session and among the runbook conditions that lines have met. */
+  /**
+   * Stores what has changed in a shell session.
+   *
+   * @param typed the texts of the runbook conditions that its lines have met
+   */
   public record SaveShell(
       long atNanos,
       StoredShells.@Nullable Session session,
@@ -193,7 +220,8 @@ public final class SandboxProtocol {
   /**
    * Stores a learner's new place in a lesson, and rewinds the run if the learner went back.
    *
-   * @param before the state from which it was derived; it is rejected if that is out of date
+   * @param before the state from which {@code after} was derived. The request is rejected if that
+   *     is no longer the stored state.
    */
   public record ChangeLesson(
       LessonState before,
@@ -205,7 +233,8 @@ public final class SandboxProtocol {
   /**
    * Stores a message of the incident channel, or a change to its tokens.
    *
-   * @param knownWithdrawals how many withdrawals there had been when the caller was authorized
+   * @param knownWithdrawals how many links the trainer had withdrawn when the caller was
+   *     authorized. A later withdrawal can invalidate the request.
    */
   public record ChangeRoom(
       RoomChange change,
@@ -214,16 +243,19 @@ public final class SandboxProtocol {
       ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
+  /** Deletes the sandbox. The reply is its ID. */
   public record Delete(ActorRef<StatusReply<String>> replyTo) implements RemoteCommand {}
 
+  /** Requests a {@link Summary}. It does not count as use, and so keeps no run in memory. */
   public record Inspect(ActorRef<StatusReply<Summary>> replyTo)
       implements Lookup, RemoteCommand, NotInfluenceReceiveTimeout {}
 
   /**
    * What any server can learn about a sandbox.
    *
-   * @param problem why it cannot be opened; empty if it can
-   * @param training null unless it is a drill
+   * @param problem why the sandbox cannot be opened; empty if it can
+   * @param training the settings of the drill; null if the sandbox is not a drill
+   * @param lesson the lesson in progress or finished; null if the sandbox is not a lesson
    */
   public record Summary(
       String problem,
@@ -239,7 +271,10 @@ public final class SandboxProtocol {
       return lesson != null && !person.isEmpty() && lesson.trainee().equals(person);
     }
 
-    /** The result of giving up. Empty if it has a score, or counts toward nobody's progress. */
+    /**
+     * The attempt to record if the trainee gives up. It is empty if the drill has a score or no
+     * trainee.
+     */
     public Optional<Attempt> abandonment(String id) {
       return Optional.ofNullable(training)
           .filter(it -> !isScored && !it.trainee().isEmpty())
@@ -247,10 +282,10 @@ public final class SandboxProtocol {
     }
   }
 
-  /** Who takes which lesson in a sandbox. The trainee may be empty. */
+  /** A lesson and the person who takes it. The trainee is empty if unknown. */
   public record LessonSummary(String course, String name, String trainee, boolean isFinished) {}
 
-  /** Asks whether the run has ended, which loads it. */
+  /** Asks whether the run has ended. This loads the run if necessary. */
   public record IsOver(ActorRef<StatusReply<Boolean>> replyTo) implements RemoteCommand {}
 
   /** Requests what is stored about a person, as JSON. The reply is empty if there is nothing. */
@@ -264,17 +299,17 @@ public final class SandboxProtocol {
   /**
    * Stores the final score, unless there is one. The reply is the stored score.
    *
-   * @param entryCount the number of claims and hints that the score covers; it is rejected if there
-   *     are more
+   * @param entryCount the number of claims and hints that the score covers; the request is rejected
+   *     if more have been stored
    */
   public record Finish(String score, int entryCount, ActorRef<StatusReply<String>> replyTo)
       implements Command {}
 
-  /** The run is paused at this time until a command is stored. */
+  /** The run has paused for a {@link CommandChange}, and waits until that is stored. */
   record Held(ActorRef<RunProtocol.Command> runActor, CommandChange change, long atNanos)
       implements Command {}
 
-  /** The run has paused at the end of a move. */
+  /** The run has paused at the end of a {@link ClockMove}. */
   record Arrived(ActorRef<RunProtocol.Command> runActor, String moveId, ClockMove.Result result)
       implements Command {}
 

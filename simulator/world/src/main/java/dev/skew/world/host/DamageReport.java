@@ -5,25 +5,27 @@ import dev.skew.world.fault.Fault;
 /**
  * The command by which a tool records that an operator has done damage, or has tried to.
  *
- * <p>It changes nothing in the cluster. It is a {@link Fault} because a replay repeats only the
- * commands of a run, and must score the damage too.
+ * <p>It changes nothing in the cluster. It implements {@link Fault}, the type of every command of a
+ * run, because a replay repeats only those commands and must score the damage too.
  */
 public record DamageReport(DamageEvent damage) implements Fault {
-  /** The longest text of a field. */
-  private static final int MAX_TEXT = 400;
+  private static final int MAX_FIELD_LENGTH = 400;
+  private static final String ELLIPSIS = "...";
 
   /**
-   * Classifies the report as an operator's action, although it repairs nothing. Otherwise it would
-   * count as an injected fault, which a drill asks the operator to diagnose.
+   * Returns true, which in the released API marks any response of an operator, helpful or not.
+   * Otherwise the report would count as an injected fault, which a drill asks on-call to diagnose.
    */
   @Override
   public boolean isRemedy() {
     return true;
   }
 
-  /** A text as a field holds it: on one line, and shortened if necessary. */
+  /** Fits a text into a field of the command, by joining its lines and shortening it. */
   public static String oneLine(String text) {
     String line = text.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
-    return line.length() > MAX_TEXT ? line.substring(0, MAX_TEXT - 3) + "..." : line;
+    return line.length() > MAX_FIELD_LENGTH
+        ? line.substring(0, MAX_FIELD_LENGTH - ELLIPSIS.length()) + ELLIPSIS
+        : line;
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.simulation.Report;
@@ -25,42 +26,42 @@ import java.util.Optional;
  * @param inspection the command that opens the system at an interesting time, if there is one
  */
 record RunSummary(Console console, FinishedRun run, RunStory story, Optional<String> inspection) {
+  /** The height of a screen. Only the assumptions may follow beyond it. */
   static final int MAX_LINES = 30;
 
   private static final int MAX_FIXES = 1;
 
   /**
-   * Shortens the lists of the story until it fits.
+   * Prints the summary.
    *
-   * @param isLast false if the full report follows, which has the assumptions and the trace hash
+   * @param isWholeReport false if the full report follows, which repeats what the ending would say
    */
-  void print(boolean isLast) {
-    List<String> footer =
-        List.of(
-            faint(console.fit(identity())),
-            faint(console.fit("For more, add --verbose or --report report.html.")));
+  void print(boolean isWholeReport) {
+    List<String> footer = footer();
+    List<String> body = longestBodyWithin(MAX_LINES - footer.size());
+    body.forEach(console::println);
+    if (isWholeReport) {
+      footer.forEach(console::println);
+      if (body.size() + footer.size() < MAX_LINES) {
+        inspectionHint().ifPresent(console::println);
+      }
+      linesOf(RunSections.assumptions(run.report().assumptions())).forEach(console::println);
+    }
+  }
+
+  /** Shortens the lists of the story until the body fits, or cannot get any shorter. */
+  private List<String> longestBodyWithin(int maxLines) {
     List<String> lines = List.of();
     for (RunStory.Room room : RunStory.Room.CHOICES) {
-      lines = screen(room);
-      if (lines.size() + footer.size() <= MAX_LINES) {
+      lines = body(room);
+      if (lines.size() <= maxLines) {
         break;
       }
     }
-    lines.forEach(console::println);
-    if (!isLast) {
-      return;
-    }
-    footer.forEach(console::println);
-    if (lines.size() + footer.size() < MAX_LINES) {
-      inspection
-          .map(command -> "Look inside: " + command)
-          .filter(line -> line.length() <= console.columns())
-          .ifPresent(line -> console.println(faint(line)));
-    }
-    linesOf(RunSections.assumptions(run.report().assumptions())).forEach(console::println);
+    return lines;
   }
 
-  private List<String> screen(RunStory.Room room) {
+  private List<String> body(RunStory.Room room) {
     Report report = run.report();
     List<Block> blocks = new ArrayList<>(List.of(RunSections.warnings(report.warnings())));
     blocks.addAll(story.onScreen(room));
@@ -70,13 +71,27 @@ record RunSummary(Console console, FinishedRun run, RunStory story, Optional<Str
     return lines;
   }
 
-  /** The rows of the verdict already say what to look into after a failure. */
+  /** Suggests a fix, unless the story already explains why the run has failed. */
   private static Section whatToDo(Report report) {
-    boolean isTold =
+    boolean isExplained =
         report.verdict() == Report.Verdict.FAILED && report.invalidCommands().isEmpty();
+    int fixes = isExplained ? 0 : MAX_FIXES;
     return Section.of(
-        Opening.HEADING,
-        Paragraph.all(ReportText.fixes(report).stream().limit(isTold ? 0 : MAX_FIXES)));
+        Opening.HEADING, Paragraph.all(ReportText.fixes(report).stream().limit(fixes)));
+  }
+
+  private List<String> footer() {
+    return List.of(
+        faint(console.fit(timesAndHash())),
+        faint(console.fit("For more, add --verbose or --report report.html.")));
+  }
+
+  /** A shortened command would not run, so the hint is omitted if it is wider than the screen. */
+  private Optional<String> inspectionHint() {
+    return inspection
+        .map(command -> "Look inside: " + command)
+        .filter(line -> line.length() <= console.columns())
+        .map(this::faint);
   }
 
   private String faint(String text) {
@@ -90,12 +105,12 @@ record RunSummary(Console console, FinishedRun run, RunStory story, Optional<Str
     return console.paint(ReportText.paint(report), console.fit(title));
   }
 
-  private String identity() {
+  private String timesAndHash() {
     return String.format(
         Locale.ROOT,
         "%s of virtual time in %.1f s, trace hash %s",
         DisplayText.shortClock(run.report().virtualNanos()),
-        run.wallNanos() / 1e9,
+        (double) run.wallNanos() / SimTime.SECOND,
         run.report().traceHash());
   }
 
