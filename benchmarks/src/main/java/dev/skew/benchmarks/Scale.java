@@ -9,8 +9,15 @@ record Scale(double from, double to, double step, boolean isLogarithmic) {
   static Scale fromZero(List<Double> values) {
     double highest = values.stream().mapToDouble(Double::doubleValue).max().orElse(1);
     double power = Math.pow(10, Math.floor(Math.log10(highest)));
-    double step = highest / power < 2 ? power / 5 : highest / power < 5 ? power / 2 : power;
+    double step = roundStep(highest, power);
     return new Scale(0, Math.ceil(highest / step) * step, step, false);
+  }
+
+  private static double roundStep(double highest, double power) {
+    if (highest / power < 2) {
+      return power / 5;
+    }
+    return highest / power < 5 ? power / 2 : power;
   }
 
   static Scale logarithmic(List<Double> values) {

@@ -94,12 +94,19 @@ public final class LineDiff {
   }
 
   private void normal(Change change, StringBuilder out) {
-    String kind = change.a() == change.aEnd() ? "a" : change.b() == change.bEnd() ? "d" : "c";
+    String kind = letterOf(change);
     out.append(range(change.a(), change.aEnd()) + kind + range(change.b(), change.bEnd()))
         .append('\n');
     print(out, "< ", before.subList(change.a(), change.aEnd()));
     out.append(kind.equals("c") ? "---\n" : "");
     print(out, "> ", after.subList(change.b(), change.bEnd()));
+  }
+
+  private static String letterOf(Change change) {
+    if (change.a() == change.aEnd()) {
+      return "a";
+    }
+    return change.b() == change.bEnd() ? "d" : "c";
   }
 
   private static String range(int from, int to) {

@@ -78,8 +78,7 @@ public record Timestamp(
    */
   public Instant toInstant() {
     if (date == null || date.year() == 0 || time == null) {
-      throw new DateTimeException(
-          "has no " + (time == null ? "time" : date == null ? "date" : "year"));
+      throw new DateTimeException("has no " + missingPart());
     }
     if (date.isAmbiguous()) {
       throw new DateTimeException("does not tell the month from the day");
@@ -94,6 +93,13 @@ public record Timestamp(
         day.atTime(time),
         TimeZones.of(zone)
             .orElseThrow(() -> new DateTimeException("has an unknown or ambiguous time zone")));
+  }
+
+  private String missingPart() {
+    if (time == null) {
+      return "time";
+    }
+    return date == null ? "date" : "year";
   }
 
   /**

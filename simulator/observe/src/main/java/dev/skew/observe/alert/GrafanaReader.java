@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -151,12 +152,15 @@ final class GrafanaReader {
   private static String template(String text, GrafanaPipeline pipeline, GrafanaValue condition) {
     return VALUES
         .matcher(text.replace("$$", "$"))
-        .replaceAll(
-            match ->
-                Matcher.quoteReplacement(
-                    ".Labels".equals(match.group(2))
-                        ? "$labels"
-                        : pipeline.isCompared(match.group(1), condition) ? "$value" : "$values"));
+        .replaceAll(match -> Matcher.quoteReplacement(variableFor(match, pipeline, condition)));
+  }
+
+  private static String variableFor(
+      MatchResult match, GrafanaPipeline pipeline, GrafanaValue condition) {
+    if (".Labels".equals(match.group(2))) {
+      return "$labels";
+    }
+    return pipeline.isCompared(match.group(1), condition) ? "$value" : "$values";
   }
 
   private static Map<String, YamlValue> entries(Map<String, YamlValue> fields, String key) {

@@ -156,7 +156,8 @@ final class CounterCheck implements RuleLint.Check {
                             counter, window(counter, findings.context()), counter.span()))));
     // An alert on the first event may be meant to fire until someone restarts the process.
     if (isProved && (isRatio || findings.context().ranges().of(comparison.threshold()).max() > 1)) {
-      Effect effect = !isRatio ? Effect.NOISY : isSole ? Effect.MISSES : Effect.NONE;
+      Effect ofRatio = isSole ? Effect.MISSES : Effect.NONE;
+      Effect effect = isRatio ? ofRatio : Effect.NOISY;
       findings.add(LintKind.COUNTER_WITHOUT_RATE, effect, selectors.get(0), reason, suggestion);
     } else {
       findings.note(LintKind.COUNTER_WITHOUT_RATE, selectors.get(0), reason, suggestion);

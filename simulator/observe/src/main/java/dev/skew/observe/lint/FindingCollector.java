@@ -76,9 +76,10 @@ final class FindingCollector {
             .map(Comparison::unfiltered)
             .filter(each -> ExprTrees.isCall(each, ConditionCheck.ABSENCE))
             .anyMatch(each -> context.ranges().of(each.children().get(0)).isEmpty());
+    Effect otherwise = isAlwaysAbsent ? Effect.ALWAYS_FIRES : Effect.NONE;
     add(
         flaw.check(),
-        cannotFire() ? Effect.CANNOT_FIRE : isAlwaysAbsent ? Effect.ALWAYS_FIRES : Effect.NONE,
+        cannotFire() ? Effect.CANNOT_FIRE : otherwise,
         where,
         flaw.reason(),
         flaw.replacement() == null ? flaw.suggestion() : replacing(where, flaw.replacement()));

@@ -116,9 +116,10 @@ final class OperandCheck implements RuleLint.Check {
     boolean isRatio = ExprTrees.isDivision(binary);
     List<String> narrowing = part.narrowing().stream().map(LabelMatcher::name).distinct().toList();
     String labels = String.join(", ", narrowing);
+    Effect otherwise = isRatio ? Effect.NOISY : Effect.NONE;
     findings.add(
         LintKind.OWN_PARTNER,
-        findings.cannotFire() ? Effect.CANNOT_FIRE : isRatio ? Effect.NOISY : Effect.NONE,
+        findings.cannotFire() ? Effect.CANNOT_FIRE : otherwise,
         binary,
         "matches on %s too, so each series is paired with itself and the %s"
             .formatted(

@@ -200,12 +200,7 @@ final class SelectorCheck implements RuleLint.Check {
       return Optional.empty();
     }
     List<String> listed = matcher.listedValues();
-    boolean isImpossible =
-        label.possible().isEmpty()
-            ? !listed.isEmpty() && label.impossible().containsAll(listed)
-            : listed.isEmpty()
-                ? label.possible().stream().noneMatch(matcher::matches)
-                : listed.stream().noneMatch(label.possible()::contains);
+    boolean isImpossible = matchesNoValue(label, listed, matcher);
     if (!isImpossible || isConfigured(selector, matcher, context)) {
       return Optional.empty();
     }
@@ -218,6 +213,16 @@ final class SelectorCheck implements RuleLint.Check {
             LintKind.NO_SUCH_VALUE,
             "matches no series: %s never has %s".formatted(selector.metric(), matcher),
             advice + (known.remark().isEmpty() ? "" : "; " + known.remark())));
+  }
+
+  private static boolean matchesNoValue(
+      KnownMetric.Label label, List<String> listed, LabelMatcher matcher) {
+    if (label.possible().isEmpty()) {
+      return !listed.isEmpty() && label.impossible().containsAll(listed);
+    }
+    return listed.isEmpty()
+        ? label.possible().stream().noneMatch(matcher::matches)
+        : listed.stream().noneMatch(label.possible()::contains);
   }
 
   private static Optional<Flaw> foreignLabel(

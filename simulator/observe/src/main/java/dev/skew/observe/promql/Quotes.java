@@ -151,12 +151,19 @@ public final class Quotes {
         addByte(codePoint);
         return;
       }
-      int continuationBytes = codePoint < 0x800 ? 1 : codePoint < 0x10000 ? 2 : 3;
+      int continuationBytes = continuationBytesOf(codePoint);
       addByte(
           ((0xff00 >> (continuationBytes + 1)) & 0xff) | (codePoint >> (6 * continuationBytes)));
       for (int i = continuationBytes - 1; i >= 0; i--) {
         addByte(0x80 | ((codePoint >> (6 * i)) & 0x3f));
       }
+    }
+
+    private static int continuationBytesOf(int codePoint) {
+      if (codePoint < 0x800) {
+        return 1;
+      }
+      return codePoint < 0x10000 ? 2 : 3;
     }
 
     String toText() {
@@ -188,7 +195,10 @@ public final class Quotes {
       if (first < 0xc2 || first > 0xf4) {
         return 0;
       }
-      return first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
+      if (first < 0xe0) {
+        return 2;
+      }
+      return first < 0xf0 ? 3 : 4;
     }
 
     /** Returns the code point, or -1 for an invalid or overlong sequence. */
@@ -203,7 +213,12 @@ public final class Quotes {
         }
         codePoint = (codePoint << 6) | (at(position + i) & 0x3f);
       }
-      int min = length == 2 ? 0x80 : length == 3 ? 0x800 : 0x10000;
+      int min =
+          switch (length) {
+            case 2 -> 0x80;
+            case 3 -> 0x800;
+            default -> 0x10000;
+          };
       boolean isSurrogate = codePoint >= 0xd800 && codePoint < 0xe000;
       return codePoint < min || codePoint > Character.MAX_CODE_POINT || isSurrogate
           ? -1

@@ -94,10 +94,7 @@ final class GoFormat {
     }
     long nanos = duration.toNanos();
     if (nanos > 0 && nanos < 1_000_000_000) {
-      boolean isMillis = nanos >= 1_000_000;
-      boolean isMicros = !isMillis && nanos >= 1_000;
-      BigDecimal size = BigDecimal.valueOf(nanos, isMillis ? 6 : isMicros ? 3 : 0);
-      return size.stripTrailingZeros().toPlainString() + (isMillis ? "ms" : isMicros ? "µs" : "ns");
+      return belowOneSecond(nanos);
     }
     long hours = duration.toHours();
     String minutes = hours > 0 || duration.toMinutes() > 0 ? duration.toMinutesPart() + "m" : "";
@@ -106,6 +103,16 @@ final class GoFormat {
         + duration.toSecondsPart()
         + fraction(duration.toNanosPart())
         + "s";
+  }
+
+  private static String belowOneSecond(long nanos) {
+    if (nanos >= 1_000_000) {
+      return BigDecimal.valueOf(nanos, 6).stripTrailingZeros().toPlainString() + "ms";
+    }
+    if (nanos >= 1_000) {
+      return BigDecimal.valueOf(nanos, 3).stripTrailingZeros().toPlainString() + "µs";
+    }
+    return nanos + "ns";
   }
 
   /** Returns the Go type name of a value, for messages. */

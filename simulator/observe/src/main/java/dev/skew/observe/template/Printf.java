@@ -56,7 +56,7 @@ final class Printf {
 
   private static String formatDirective(Matcher directive, char verb, Object value) {
     String precision = directive.group("precision");
-    int digits = precision == null ? -1 : precision.isEmpty() ? 0 : Integer.parseInt(precision);
+    int digits = digitsOf(precision);
     String formatted = formatValue(verb, digits, value);
     if (formatted == null) {
       return "%!" + verb + "(" + typed(value) + ")";
@@ -68,10 +68,24 @@ final class Printf {
         && verb != 'q'
         && !formatted.startsWith("-")
         && !formatted.startsWith("+")) {
-      formatted = (flags.contains("+") ? "+" : flags.contains(" ") ? " " : "") + formatted;
+      formatted = positiveSign(flags) + formatted;
     }
     String width = directive.group("width");
     return padded(formatted, flags, width.isEmpty() ? 0 : Integer.parseInt(width), isNumber);
+  }
+
+  private static int digitsOf(@Nullable String precision) {
+    if (precision == null) {
+      return -1;
+    }
+    return precision.isEmpty() ? 0 : Integer.parseInt(precision);
+  }
+
+  private static String positiveSign(String flags) {
+    if (flags.contains("+")) {
+      return "+";
+    }
+    return flags.contains(" ") ? " " : "";
   }
 
   private static String padded(String formatted, String flags, int width, boolean isNumber) {

@@ -87,10 +87,14 @@ public final class AdoptedAlert {
 
   /** The weakest basis among the metrics that it reads. */
   public Basis basis() {
-    return entries()
-        .map(each -> each.isAssumed() ? Basis.ASSUMED : each.isOwn() ? Basis.DECLARED : Basis.KNOWN)
-        .max(Comparator.naturalOrder())
-        .orElse(Basis.KNOWN);
+    return entries().map(AdoptedAlert::basisOf).max(Comparator.naturalOrder()).orElse(Basis.KNOWN);
+  }
+
+  private static Basis basisOf(MetricSettings.Entry entry) {
+    if (entry.isAssumed()) {
+      return Basis.ASSUMED;
+    }
+    return entry.isOwn() ? Basis.DECLARED : Basis.KNOWN;
   }
 
   /** The assumed bindings that it reads. */

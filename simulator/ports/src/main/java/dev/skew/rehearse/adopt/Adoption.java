@@ -339,9 +339,10 @@ public final class Adoption {
 
   /** The stack whose runtime the planned application has. */
   public Optional<Stack.Match> plannedStack() {
-    return !hasRuntimes || system.isPresent()
-        ? Optional.empty()
-        : adopts ? stack() : declaredStack();
+    if (!hasRuntimes || system.isPresent()) {
+      return Optional.empty();
+    }
+    return adopts ? stack() : declaredStack();
   }
 
   /** What a report says about the runtime of the planned application. */

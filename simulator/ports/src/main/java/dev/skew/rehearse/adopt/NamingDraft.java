@@ -234,7 +234,8 @@ final class NamingDraft {
     boolean hitsFirst = isMachine || !source.service().isEmpty();
     // A number tells apart only the machines of one group.
     String first = target.discovered().node().replaceFirst("-\\d+$", "");
-    String group = !isMachine ? "[^:]+" : system == null ? ExampleSignals.HOSTS : first;
+    String machines = system == null ? ExampleSignals.HOSTS : first;
+    String group = isMachine ? machines : "[^:]+";
     return wanted
         .withHost(target.discovered().host())
         .map(step.apply(HOST))

@@ -72,8 +72,14 @@ final class RegexExamples {
     }
     boolean isWildcard =
         first == '.' && (regex.startsWith("*", position) || regex.startsWith("+", position));
-    return List.of(
-        isWildcard ? WILDCARD : first == '^' || first == '$' ? "" : String.valueOf(first));
+    return List.of(exampleOf(isWildcard, first));
+  }
+
+  private static String exampleOf(boolean isWildcard, char first) {
+    if (isWildcard) {
+      return WILDCARD;
+    }
+    return first == '^' || first == '$' ? "" : String.valueOf(first);
   }
 
   private static String member(String characterClass) {

@@ -159,10 +159,14 @@ public final class TeamRunbooks {
     String name = path.replaceAll("[^\\p{L}\\p{N}_.-]+", "-");
     Matcher title = TITLE.matcher(metadata);
     Matcher heading = HEADING.matcher(body);
-    String symptom =
-        heading.find()
-            ? Objects.requireNonNullElse(heading.group(1), heading.group(2)).strip()
-            : title.find() ? title.group(1) : name;
+    String symptom;
+    if (heading.find()) {
+      symptom = Objects.requireNonNullElse(heading.group(1), heading.group(2)).strip();
+    } else if (title.find()) {
+      symptom = title.group(1);
+    } else {
+      symptom = name;
+    }
     return new Runbook(name, symptom, List.of(), "", "", List.of(), body);
   }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Formats and parses dates as real programs do; all machines use UTC. */
 public final class Dates {
@@ -164,8 +165,7 @@ public final class Dates {
         return OptionalLong.empty();
       }
       String offset = date.group(3);
-      ZoneId given =
-          offset == null ? zone : offset.matches("[a-z]+") ? ZoneOffset.UTC : ZoneOffset.of(offset);
+      ZoneId given = zoneOf(offset, zone);
       ZonedDateTime base = at(nowNanos).withZoneSameInstant(given);
       if (date.group(1) != null) {
         base = LocalDate.parse(date.group(1)).atStartOfDay(given);
@@ -179,6 +179,13 @@ public final class Dates {
     } catch (DateTimeException | ArithmeticException e) {
       return OptionalLong.empty();
     }
+  }
+
+  private static ZoneId zoneOf(@Nullable String offset, ZoneId zone) {
+    if (offset == null) {
+      return zone;
+    }
+    return offset.matches("[a-z]+") ? ZoneOffset.UTC : ZoneOffset.of(offset);
   }
 
   /** Drops a leading weekday, and rewrites a date with the name of a month as YYYY-MM-DD. */
@@ -213,12 +220,20 @@ public final class Dates {
       String word = item.group(5);
       long seconds =
           word != null
-              ? (word.equals("yesterday") ? -86_400 : word.equals("tomorrow") ? 86_400 : 0)
+              ? secondsOf(word)
               : Long.parseLong(item.group(2)) * unitSeconds(item.group(3).charAt(0));
       boolean isBack = "-".equals(item.group(1)) != (item.group(4) != null);
       nanos = Math.addExact(nanos, Math.multiplyExact(isBack ? -seconds : seconds, SimTime.SECOND));
     }
     return OptionalLong.of(nanos);
+  }
+
+  private static long secondsOf(String word) {
+    return switch (word) {
+      case "yesterday" -> -86_400;
+      case "tomorrow" -> 86_400;
+      default -> 0;
+    };
   }
 
   private static long unitSeconds(char initial) {

@@ -154,8 +154,13 @@ public final class Options {
 
   /** A usage error, with the prefix that the tool gives its errors. */
   public OptionException error(String message) {
-    String prefix =
-        style == Style.GNU ? tool + ": " : tool.startsWith("kubectl") ? "error: " : "Error: ";
-    return new OptionException(prefix + message);
+    return new OptionException(errorPrefix() + message);
+  }
+
+  private String errorPrefix() {
+    if (style == Style.GNU) {
+      return tool + ": ";
+    }
+    return tool.startsWith("kubectl") ? "error: " : "Error: ";
   }
 }

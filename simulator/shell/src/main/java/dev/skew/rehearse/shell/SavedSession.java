@@ -98,8 +98,15 @@ public final class SavedSession {
   private static int jsonBytes(char character) {
     return switch (character) {
       case '"', '\\', '\n', '\r', '\t' -> 2;
-      default -> character < ' ' ? 6 : character < 0x80 ? 1 : 3;
+      default -> maxEncodedBytes(character);
     };
+  }
+
+  private static int maxEncodedBytes(char character) {
+    if (character < ' ') {
+      return 6;
+    }
+    return character < 0x80 ? 1 : 3;
   }
 
   /** The entries by key. Half of a surrogate pair, which UTF-8 cannot encode, becomes {@code ?}. */

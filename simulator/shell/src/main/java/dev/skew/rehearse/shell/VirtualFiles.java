@@ -344,10 +344,16 @@ public final class VirtualFiles {
 
   private void save(SavedSession saved, String key, VirtualFile file) {
     String content = file.content() instanceof FileText text ? text.unmetered() : "";
-    String type =
-        file.isDirectory() ? "directory" : executables.contains(key) ? "executable" : "text";
+    String type = typeOf(file, key);
     saved.put(
         "file", key, List.of(content, type, file.owner(), String.valueOf(file.modifiedNanos())));
+  }
+
+  private String typeOf(VirtualFile file, String key) {
+    if (file.isDirectory()) {
+      return "directory";
+    }
+    return executables.contains(key) ? "executable" : "text";
   }
 
   void restoreFrom(SavedSession saved) {

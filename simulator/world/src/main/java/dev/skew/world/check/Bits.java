@@ -57,6 +57,9 @@ final class Bits {
     while (length > 0 && bits[length - 1] == 0) {
       length--;
     }
-    return length == bits.length ? bits : length == 0 ? NONE : Arrays.copyOf(bits, length);
+    if (length == bits.length) {
+      return bits;
+    }
+    return length == 0 ? NONE : Arrays.copyOf(bits, length);
   }
 }

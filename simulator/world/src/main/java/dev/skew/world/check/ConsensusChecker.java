@@ -104,7 +104,11 @@ final class ConsensusChecker {
       if (view.isUp(node) && !view.isSuperseded(node) && view.term(node) >= highest) {
         boolean isHigher = view.term(node) > highest;
         highest = view.term(node);
-        leader = view.isLeader(node) ? node : isHigher ? null : leader;
+        if (view.isLeader(node)) {
+          leader = node;
+        } else if (isHigher) {
+          leader = null;
+        }
       }
     }
     return leader != null && view.termAt(leader, view.commitIndex(leader)) == highest;

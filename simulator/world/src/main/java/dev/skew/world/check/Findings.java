@@ -73,8 +73,14 @@ final class Findings {
   }
 
   CheckReport report() {
-    Verdict verdict =
-        violationCount > 0 ? Verdict.FAILED : note.isEmpty() ? Verdict.PASSED : Verdict.UNDECIDED;
+    Verdict verdict = verdictSoFar();
     return new CheckReport(checker, verdict, checked, violationCount, violations, measures, note);
+  }
+
+  private Verdict verdictSoFar() {
+    if (violationCount > 0) {
+      return Verdict.FAILED;
+    }
+    return note.isEmpty() ? Verdict.PASSED : Verdict.UNDECIDED;
   }
 }

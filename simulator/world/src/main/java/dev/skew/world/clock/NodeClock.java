@@ -264,8 +264,14 @@ public final class NodeClock {
 
   private long reflected(long ppb) {
     long bound = walk.boundPpb();
-    long inside = ppb > bound ? 2 * bound - ppb : ppb < -bound ? -2 * bound - ppb : ppb;
-    return Math.max(-bound, Math.min(bound, inside));
+    return Math.max(-bound, Math.min(bound, reflectedAtBound(ppb, bound)));
+  }
+
+  private static long reflectedAtBound(long ppb, long bound) {
+    if (ppb > bound) {
+      return 2 * bound - ppb;
+    }
+    return ppb < -bound ? -2 * bound - ppb : ppb;
   }
 
   private void updateRate() {

@@ -264,6 +264,9 @@ public final class Quantities {
   }
 
   private static String quote(String text) {
-    return text.isEmpty() ? "nothing" : text.length() > 60 ? text.substring(0, 60) + "..." : text;
+    if (text.isEmpty()) {
+      return "nothing";
+    }
+    return text.length() > 60 ? text.substring(0, 60) + "..." : text;
   }
 }

@@ -22,9 +22,10 @@ public record Agent(
     SPOOL;
 
     static Output filledBy(HostFault fault) {
-      return fault instanceof HostFault.LogGrowth
-          ? LOG
-          : fault instanceof HostFault.InodeLeak ? SPOOL : NONE;
+      if (fault instanceof HostFault.LogGrowth) {
+        return LOG;
+      }
+      return fault instanceof HostFault.InodeLeak ? SPOOL : NONE;
     }
   }
 

@@ -24,7 +24,10 @@ public final class UnitFiles {
 
   public State state(String unit) {
     File file = files.getOrDefault(unit, INSTALLED);
-    return file.isMasked ? State.MASKED : file.isEnabled ? State.ENABLED : State.DISABLED;
+    if (file.isMasked) {
+      return State.MASKED;
+    }
+    return file.isEnabled ? State.ENABLED : State.DISABLED;
   }
 
   /** Whether a change would have an effect. */

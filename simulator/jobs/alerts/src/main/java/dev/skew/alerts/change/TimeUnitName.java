@@ -52,7 +52,14 @@ enum TimeUnitName {
     }
     String singular = text.replaceFirst("[sS]$", "");
     boolean isWord = singular.equalsIgnoreCase(written.word());
-    String name = written == this ? singular : isWord ? word() : abbreviation;
+    String name;
+    if (written == this) {
+      name = singular;
+    } else if (isWord) {
+      name = word();
+    } else {
+      name = abbreviation;
+    }
     boolean takesPlural = isWord || !singular.equals(text);
     return takesPlural && amount.compareTo(BigDecimal.ONE) != 0 ? name + "s" : name;
   }

@@ -155,9 +155,17 @@ public record Difference(
   }
 
   private static int rank(Optional<Kind> verdict) {
-    return verdict
-        .map(each -> each == Kind.DETECTS ? 1 : each == Kind.NOISY ? -1 : each.isProblem() ? -2 : 0)
-        .orElse(0);
+    return verdict.map(Difference::merit).orElse(0);
+  }
+
+  private static int merit(Kind verdict) {
+    if (verdict == Kind.DETECTS) {
+      return 1;
+    }
+    if (verdict == Kind.NOISY) {
+      return -1;
+    }
+    return verdict.isProblem() ? -2 : 0;
   }
 
   /** Losing a fault outweighs gaining one, which outweighs any change in speed. */
@@ -220,6 +228,9 @@ public record Difference(
   }
 
   private static Direction direction(int gain) {
-    return gain == 0 ? Direction.CHANGED : gain > 0 ? Direction.BETTER : Direction.WORSE;
+    if (gain == 0) {
+      return Direction.CHANGED;
+    }
+    return gain > 0 ? Direction.BETTER : Direction.WORSE;
   }
 }

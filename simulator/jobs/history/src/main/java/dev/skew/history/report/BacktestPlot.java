@@ -72,7 +72,7 @@ record BacktestPlot(TimeRange range, int width) {
     for (long at = range.fromMillis() + Math.floorMod(-range.fromMillis(), step);
         at < range.toMillis();
         at += step) {
-      String pattern = step < 60_000 ? "HH:mm:ss" : at % day == 0 ? "MM-dd" : "HH:mm";
+      String pattern = labelPattern(step, at, day);
       String label =
           "|"
               + DateTimeFormatter.ofPattern(pattern, Locale.ROOT)
@@ -82,5 +82,12 @@ record BacktestPlot(TimeRange range, int width) {
       }
     }
     return axis.toString();
+  }
+
+  private static String labelPattern(long step, long at, long day) {
+    if (step < 60_000) {
+      return "HH:mm:ss";
+    }
+    return at % day == 0 ? "MM-dd" : "HH:mm";
   }
 }

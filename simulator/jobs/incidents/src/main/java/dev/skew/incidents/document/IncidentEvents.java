@@ -94,11 +94,18 @@ record IncidentEvents(List<Row> rows, IncidentClock clock) {
                 finding.summary(),
                 "",
                 chosen == null ? finding.command() : chosen,
-                chosen == null ? "metrics" : chosen.isEmpty() ? "removed" : "confirmed",
+                originOf(chosen),
                 "",
                 true));
       }
     }
     return events;
+  }
+
+  private static String originOf(@Nullable String chosen) {
+    if (chosen == null) {
+      return "metrics";
+    }
+    return chosen.isEmpty() ? "removed" : "confirmed";
   }
 }

@@ -183,8 +183,8 @@ final class DayResolver {
   /** Sets the day of an entry, and returns whether it is stated or continues from the last row. */
   private boolean selectDay(Entry entry) {
     WrittenDate above = entry.fields().context().date();
-    WrittenDate written =
-        entry.date() != null ? entry.date() : Objects.equals(above, heading) ? null : above;
+    WrittenDate inherited = Objects.equals(above, heading) ? null : above;
+    WrittenDate written = entry.date() != null ? entry.date() : inherited;
     if (written != null) {
       WrittenDate yearFrom =
           lastWritten != null && Objects.equals(above, heading) ? lastWritten : above;

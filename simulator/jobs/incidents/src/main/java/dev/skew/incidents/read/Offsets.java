@@ -30,12 +30,19 @@ final class Offsets {
     double seconds = 0;
     int end = 0;
     while (part.region(end, rest.length()).lookingAt()) {
-      int unit = part.group(2) != null ? 3600 : part.group(3) != null ? 60 : 1;
+      int unit = unitSeconds(part);
       seconds += Double.parseDouble(part.group(1).replace(',', '.')) * unit;
       end = part.end();
     }
     return (end > 0 && end == rest.length()) || rest.equals("0")
         ? OptionalDouble.of(factor * seconds)
         : OptionalDouble.empty();
+  }
+
+  private static int unitSeconds(Matcher part) {
+    if (part.group(2) != null) {
+      return 3600;
+    }
+    return part.group(3) != null ? 60 : 1;
   }
 }

@@ -90,7 +90,7 @@ record PostmortemLine(
       String content = source.strip();
       int indent = source.length() - source.stripLeading().length();
       if (!isInCode && commentEnd.isEmpty()) {
-        commentEnd = content.startsWith("<!--") ? "-->" : content.startsWith("<%") ? "%>" : "";
+        commentEnd = commentEndFor(content);
       }
       if (number <= frontMatter) {
         lines.add(
@@ -120,6 +120,13 @@ record PostmortemLine(
       }
     }
     return lines;
+  }
+
+  private static String commentEndFor(String content) {
+    if (content.startsWith("<!--")) {
+      return "-->";
+    }
+    return content.startsWith("<%") ? "%>" : "";
   }
 
   /** Returns the number of the table's last line. */
@@ -172,12 +179,19 @@ record PostmortemLine(
     boolean isItem = item.lookingAt();
     boolean isRow =
         content.startsWith("|") || (content.contains("|") && above != null && above.isInTable());
-    Kind kind =
-        isItem ? Kind.ITEM : isRow ? Kind.TABLE_ROW : content.isEmpty() ? Kind.BLANK : Kind.TEXT;
+    Kind kind;
+    if (isItem) {
+      kind = Kind.ITEM;
+    } else if (isRow) {
+      kind = Kind.TABLE_ROW;
+    } else if (content.isEmpty()) {
+      kind = Kind.BLANK;
+    } else {
+      kind = Kind.TEXT;
+    }
     String raw = isItem ? content.substring(item.end()) : content;
     Matcher bold = BOLD.matcher(raw);
-    Emphasis emphasis =
-        bold.matches() ? Emphasis.WHOLE : bold.lookingAt() ? Emphasis.START : Emphasis.NONE;
+    Emphasis emphasis = emphasisOf(bold);
     boolean isWrapped =
         kind == Kind.TEXT
             && above != null
@@ -186,6 +200,13 @@ record PostmortemLine(
             && OPEN_END.matcher(above.text.substring(above.text.length() - 10)).find();
     List<Cell> cells = !isItem && raw.contains("|") ? cells(number, indent, raw) : List.of();
     return new PostmortemLine(number, kind, 0, indent, plain(raw), emphasis, cells, isWrapped);
+  }
+
+  private static Emphasis emphasisOf(Matcher bold) {
+    if (bold.matches()) {
+      return Emphasis.WHOLE;
+    }
+    return bold.lookingAt() ? Emphasis.START : Emphasis.NONE;
   }
 
   PostmortemLine withText(String other) {

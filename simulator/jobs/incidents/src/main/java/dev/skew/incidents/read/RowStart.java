@@ -129,12 +129,19 @@ record RowStart(Form form, String field, String time, String message) {
           return Optional.empty();
         }
         String rest = rest(tail, found.end());
-        String message = label + (rest.isEmpty() ? "" : rest.startsWith("(") ? " " : ": ") + rest;
+        String message = label + separatorBefore(rest) + rest;
         return Optional.of(
             new RowStart(Form.LABEL, Columns.DATETIME, tail.substring(0, found.end()), message));
       }
     }
     return Optional.empty();
+  }
+
+  private static String separatorBefore(String rest) {
+    if (rest.isEmpty()) {
+      return "";
+    }
+    return rest.startsWith("(") ? " " : ": ";
   }
 
   /** Whether the time includes a date. */

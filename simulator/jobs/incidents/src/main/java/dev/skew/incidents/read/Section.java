@@ -52,7 +52,13 @@ record Section(Role role, List<PostmortemLine> lines) {
       int own = line.kind() == Kind.HEADING ? line.level() : PLAIN_LEVEL;
       if (isTimeline || (starts && (role != Role.FOLLOW_UP || own <= level))) {
         boolean isFollowUp = FOLLOW_UP_TITLE.matcher(line.text()).matches();
-        role = isTimeline ? Role.TIMELINE : isFollowUp ? Role.FOLLOW_UP : Role.OTHER;
+        if (isTimeline) {
+          role = Role.TIMELINE;
+        } else if (isFollowUp) {
+          role = Role.FOLLOW_UP;
+        } else {
+          role = Role.OTHER;
+        }
         level = own;
       }
       if (isTimeline || starts || sections.isEmpty()) {

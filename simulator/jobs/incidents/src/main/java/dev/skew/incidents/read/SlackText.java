@@ -116,6 +116,9 @@ record SlackText(Map<String, String> names) {
       return target.charAt(0)
           + (label.isEmpty() ? names.getOrDefault(id, id) : label.replaceFirst("^@", ""));
     }
-    return label.isEmpty() ? target : target.endsWith(label) ? label : label + " (" + target + ")";
+    if (label.isEmpty()) {
+      return target;
+    }
+    return target.endsWith(label) ? label : label + " (" + target + ")";
   }
 }

@@ -109,7 +109,10 @@ final class TimelineSection {
       if (isOuterItem && !entry.takesParagraphs() && entry.line().kind() == Kind.ITEM) {
         records.warn(line.number(), "item has no time; it is added to the row above");
       }
-      message.append(message.isEmpty() ? "" : line.kind() == Kind.ITEM ? "; " : " ").append(text);
+      if (!message.isEmpty()) {
+        message.append(line.kind() == Kind.ITEM ? "; " : " ");
+      }
+      message.append(text);
       lastLine = line.number();
     } else {
       endEntry();

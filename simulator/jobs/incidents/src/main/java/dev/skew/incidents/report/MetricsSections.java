@@ -59,8 +59,7 @@ record MetricsSections(Analysis analysis, Fit fit) {
     List<Ranking.Candidate> all = analysis.ranking().candidates();
     List<Items.Item> items = new ArrayList<>();
     for (Ranking.Candidate each : MAX_CANDIDATES.shown(all)) {
-      String remark =
-          each.tied() ? " (not separable from the first)" : each.origin() ? "" : " (affected)";
+      String remark = remarkOn(each);
       items.add(
           new Items.Item(
               Text.of((items.size() + 1) + ". " + each.service() + remark),
@@ -70,6 +69,13 @@ record MetricsSections(Analysis analysis, Fit fit) {
         "Services that changed",
         new Items(Items.Style.LINES, items),
         more(MAX_CANDIDATES.hidden(all), "services changed"));
+  }
+
+  private static String remarkOn(Ranking.Candidate candidate) {
+    if (candidate.tied()) {
+      return " (not separable from the first)";
+    }
+    return candidate.origin() ? "" : " (affected)";
   }
 
   private Block findings() {

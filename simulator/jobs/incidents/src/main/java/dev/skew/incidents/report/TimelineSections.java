@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** An incident's timeline, alone or compared with a run. */
 public final class TimelineSections {
@@ -95,16 +96,20 @@ public final class TimelineSections {
 
   private static Table.Row aspect(ReplayCheck.Comparison row) {
     Boolean agrees = row.agrees();
-    Text result =
-        agrees == null
-            ? Text.of("not compared")
-            : agrees ? Text.of("agrees") : Text.of(Tone.BAD, "DIFFERS");
+    Text result = agreement(agrees);
     return Table.Row.of(
         Text.of(row.aspect()),
         Text.of(row.recorded()),
         Text.of(row.replayed()),
         Text.of(row.tolerance()),
         result);
+  }
+
+  private static Text agreement(@Nullable Boolean agrees) {
+    if (agrees == null) {
+      return Text.of("not compared");
+    }
+    return agrees ? Text.of("agrees") : Text.of(Tone.BAD, "DIFFERS");
   }
 
   /**

@@ -202,6 +202,9 @@ final class UserRequests {
     if (failed < 10 || writes == 0 || writes == some.size()) {
       return "";
     }
-    return failedWrites == failed ? "writes" : failedWrites == 0 ? "reads" : "";
+    if (failedWrites == failed) {
+      return "writes";
+    }
+    return failedWrites == 0 ? "reads" : "";
   }
 }

@@ -205,7 +205,12 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
     if (measure == Measure.RECALL || measure == Measure.PAGE_RECALL) {
       return result(suffix, detection.recall().value(), ScoreText.percentage(detection.recall()));
     }
-    int percent = measure == Measure.P50_DELAY ? 50 : measure == Measure.P95_DELAY ? 95 : 99;
+    int percent =
+        switch (measure) {
+          case P50_DELAY -> 50;
+          case P95_DELAY -> 95;
+          default -> 99;
+        };
     return result(suffix, detection.delay(percent), ScoreText.delay(detection.delay(percent)));
   }
 

@@ -319,9 +319,10 @@ public final class RuleShape {
       if (units.size() == 1) {
         return units.iterator().next();
       }
-      return RATIO.matcher(read.metric()).find()
-          ? Unit.RATIO
-          : DURATION.matcher(read.metric()).find() ? Unit.LATENCY : Unit.ABSOLUTE;
+      if (RATIO.matcher(read.metric()).find()) {
+        return Unit.RATIO;
+      }
+      return DURATION.matcher(read.metric()).find() ? Unit.LATENCY : Unit.ABSOLUTE;
     }
     if (isRatio(node)) {
       return reads(node.children().get(0), ".*_sum") ? Unit.LATENCY : Unit.RATIO;

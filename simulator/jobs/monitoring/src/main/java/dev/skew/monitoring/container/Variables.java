@@ -143,7 +143,11 @@ public final class Variables {
   private static int closingBrace(String text, int open) {
     int depth = 0;
     for (int i = open; i < text.length(); i++) {
-      depth += text.charAt(i) == '{' ? 1 : text.charAt(i) == '}' ? -1 : 0;
+      if (text.charAt(i) == '{') {
+        depth++;
+      } else if (text.charAt(i) == '}') {
+        depth--;
+      }
       if (depth == 0) {
         return i;
       }

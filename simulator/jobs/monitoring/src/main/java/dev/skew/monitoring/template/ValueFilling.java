@@ -79,7 +79,11 @@ final class ValueFilling {
       if (token.kind() == Token.Kind.END && depth == 0) {
         return new Block(start, Math.min(otherwise, i), i);
       }
-      depth += isStart(token) ? 1 : token.kind() == Token.Kind.END ? -1 : 0;
+      if (isStart(token)) {
+        depth++;
+      } else if (token.kind() == Token.Kind.END) {
+        depth--;
+      }
       if (depth == 0 && token.kind() == Token.Kind.SILENT && token.text().startsWith("else")) {
         otherwise = Math.min(otherwise, i);
       }

@@ -166,7 +166,8 @@ public final class RunSections {
 
   /** As wide as "NOT MET", so that the reports of a passed and a failed run line up in a diff. */
   static Text status(String word, boolean isGood, boolean isBad) {
-    return Text.of(isGood ? Tone.GOOD : isBad ? Tone.BAD : Tone.FAINT, "%-7s".formatted(word));
+    Tone otherwise = isBad ? Tone.BAD : Tone.FAINT;
+    return Text.of(isGood ? Tone.GOOD : otherwise, "%-7s".formatted(word));
   }
 
   static Section measures(Map<String, String> measures) {

@@ -208,10 +208,14 @@ public final class Corrections {
       return;
     }
     Citation citation = Citation.parse(line.replaceFirst("^[^#]*#?", ""));
-    Correction correction =
-        MonitoringCorrection.isSubject(subject)
-            ? new OfMonitoring(MonitoringCorrection.parse(subject, value, citation))
-            : SettingValue.isMeantBy(text) ? readAnswer(text) : read(subject, value, citation);
+    Correction correction;
+    if (MonitoringCorrection.isSubject(subject)) {
+      correction = new OfMonitoring(MonitoringCorrection.parse(subject, value, citation));
+    } else if (SettingValue.isMeantBy(text)) {
+      correction = readAnswer(text);
+    } else {
+      correction = read(subject, value, citation);
+    }
     // Corrections can overlap, so the latest one must come last.
     held.removeIf(each -> each.key.equals(key) && !holdTogether(each.correction, correction));
     held.add(new Line(key, new Stated(text, citation), correction));

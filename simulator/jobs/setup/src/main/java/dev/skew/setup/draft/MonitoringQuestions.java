@@ -144,18 +144,22 @@ public final class MonitoringQuestions {
             .findFirst()
             .orElseThrow();
     Binding binding = entry.bindings().get(0);
-    String what =
-        binding.signal() != Signal.REQUEST_DURATION
-            ? "the signal " + binding.signal().name().toLowerCase(Locale.ROOT)
-            : binding.where().containsKey("status")
-                ? "the requests that fail with a 5xx status"
-                : "all answered requests";
+    String what = describe(binding);
     String where =
         entry
             .services()
             .map(names -> String.join(", ", names.stream().map(ownName).toList()))
             .orElse("every scraped service");
     return "%s, in %s".formatted(what, where);
+  }
+
+  private static String describe(Binding binding) {
+    if (binding.signal() != Signal.REQUEST_DURATION) {
+      return "the signal " + binding.signal().name().toLowerCase(Locale.ROOT);
+    }
+    return binding.where().containsKey("status")
+        ? "the requests that fail with a 5xx status"
+        : "all answered requests";
   }
 
   private static List<Choice> withoutSignal(String subject) {

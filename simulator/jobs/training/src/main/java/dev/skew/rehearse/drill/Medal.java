@@ -52,7 +52,12 @@ public enum Medal implements Keyword {
   Medal loweredBy(long levels) {
     Medal medal = this;
     for (int i = 0; i < levels && medal != FAIL; i++) {
-      medal = medal == GOLD ? SILVER : medal == SILVER ? BRONZE : FAIL;
+      medal =
+          switch (medal) {
+            case GOLD -> SILVER;
+            case SILVER -> BRONZE;
+            default -> FAIL;
+          };
     }
     return medal;
   }

@@ -164,7 +164,10 @@ public final class RecordedServer {
   /** The median rate of a counter, or its mean rate if events are rare; 0 without samples. */
   public double usualRate(Function<RecordedTarget, Curve> counter) {
     Curve rates = counter.apply(target).rates(intervalMillis());
-    return rates.isEmpty() ? 0 : rates.median() > 0 ? rates.median() : rates.sum() / rates.size();
+    if (rates.isEmpty()) {
+      return 0;
+    }
+    return rates.median() > 0 ? rates.median() : rates.sum() / rates.size();
   }
 
   /** Empty if the metrics do not have it. */

@@ -58,7 +58,8 @@ final class SheetNumbers {
       int last = Math.max(digits.lastIndexOf('.'), digits.lastIndexOf(','));
       if (last >= 0 && !AMBIGUOUS.matcher(digits).matches()) {
         char mark = digits.charAt(last);
-        decimalMark = digits.indexOf(mark) == last ? mark : mark == '.' ? ',' : '.';
+        char otherMark = mark == '.' ? ',' : '.';
+        decimalMark = digits.indexOf(mark) == last ? mark : otherMark;
       }
     }
   }
@@ -83,7 +84,13 @@ final class SheetNumbers {
 
   /** Only a value can end in the m of Kubernetes' millicores. */
   private static Optional<Unit> unit(String suffix) {
-    return SheetWords.unit(suffix.equals("m") ? "millicores" : suffix.equals("M") ? "mil" : suffix);
+    String word =
+        switch (suffix) {
+          case "m" -> "millicores";
+          case "M" -> "mil";
+          default -> suffix;
+        };
+    return SheetWords.unit(word);
   }
 
   private double number(String digits, char separator) {

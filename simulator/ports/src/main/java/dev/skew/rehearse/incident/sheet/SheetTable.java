@@ -145,7 +145,10 @@ record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows)
     boolean isLabel =
         SheetWords.is(key(header), "code", "detail")
             || (!isNumeric && SheetWords.is(key(header), "service", "series", "unit"));
-    return isLabel ? Role.LABEL : isNumeric ? Role.VALUE : Role.TEXT;
+    if (isLabel) {
+      return Role.LABEL;
+    }
+    return isNumeric ? Role.VALUE : Role.TEXT;
   }
 
   /** A header as the name of a label. */

@@ -128,7 +128,10 @@ public record Threshold(Binary comparison, boolean isOnRight, double value) {
   /** The operator as it reads with the number on the right. */
   public String symbol() {
     String symbol = comparison.operator().symbol();
-    return isOnRight ? symbol : isUpper() ? symbol.replace('<', '>') : symbol.replace('>', '<');
+    if (isOnRight) {
+      return symbol;
+    }
+    return isUpper() ? symbol.replace('<', '>') : symbol.replace('>', '<');
   }
 
   /** The threshold in a form in which {@code > 3} equals {@code >= 4} for a count. */

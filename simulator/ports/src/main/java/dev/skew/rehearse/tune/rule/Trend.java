@@ -17,6 +17,10 @@ public enum Trend implements Keyword {
   NONE;
 
   Trend reversed() {
-    return this == RISES ? FALLS : this == FALLS ? RISES : this;
+    return switch (this) {
+      case RISES -> FALLS;
+      case FALLS -> RISES;
+      default -> this;
+    };
   }
 }

@@ -316,10 +316,13 @@ final class Commands {
     if (name.matches("up|[a-z]+_\\w+_\\w+")) {
       return name + ": command not found; for a query in a pipeline, use promql 'EXPRESSION'";
     }
-    String hint =
-        name.startsWith("--")
-            ? "; to continue the previous line, end it with \\"
-            : name.length() < 3 || name.length() > 100 ? "" : Suggestions.hint(name, names(state));
-    return name + ": command not found" + hint;
+    return name + ": command not found" + hintFor(name, state);
+  }
+
+  private String hintFor(String name, ShellState state) {
+    if (name.startsWith("--")) {
+      return "; to continue the previous line, end it with \\";
+    }
+    return name.length() < 3 || name.length() > 100 ? "" : Suggestions.hint(name, names(state));
   }
 }

@@ -83,12 +83,7 @@ final class Completions {
     while (first < words.size()) {
       String word = words.get(first);
       List<String> rest = words.subList(first, words.size());
-      int remote =
-          word.equals("ssh")
-              ? firstNode(rest)
-              : rest.contains("exec") && rest.contains("--")
-                  ? Math.min(firstNode(rest), rest.indexOf("--"))
-                  : -1;
+      int remote = remoteStart(word, rest);
       if (remote > 0) {
         session
             .hosts()
@@ -105,6 +100,15 @@ final class Completions {
       }
     }
     return words.subList(first, words.size());
+  }
+
+  private int remoteStart(String word, List<String> rest) {
+    if (word.equals("ssh")) {
+      return firstNode(rest);
+    }
+    return rest.contains("exec") && rest.contains("--")
+        ? Math.min(firstNode(rest), rest.indexOf("--"))
+        : -1;
   }
 
   private int firstNode(List<String> words) {

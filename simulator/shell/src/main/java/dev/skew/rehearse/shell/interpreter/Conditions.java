@@ -175,12 +175,7 @@ final class Conditions {
       case "-n" -> !operand.isEmpty();
       case "-v" -> isSet(Assignments.reference(operand));
       case "-o" -> context.state().options.contains(operand);
-      case "-t" ->
-          operand.equals("0")
-              ? context.streams().in().isTerminal()
-              : operand.equals("1")
-                  ? context.streams().out().isTerminal()
-                  : operand.equals("2") && context.streams().err().isTerminal();
+      case "-t" -> isTerminal(operand);
       case "-e", "-a", "-r", "-w" -> file(operand).isPresent();
       case "-f" ->
           file(operand)
@@ -192,6 +187,15 @@ final class Conditions {
       case "-c" -> operand.equals(VirtualFiles.NULL);
       case "-L", "-h", "-p", "-S" -> false;
       default -> throw error(operator + ": this operator is not supported in Skew");
+    };
+  }
+
+  private boolean isTerminal(String descriptor) {
+    return switch (descriptor) {
+      case "0" -> context.streams().in().isTerminal();
+      case "1" -> context.streams().out().isTerminal();
+      case "2" -> context.streams().err().isTerminal();
+      default -> false;
     };
   }
 

@@ -124,11 +124,15 @@ final class Logins {
       return enter(context, shell);
     }
     Input input = context.streams().in();
-    Context connected =
-        arguments.has("-n")
-            ? context.reading(Input.of(""))
-            : input.isTerminal() ? context : context.reading(Input.of(input.readAll()));
+    Context connected = withRemoteInput(arguments, context, input);
     return run(connected, shell, String.join(" ", arguments.operands()));
+  }
+
+  private static Context withRemoteInput(Arguments arguments, Context context, Input input) {
+    if (arguments.has("-n")) {
+      return context.reading(Input.of(""));
+    }
+    return input.isTerminal() ? context : context.reading(Input.of(input.readAll()));
   }
 
   private static Task<NodeId> connect(

@@ -67,9 +67,10 @@ final class Lookups {
     if (context.state().functions.containsKey(name)) {
       return "function";
     }
-    return builtin != null && !builtin.isProgram()
-        ? "builtin"
-        : path(context, name).isEmpty() ? "" : "file";
+    if (builtin != null && !builtin.isProgram()) {
+      return "builtin";
+    }
+    return path(context, name).isEmpty() ? "" : "file";
   }
 
   private static String path(Context context, String name) {

@@ -22,10 +22,14 @@ record Parameters(Context context, Expander expander, Word.Parameter parameter) 
 
   private Task<List<WordFragment>> expand(String index) {
     String name = parameter.name();
-    String all =
-        name.equals("@") || name.equals("*")
-            ? name
-            : index.equals("@") || index.equals("*") ? index : "";
+    String all;
+    if (name.equals("@") || name.equals("*")) {
+      all = name;
+    } else if (index.equals("@") || index.equals("*")) {
+      all = index;
+    } else {
+      all = "";
+    }
     List<String> values = values(index, !all.isEmpty());
     context.job().spendOn(4L * values.size());
     if (parameter.operator().matches(":?[-=+?]")) {

@@ -122,9 +122,10 @@ final class Pipelines {
 
   private long linesRead(Command reader) {
     Matcher head = HEAD.matcher(toolCommandLine(reader));
-    return !head.matches()
-        ? Long.MAX_VALUE
-        : head.group(1) == null ? 10 : Long.parseLong(head.group(1));
+    if (!head.matches()) {
+      return Long.MAX_VALUE;
+    }
+    return head.group(1) == null ? 10 : Long.parseLong(head.group(1));
   }
 
   /** The text of a stage that only runs a tool; empty for any other. */

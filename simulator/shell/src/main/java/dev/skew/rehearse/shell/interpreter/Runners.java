@@ -132,7 +132,7 @@ final class Runners {
             ? Long.MAX_VALUE
             : job.elapsedNanos() + limit.toNanos();
     String signal = arguments.value("-s", "TERM").replaceFirst("^SIG", "");
-    int killed = signal.matches("KILL|9") ? 137 : signal.matches("INT|2") ? Jump.INTERRUPTED : 143;
+    int killed = exitCodeAfter(signal);
     job.deadlineNanos = Math.min(outer, own);
     return Task.attempt(
         () ->
@@ -145,6 +145,14 @@ final class Runners {
           }
           return Task.of(killed == 137 || arguments.has("--preserve-status") ? killed : TIMED_OUT);
         });
+  }
+
+  /** A shell reports 128 plus the signal's number. */
+  private static int exitCodeAfter(String signal) {
+    if (signal.matches("KILL|9")) {
+      return 137;
+    }
+    return signal.matches("INT|2") ? Jump.INTERRUPTED : 143;
   }
 
   private static Task<Integer> watch(Context context, List<String> words) {

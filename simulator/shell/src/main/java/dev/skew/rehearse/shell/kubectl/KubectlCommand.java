@@ -46,7 +46,11 @@ public record KubectlCommand(
         String[] parts = word.split("=", 2);
         String option = ALIASES.getOrDefault(parts[0], parts[0]);
         boolean takesNext = TAKES_VALUE.contains(option) && rest.hasNext();
-        options.put(option, parts.length > 1 ? parts[1] : takesNext ? rest.next() : "");
+        if (parts.length > 1) {
+          options.put(option, parts[1]);
+        } else {
+          options.put(option, takesNext ? rest.next() : "");
+        }
       } else {
         operands.add(word);
       }

@@ -126,9 +126,10 @@ public final class AlertView {
 
   String state(Alertmanager.Entry entry) {
     Silence silence = entry.silence();
-    return silence.toMillis() <= nowMillis
-        ? "expired"
-        : silence.fromMillis() > nowMillis ? "pending" : "active";
+    if (silence.toMillis() <= nowMillis) {
+      return "expired";
+    }
+    return silence.fromMillis() > nowMillis ? "pending" : "active";
   }
 
   /** The silences that have each of these matchers, in the order of their end. */

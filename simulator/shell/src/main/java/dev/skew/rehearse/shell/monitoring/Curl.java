@@ -355,8 +355,14 @@ final class Curl {
   }
 
   private String method() {
-    return args.value(
-        "-X", args.has("-I") ? "HEAD" : data.isEmpty() || args.has("-G") ? "GET" : "POST");
+    return args.value("-X", defaultMethod());
+  }
+
+  private String defaultMethod() {
+    if (args.has("-I")) {
+      return "HEAD";
+    }
+    return data.isEmpty() || args.has("-G") ? "GET" : "POST";
   }
 
   /** A timeout does not interrupt the server, so it is reported once the server has finished. */

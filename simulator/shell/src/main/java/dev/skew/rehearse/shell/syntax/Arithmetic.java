@@ -219,7 +219,14 @@ public final class Arithmetic {
     }
     int hash = text.indexOf('#');
     boolean isHex = text.startsWith("0x") || text.startsWith("0X");
-    int base = isHex ? 16 : text.startsWith("0") ? 8 : 10;
+    int base;
+    if (isHex) {
+      base = 16;
+    } else if (text.startsWith("0")) {
+      base = 8;
+    } else {
+      base = 10;
+    }
     if (text.matches("\\d{1,2}#.+")) {
       base = Integer.parseInt(text.substring(0, hash));
     }

@@ -18,16 +18,28 @@ public record Conversion(String flags, int width, int precision, char letter) {
   }
 
   public String sign(boolean isNegative) {
-    return isNegative ? "-" : has('+') ? "+" : has(' ') ? " " : "";
+    if (isNegative) {
+      return "-";
+    }
+    if (has('+')) {
+      return "+";
+    }
+    return has(' ') ? " " : "";
   }
 
   public int radix() {
-    return letter == 'o' ? 8 : letter == 'x' || letter == 'X' ? 16 : 10;
+    if (letter == 'o') {
+      return 8;
+    }
+    return letter == 'x' || letter == 'X' ? 16 : 10;
   }
 
   /** The prefix of an unsigned integer, such as {@code 0x} with {@code %#x}. */
   public String radixPrefix(boolean isZero) {
-    return !has('#') || isZero || radix() == 10 ? "" : radix() == 8 ? "0" : "0x";
+    if (!has('#') || isZero || radix() == 10) {
+      return "";
+    }
+    return radix() == 8 ? "0" : "0x";
   }
 
   /** Formats {@code %s} or {@code %c}. */

@@ -114,7 +114,14 @@ public final class Printf {
     }
     String number = prefix(typed, "[-+]?(?:0[xX]\\p{XDigit}{1,30}|0[0-7]{0,30}|\\d{1,30})");
     String digits = number.replaceFirst("^[-+]?(0[xX])?", "");
-    int radix = number.matches(".*[xX].*") ? 16 : digits.startsWith("0") ? 8 : 10;
+    int radix;
+    if (number.matches(".*[xX].*")) {
+      radix = 16;
+    } else if (digits.startsWith("0")) {
+      radix = 8;
+    } else {
+      radix = 10;
+    }
     BigInteger value = new BigInteger(digits, radix);
     value = number.startsWith("-") ? value.negate() : value;
     if (value.bitLength() > Long.SIZE) {
@@ -140,7 +147,10 @@ public final class Printf {
     BigInteger rounded =
         scaled.add(BigInteger.ONE.shiftLeft(excess - 1)).shiftRight(excess).shiftLeft(excess);
     BigDecimal nearest = new BigDecimal(rounded).divide(unit, new MathContext(80));
-    return exact.signum() == 0 ? BigDecimal.ZERO : exact.signum() < 0 ? nearest.negate() : nearest;
+    if (exact.signum() == 0) {
+      return BigDecimal.ZERO;
+    }
+    return exact.signum() < 0 ? nearest.negate() : nearest;
   }
 
   /** The number at the start of an argument, with an error if more follows. */

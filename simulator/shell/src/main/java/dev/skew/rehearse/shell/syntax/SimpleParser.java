@@ -111,7 +111,8 @@ final class SimpleParser {
   private static Redirect redirect(Source in, String typed, Word target) throws SyntaxException {
     boolean isNumbered = Character.isDigit(typed.charAt(0));
     String operator = isNumbered ? typed.substring(1) : typed;
-    int descriptor = isNumbered ? typed.charAt(0) - '0' : operator.startsWith("<") ? 0 : 1;
+    int implied = operator.startsWith("<") ? 0 : 1;
+    int descriptor = isNumbered ? typed.charAt(0) - '0' : implied;
     if (operator.equals("<<") || operator.equals("<<-")) {
       HereDocument document = new HereDocument(target, operator.endsWith("-"));
       in.pending.add(document);

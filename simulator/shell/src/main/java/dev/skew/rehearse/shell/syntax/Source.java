@@ -155,7 +155,14 @@ final class Source {
     }
     long line = text.substring(0, at).chars().filter(c -> c == '\n').count() + 1;
     String place = text.strip().contains("\n") ? "line " + line + ": " : "";
-    String found = peek() == '\n' ? "newline" : token().isEmpty() ? take(OPERATOR) : token();
+    String found = takeUnexpected();
     return SyntaxException.malformed(place + "syntax error near unexpected token `" + found + "'");
+  }
+
+  private String takeUnexpected() {
+    if (peek() == '\n') {
+      return "newline";
+    }
+    return token().isEmpty() ? take(OPERATOR) : token();
   }
 }

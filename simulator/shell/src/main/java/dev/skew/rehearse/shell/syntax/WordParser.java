@@ -40,7 +40,11 @@ final class WordParser {
     return until(
         in,
         c -> {
-          open[0] += c == '(' ? 1 : c == ')' ? -1 : 0;
+          if (c == '(') {
+            open[0]++;
+          } else if (c == ')') {
+            open[0]--;
+          }
           return open[0] < 0 || (open[0] == 0 && " \t\n;&".indexOf(c) >= 0);
         },
         false);

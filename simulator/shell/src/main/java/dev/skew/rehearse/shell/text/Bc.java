@@ -99,9 +99,16 @@ final class Bc {
     }
     String operator = tokens.remove();
     int order = left.compareTo(sum());
-    String outcome = order == 0 ? "=" : order < 0 ? "<" : ">";
+    String outcome = symbolOf(order);
     boolean holds = operator.equals("!=") ? order != 0 : operator.contains(outcome);
     return holds ? BigDecimal.ONE : BigDecimal.ZERO;
+  }
+
+  private static String symbolOf(int order) {
+    if (order == 0) {
+      return "=";
+    }
+    return order < 0 ? "<" : ">";
   }
 
   private BigDecimal sum() {

@@ -18,6 +18,10 @@ final class Comm {
           Options.gnu("comm").flags("-1", "-2", "-3"),
           Comm::run);
 
+  private static final int ONLY_LEFT = 1;
+  private static final int ONLY_RIGHT = 2;
+  private static final int BOTH = 3;
+
   private Comm() {}
 
   private static void run(Invocation io, Arguments args) throws OptionException {
@@ -29,18 +33,25 @@ final class Comm {
     int i = 0;
     int j = 0;
     while (i < left.size() || j < right.size()) {
-      int order =
-          i == left.size() ? 1 : j == right.size() ? -1 : left.get(i).compareTo(right.get(j));
-      int column = order < 0 ? 1 : order > 0 ? 2 : 3;
-      if (!args.has("-" + column)) {
-        long tabs = IntStream.range(1, column).filter(each -> !args.has("-" + each)).count();
-        io.println("\t".repeat((int) tabs) + (order > 0 ? right.get(j) : left.get(i)));
+      if (j == right.size() || (i < left.size() && left.get(i).compareTo(right.get(j)) < 0)) {
+        print(io, args, ONLY_LEFT, left.get(i++));
+      } else if (i == left.size() || left.get(i).compareTo(right.get(j)) > 0) {
+        print(io, args, ONLY_RIGHT, right.get(j++));
+      } else {
+        print(io, args, BOTH, left.get(i++));
+        j++;
       }
-      i += order <= 0 ? 1 : 0;
-      j += order >= 0 ? 1 : 0;
     }
     if (!left.equals(right) && !(isSorted(left) && isSorted(right))) {
       io.fail(1, "input is not in sorted order");
+    }
+  }
+
+  /** Prints a line in its column, unless the option with that column's number suppresses it. */
+  private static void print(Invocation io, Arguments args, int column, String line) {
+    if (!args.has("-" + column)) {
+      long tabs = IntStream.range(1, column).filter(each -> !args.has("-" + each)).count();
+      io.println("\t".repeat((int) tabs) + line);
     }
   }
 

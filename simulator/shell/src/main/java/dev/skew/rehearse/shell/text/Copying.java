@@ -106,7 +106,13 @@ final class Copying {
     for (byte each : Lines.bytes(line)) {
       int c = each & 0x7f;
       String shown = c < ' ' || c == 0x7f ? "^" + (char) (c ^ 0x40) : Character.toString(c);
-      out.append(each == '\n' ? "$\n" : each < 0 ? "M-" + shown : shown);
+      if (each == '\n') {
+        out.append("$\n");
+      } else if (each < 0) {
+        out.append("M-" + shown);
+      } else {
+        out.append(shown);
+      }
     }
     return out.toString();
   }

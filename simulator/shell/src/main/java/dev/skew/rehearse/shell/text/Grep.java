@@ -157,7 +157,8 @@ final class Grep {
         io.printError(args.has("-s") ? "" : "grep: " + file + ": " + io.readError() + "\n");
       }
     }
-    io.setExitCode(hasFailed && !(isFound && args.has("-q")) ? 2 : isFound ? 0 : 1);
+    int resultCode = isFound ? 0 : 1;
+    io.setExitCode(hasFailed && !(isFound && args.has("-q")) ? 2 : resultCode);
   }
 
   private Stream<String> expand(String operand) {

@@ -87,7 +87,12 @@ final class HeadTail {
   }
 
   private static String part(String text, Matcher count, boolean isHead, boolean isBytes) {
-    int shift = count.group(3).isEmpty() ? 0 : count.group(3).equals("M") ? 20 : 10;
+    int shift =
+        switch (count.group(3)) {
+          case "" -> 0;
+          case "M" -> 20;
+          default -> 10;
+        };
     long number = Long.parseLong(count.group(2)) << shift;
     byte[] bytes = Lines.bytes(text);
     List<String> lines = Lines.terminated(text);

@@ -202,10 +202,17 @@ final class Sort {
     while (part.find()) {
       for (int i = part.start(1); i < part.end(1); i++) {
         char c = text.charAt(i);
-        key.append(c == '~' ? '\0' : Character.isLetter(c) ? c : (char) (c + 256));
+        key.append(versionRank(c));
       }
       key.append('\1').append((char) part.group(2).length()).append(part.group(2));
     }
     return key.toString();
+  }
+
+  private static char versionRank(char c) {
+    if (c == '~') {
+      return '\0';
+    }
+    return Character.isLetter(c) ? c : (char) (c + 256);
   }
 }

@@ -58,7 +58,8 @@ final class Tr {
       throw args.error("when not truncating set1, string2 must be non-empty");
     }
     boolean isComplement = args.has("-c");
-    String squeezed = !squeezes ? "" : count == 2 ? second : first;
+    String lastSet = count == 2 ? second : first;
+    String squeezed = squeezes ? lastSet : "";
     String input = io.read("-");
     io.budget().scan((long) input.length() * (first.length() + squeezed.length()) / 64);
     StringBuilder out = new StringBuilder();

@@ -94,15 +94,19 @@ record LogSentences(RaftState before, RaftState after) {
         after.configuration().voters().stream()
             .filter(each -> match(after, each) >= response.index())
             .count();
-    String result =
-        response.index() <= before.commit()
-            ? "it was already committed"
-            : response.index() <= after.commit()
-                ? "that is a majority, so it is committed"
-                : "it is not committed yet";
+    String result = commitResult(response);
     return write(
         "%s confirms entry %d to %s, which now knows of copies on %d of %d voters: %s."
             .formatted(from, response.index(), self(), copies, voters(), result));
+  }
+
+  private String commitResult(RaftMessage.AppendResponse response) {
+    if (response.index() <= before.commit()) {
+      return "it was already committed";
+    }
+    return response.index() <= after.commit()
+        ? "that is a majority, so it is committed"
+        : "it is not committed yet";
   }
 
   private static long match(RaftState leader, NodeId member) {

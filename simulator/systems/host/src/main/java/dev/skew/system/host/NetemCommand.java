@@ -194,8 +194,14 @@ final class NetemCommand {
       throw new IllegalArgumentException(option + " must be a duration such as 100ms, got " + text);
     }
     String unit = matcher.group(2);
-    String name = unit.isEmpty() || unit.startsWith("u") ? "us" : unit.startsWith("m") ? "ms" : "s";
-    return Quantities.duration(matcher.group(1) + name);
+    return Quantities.duration(matcher.group(1) + unitName(unit));
+  }
+
+  private static String unitName(String unit) {
+    if (unit.isEmpty() || unit.startsWith("u")) {
+      return "us";
+    }
+    return unit.startsWith("m") ? "ms" : "s";
   }
 
   private long rate() {

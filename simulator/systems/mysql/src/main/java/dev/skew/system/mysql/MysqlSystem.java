@@ -289,7 +289,10 @@ public final class MysqlSystem
   @Override
   public String replicationRole(NodeProcess process) {
     MysqlNode server = ((MysqlServer) process).node();
-    return server.source().isPresent() ? "replica" : server.isReadOnly() ? "read-only" : "primary";
+    if (server.source().isPresent()) {
+      return "replica";
+    }
+    return server.isReadOnly() ? "read-only" : "primary";
   }
 
   @Override

@@ -49,12 +49,13 @@ public record SqlError(int code, String text) {
     String table = isKv ? "kv" : "heartbeat";
     boolean isInsert = change.kind() == RowChange.Kind.INSERT;
     int code = isInsert ? 1062 : 1032;
+    String otherVerb = change.kind() == RowChange.Kind.UPDATE ? "Update" : "Delete";
     return new SqlError(
         code,
         ("Could not execute %s_rows event on table %s.%s; %s, Error_code: %s; handler error %s;"
                 + " the event's source log %s, end_log_pos %s")
             .formatted(
-                isInsert ? "Write" : change.kind() == RowChange.Kind.UPDATE ? "Update" : "Delete",
+                isInsert ? "Write" : otherVerb,
                 isKv ? "app" : "heartbeat",
                 table,
                 isInsert

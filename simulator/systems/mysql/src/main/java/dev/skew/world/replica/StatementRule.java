@@ -113,11 +113,7 @@ final class StatementRule {
       return;
     }
     String key = operation.keys().get(0);
-    context.counters.add(
-        operation instanceof Operation.Delete
-            ? ServerCounter.DELETES
-            : state.table.has(key) ? ServerCounter.UPDATES : ServerCounter.INSERTS,
-        count);
+    context.counters.add(counterOf(operation, key), count);
     if (locks.isLocked(key) && !state.readOnly) {
       connection.state = State.UPDATING;
       locks.await(
@@ -129,6 +125,13 @@ final class StatementRule {
     } else {
       write(connection, client, request);
     }
+  }
+
+  private ServerCounter counterOf(Operation operation, String key) {
+    if (operation instanceof Operation.Delete) {
+      return ServerCounter.DELETES;
+    }
+    return state.table.has(key) ? ServerCounter.UPDATES : ServerCounter.INSERTS;
   }
 
   private void write(Connection connection, NodeId client, ClientRequest request) {

@@ -112,13 +112,16 @@ final class TakeoverRule {
     if (number != session || phase == Phase.NONE) {
       return;
     }
-    Reason reason =
-        phase == Phase.DRAINING
-            ? SwitchoverError.RELAY_LOG_TIMEOUT.with()
-            : awaited == null
-                ? SwitchoverError.PRIMARY_TIMEOUT.with()
-                : SwitchoverError.CATCH_UP_TIMEOUT.with();
-    fail(reason);
+    fail(timeoutReason());
+  }
+
+  private Reason timeoutReason() {
+    if (phase == Phase.DRAINING) {
+      return SwitchoverError.RELAY_LOG_TIMEOUT.with();
+    }
+    return awaited == null
+        ? SwitchoverError.PRIMARY_TIMEOUT.with()
+        : SwitchoverError.CATCH_UP_TIMEOUT.with();
   }
 
   /** Fails a promotion when the candidate is rebuilt. */

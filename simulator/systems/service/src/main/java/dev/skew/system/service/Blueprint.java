@@ -268,10 +268,7 @@ record Blueprint(
     Duration timeout =
         (edge.hasTimeout() || standardEdge.hasTimeout() ? edge : runtime).call().timeout();
     if (caller.isInfrastructure() && !edge.hasTimeout()) {
-      timeout =
-          caller.ingress().isPresent()
-              ? INGRESS_TIMEOUT
-              : caller.messageQueue().isPresent() ? DELIVERY_TIMEOUT : PROBE_TIMEOUT;
+      timeout = timeoutOf(caller);
     }
     CallGraph.Retry retry =
         (edge.hasRetry() || standardEdge.hasRetry() ? edge : runtime).call().retry();
@@ -291,6 +288,13 @@ record Blueprint(
         call.breaker(),
         call.cache(),
         call.outlierDetection());
+  }
+
+  private static Duration timeoutOf(ComponentTable.Parts caller) {
+    if (caller.ingress().isPresent()) {
+      return INGRESS_TIMEOUT;
+    }
+    return caller.messageQueue().isPresent() ? DELIVERY_TIMEOUT : PROBE_TIMEOUT;
   }
 
   private Component component(Declared service, Server server) {

@@ -124,12 +124,8 @@ final class RoutineReleases {
                           && other.service().equals(service)
                           && other.version().equals(version));
       if (random.nextBoolean(0.4) || i == certain) {
-        Release release =
-            new Release(
-                service,
-                !isTaken ? version : version.equals(patch) ? current.next() : patch,
-                Flaws.NONE,
-                0);
+        Version alternative = version.equals(patch) ? current.next() : patch;
+        Release release = new Release(service, isTaken ? alternative : version, Flaws.NONE, 0);
         entries.add(entry("routine-release-" + service, EARLIEST, LATEST, release));
       }
     }

@@ -87,10 +87,7 @@ final class ServiceFootprint implements Footprint {
         case "method" -> isPlain ? responses() : 0;
         case "peer" -> isPlain ? peers(signal) : 0;
         case "pool" -> pools;
-        case "host", "backend" ->
-            kind instanceof Kind.Ingress ingress
-                ? attributes.contains("server") ? servers : ingress.routes().size()
-                : 0;
+        case "host", "backend" -> backendCount(kind, attributes);
         case "queue" ->
             kind instanceof Kind.MessageQueue queue && attributes.contains("partition")
                 ? queue.partitions()
@@ -99,6 +96,13 @@ final class ServiceFootprint implements Footprint {
         case "target" -> kind instanceof Kind.Prober prober ? prober.probes().size() : 0;
         default -> 1;
       };
+    }
+
+    private long backendCount(Kind kind, List<String> attributes) {
+      if (kind instanceof Kind.Ingress ingress) {
+        return attributes.contains("server") ? servers : ingress.routes().size();
+      }
+      return 0;
     }
 
     private long peers(Signal signal) {

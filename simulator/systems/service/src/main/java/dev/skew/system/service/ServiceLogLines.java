@@ -124,11 +124,14 @@ record ServiceLogLines(Application application, Directory directory, boolean log
       String message = "%s, upstream: %s".formatted(upstreamFailure(ended), ended.instance());
       return line(ended, Level.ERROR, message, ended.count());
     }
-    String prefix =
-        caller instanceof Kind.MessageQueue
-            ? "delivery failed: "
-            : caller instanceof Kind.Prober ? "probe failed: " : "";
-    return line(ended, Level.WARN, prefix + failure(ended), ended.count());
+    return line(ended, Level.WARN, failurePrefix(caller) + failure(ended), ended.count());
+  }
+
+  private static String failurePrefix(Kind caller) {
+    if (caller instanceof Kind.MessageQueue) {
+      return "delivery failed: ";
+    }
+    return caller instanceof Kind.Prober ? "probe failed: " : "";
   }
 
   private String failure(AttemptEnded ended) {

@@ -34,8 +34,14 @@ record Result(Status status, int code, String cause) {
 
   /** A request that was wrongly answered with an error. A 4xx does not count against the callee. */
   static Result failure(int code) {
-    return new Result(
-        code >= 500 ? Status.ERROR : code == 429 ? Status.OVERLOADED : Status.INVALID, code, "");
+    return new Result(statusOf(code), code, "");
+  }
+
+  private static Status statusOf(int code) {
+    if (code >= 500) {
+      return Status.ERROR;
+    }
+    return code == 429 ? Status.OVERLOADED : Status.INVALID;
   }
 
   /** The failure of a call that its caller did not send. */

@@ -112,7 +112,10 @@ final class DeployFaults {
   }
 
   private static String formatTarget(Aim target) {
-    return target instanceof To to ? to.version().toString() : target == Whole.MIXED ? MIXED : "";
+    if (target instanceof To to) {
+      return to.version().toString();
+    }
+    return target == Whole.MIXED ? MIXED : "";
   }
 
   private static Ratio parseRatio(String text) {

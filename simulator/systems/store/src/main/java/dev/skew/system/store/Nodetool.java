@@ -12,6 +12,7 @@ import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.topology.NodeId;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Cassandra's {@code nodetool}, for the quorum store. */
 record Nodetool(Hosts hosts) implements Tool {
@@ -144,13 +145,17 @@ record Nodetool(Hosts hosts) implements Tool {
         return Turn.fail(1, e.getMessage() + "\nSee 'nodetool help' or 'nodetool help <command>'.");
       }
     }
-    String cause =
-        reach == null
-            ? "UnknownHostException: '" + host + "'"
-            : reach == Hosts.Reach.SILENT
-                ? "ConnectException: 'Connection timed out'"
-                : "ConnectException: 'Connection refused'";
+    String cause = causeOf(reach, host);
     throw args.error("Failed to connect to '%s:%d' - %s.".formatted(host, port, cause));
+  }
+
+  private static String causeOf(Hosts.@Nullable Reach reach, String host) {
+    if (reach == null) {
+      return "UnknownHostException: '" + host + "'";
+    }
+    return reach == Hosts.Reach.SILENT
+        ? "ConnectException: 'Connection timed out'"
+        : "ConnectException: 'Connection refused'";
   }
 
   private static Turn run(NodetoolSession session) throws OptionException {

@@ -40,8 +40,11 @@ final class VersionMeters {
         } else if (event instanceof MachineChanged && startNanos != NOT_YET) {
           boolean isConverged =
               versions(store) == 1 && store.liveNodes().count() == store.members().size();
-          convergedNanos =
-              !isConverged ? NOT_YET : convergedNanos == NOT_YET ? atNanos : convergedNanos;
+          if (!isConverged) {
+            convergedNanos = NOT_YET;
+          } else if (convergedNanos == NOT_YET) {
+            convergedNanos = atNanos;
+          }
         }
       }
 

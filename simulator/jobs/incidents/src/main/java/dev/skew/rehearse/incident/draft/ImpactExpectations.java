@@ -65,7 +65,8 @@ final class ImpactExpectations {
   private static List<YamlFlow> failing(double share, boolean isOnlyService, long from, long to) {
     String comment =
         "the record says that %s of the requests failed".formatted(Quantities.share(share));
-    double least = share * (!isOnlyService ? MIN_TRAFFIC : share < 0.05 ? 0.25 : 0.7);
+    double ofOnlyService = share < 0.05 ? 0.25 : 0.7;
+    double least = share * (isOnlyService ? ofOnlyService : MIN_TRAFFIC);
     double most = share * 1.3 + 0.02;
     YamlFlow upper = success("at-most", 1 - least, from, to).put("comment", comment);
     return most < 1

@@ -62,12 +62,16 @@ final class MetricsMerge {
   }
 
   private boolean isConcurrent(DraftEntry entry, Finding finding) {
-    Instant end =
-        finding.end() != null
-            ? finding.end()
-            : finding.kind().isAction() ? finding.start() : metrics.analysis().end();
+    Instant end = endOf(finding);
     return entry.atNanos() >= metrics.offset(finding.start()) - TOLERANCE_NANOS
         && entry.atNanos() <= metrics.offset(end) + TOLERANCE_NANOS;
+  }
+
+  private Instant endOf(Finding finding) {
+    if (finding.end() != null) {
+      return finding.end();
+    }
+    return finding.kind().isAction() ? finding.start() : metrics.analysis().end();
   }
 
   private static boolean isSame(DraftEntry entry, Finding finding) {

@@ -187,12 +187,14 @@ public final class ImpactAnswers {
   private Optional<Fact<Long>> time(
       Topic topic, Optional<Fact<Long>> read, Function<String, Optional<Long>> parser) {
     Matcher named = ROW.matcher(answers.getOrDefault(topic, "").strip());
-    return answer(topic, read, parser)
-        .map(
-            fact ->
-                named.matches()
-                    ? fact.inRow(Integer.parseInt(named.group(1)) - 1)
-                    : fact.row() < 0 ? fact.inRow(clock.rowAt(fact.value())) : fact);
+    return answer(topic, read, parser).map(fact -> withRow(named, fact));
+  }
+
+  private Fact<Long> withRow(Matcher named, Fact<Long> fact) {
+    if (named.matches()) {
+      return fact.inRow(Integer.parseInt(named.group(1)) - 1);
+    }
+    return fact.row() < 0 ? fact.inRow(clock.rowAt(fact.value())) : fact;
   }
 
   private Optional<Long> instant(String text) {

@@ -162,7 +162,14 @@ final class Lexer {
       return ToolException.unsupported("a pipe inside an awk program");
     }
     long line = 1 + source.substring(0, start).chars().filter(c -> c == '\n').count();
-    String near = kind == Kind.END ? "end of file" : is("\n") ? "end of line" : text;
+    String near = describeToken();
     return new ToolException(2, "line " + line + ": syntax error at or near " + near);
+  }
+
+  private String describeToken() {
+    if (kind == Kind.END) {
+      return "end of file";
+    }
+    return is("\n") ? "end of line" : text;
   }
 }

@@ -52,7 +52,7 @@ record ExactOperator(BinaryOperator inner) implements BinaryOperator {
     if (image.matches("[<>]=?|[=!]=")) {
       meter.budget().scan(Math.min(meter.size(left), meter.size(right)));
       int order = ORDER.compare(left, right);
-      String outcome = order == 0 ? "=" : order < 0 ? "<" : ">";
+      String outcome = symbolOf(order);
       return BooleanNode.valueOf(image.equals("!=") ? order != 0 : image.contains(outcome));
     }
     if (left.isIntegralNumber() && right.isIntegralNumber()) {
@@ -73,6 +73,13 @@ record ExactOperator(BinaryOperator inner) implements BinaryOperator {
       meter.budget().scan(meter.size(left) + meter.size(right));
     }
     return inner.apply(mapper, left, right);
+  }
+
+  private static String symbolOf(int order) {
+    if (order == 0) {
+      return "=";
+    }
+    return order < 0 ? "<" : ">";
   }
 
   @Override

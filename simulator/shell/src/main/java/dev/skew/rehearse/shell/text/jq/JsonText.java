@@ -28,7 +28,7 @@ record JsonText(String indent, boolean sortsKeys, boolean isAscii) {
     } else if (value.isFloatingPointNumber()) {
       out.append(number(value.asDouble()));
     } else if (value.isEmpty()) {
-      out.append(value.isArray() ? "[]" : value.isObject() ? "{}" : value.asText());
+      out.append(compactText(value));
     } else if (value.isArray()) {
       for (int i = 0; i < value.size(); i++) {
         breakLine(out.append(i == 0 ? '[' : ','), depth + 1);
@@ -39,6 +39,13 @@ record JsonText(String indent, boolean sortsKeys, boolean isAscii) {
       appendObject(out, value, depth);
     }
     Budget.requireLength(out.length());
+  }
+
+  private static String compactText(JsonNode value) {
+    if (value.isArray()) {
+      return "[]";
+    }
+    return value.isObject() ? "{}" : value.asText();
   }
 
   private void appendObject(StringBuilder out, JsonNode object, int depth) {

@@ -243,7 +243,7 @@ final class Editor {
       } else if (isEscaped && "ul".indexOf(c) >= 0) {
         once = Character.toUpperCase(c);
       } else {
-        int group = isEscaped ? Character.digit(c, 10) : c == '&' ? 0 : -1;
+        int group = groupOf(isEscaped, c);
         String part = group < 0 ? String.valueOf(c) : group(match, group);
         part = inCase(part, mode);
         if (!part.isEmpty()) {
@@ -256,14 +256,22 @@ final class Editor {
     return text.toString();
   }
 
+  private static int groupOf(boolean isEscaped, char c) {
+    if (isEscaped) {
+      return Character.digit(c, 10);
+    }
+    return c == '&' ? 0 : -1;
+  }
+
   private static String group(Matcher match, int group) {
     return group > match.groupCount() ? "" : Objects.requireNonNullElse(match.group(group), "");
   }
 
   private static String inCase(String text, char mode) {
-    return mode == 'E'
-        ? text
-        : mode == 'U' ? text.toUpperCase(Locale.ROOT) : text.toLowerCase(Locale.ROOT);
+    if (mode == 'E') {
+      return text;
+    }
+    return mode == 'U' ? text.toUpperCase(Locale.ROOT) : text.toLowerCase(Locale.ROOT);
   }
 
   private void transliterate(String sets) {

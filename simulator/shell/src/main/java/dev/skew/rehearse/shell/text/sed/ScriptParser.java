@@ -124,8 +124,14 @@ final class ScriptParser {
     }
     String step = take("~\\d{1,9}");
     int every = step.isEmpty() ? 0 : Integer.parseInt(step.substring(1));
-    Kind kind = number.startsWith("+") ? Kind.OFFSET : every > 0 ? Kind.STEP : Kind.LINE;
-    return new Address(kind, Integer.parseInt(number), every, null);
+    return new Address(kindOf(number, every), Integer.parseInt(number), every, null);
+  }
+
+  private static Kind kindOf(String number, int every) {
+    if (number.startsWith("+")) {
+      return Kind.OFFSET;
+    }
+    return every > 0 ? Kind.STEP : Kind.LINE;
   }
 
   private Substitution substitution() {

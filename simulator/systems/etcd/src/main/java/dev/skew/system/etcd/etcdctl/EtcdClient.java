@@ -94,9 +94,11 @@ record EtcdClient(
   /** The text for the output format of this call. */
   Turn print(String simple, Json json, Fields fields) {
     return Turn.print(
-        format == Format.JSON
-            ? json.toString()
-            : format == Format.FIELDS ? fields.toString() : simple);
+        switch (format) {
+          case JSON -> json.toString();
+          case FIELDS -> fields.toString();
+          default -> simple;
+        });
   }
 
   /** The source of the header of a member's response. */

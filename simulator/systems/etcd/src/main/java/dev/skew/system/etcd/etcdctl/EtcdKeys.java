@@ -88,8 +88,8 @@ record EtcdKeys(EtcdClient client) {
             .sorted(order)
             .toList();
     boolean isCount = client.args().has("--count-only");
-    List<Map.Entry<String, KeyValue>> found =
-        all.stream().limit(isCount ? 0 : limit == 0 ? all.size() : limit).toList();
+    long maxKeys = limit == 0 ? all.size() : limit;
+    List<Map.Entry<String, KeyValue>> found = all.stream().limit(isCount ? 0 : maxKeys).toList();
     boolean hasMore = !isCount && found.size() < all.size();
     MemberStatus status = client.status(member);
     KeyPrinter printer =

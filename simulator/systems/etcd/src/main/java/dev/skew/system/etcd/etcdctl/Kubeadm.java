@@ -105,9 +105,10 @@ record Kubeadm(EtcdCluster cluster) implements Tool {
     if (left.toDays() > 0) {
       return left.toDays() < 365 ? left.toDays() + "d" : left.toDays() / 365 + "y";
     }
-    return left.toHours() > 0
-        ? left.toHours() + "h"
-        : left.toMinutes() > 0 ? left.toMinutes() + "m" : left.toSeconds() + "s";
+    if (left.toHours() > 0) {
+      return left.toHours() + "h";
+    }
+    return left.toMinutes() > 0 ? left.toMinutes() + "m" : left.toSeconds() + "s";
   }
 
   private static String date(long nanos) {

@@ -167,12 +167,7 @@ record Openssl(EtcdCluster cluster, VirtualFiles files) implements Tool {
 
   private Turn handshake(Call call, Certificate certificate) {
     long nowNanos = cluster.hosts().premises().dateNanos(call.host());
-    String result =
-        nowNanos > certificate.notAfterNanos()
-            ? "10 (certificate has expired)"
-            : nowNanos < certificate.notBeforeNanos()
-                ? "9 (certificate is not yet valid)"
-                : "0 (ok)";
+    String result = verifyResult(nowNanos, certificate);
     return Turn.print(
         "CONNECTED(00000003)\n---\nServer certificate\n"
             + certificate.pem()
@@ -180,6 +175,13 @@ record Openssl(EtcdCluster cluster, VirtualFiles files) implements Tool {
             + field(certificate, "-issuer")
             + "---\nVerify return code: "
             + result);
+  }
+
+  private static String verifyResult(long nowNanos, Certificate certificate) {
+    if (nowNanos > certificate.notAfterNanos()) {
+      return "10 (certificate has expired)";
+    }
+    return nowNanos < certificate.notBeforeNanos() ? "9 (certificate is not yet valid)" : "0 (ok)";
   }
 
   private static String date(long nanos) {

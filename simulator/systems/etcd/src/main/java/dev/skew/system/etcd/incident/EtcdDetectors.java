@@ -105,13 +105,19 @@ record EtcdDetectors(RecordedCluster cluster, DetectorResults evidence) {
    */
   private void detectLostLeader(RecordedServer member) {
     Curve own = member.target().max(HAS_LEADER);
-    Curve isolated =
-        own.compute(
-            time -> own.at(time, 0) == 1 ? 0 : othersHaveLeader(member, time) ? 1 : Double.NaN);
+    Curve isolated = own.compute(time -> isolation(own, time, member));
     for (Episode each : isolated.lasting(value -> value == 1)) {
       String text = "It had no leader while other members had one.";
       evidence.add(DetectedFault.of(Kind.PARTITION, member, each, text));
     }
+  }
+
+  /** 0 if the member has a leader, 1 if only other members have one, and NaN if none has. */
+  private double isolation(Curve own, long time, RecordedServer member) {
+    if (own.at(time, 0) == 1) {
+      return 0;
+    }
+    return othersHaveLeader(member, time) ? 1 : Double.NaN;
   }
 
   private boolean othersHaveLeader(RecordedServer member, long millis) {

@@ -143,10 +143,7 @@ record Connections(Node node, Arguments args) {
     if (args.has("-s") || args.has("-i")) {
       return args.has("-s") ? statistics() : interfaces();
     }
-    String scope =
-        args.has("-a")
-            ? "servers and established"
-            : args.has("-l") ? "only servers" : "w/o servers";
+    String scope = scopeTitle();
     String header =
         "Active Internet connections ("
             + scope
@@ -165,6 +162,13 @@ record Connections(Node node, Arguments args) {
                 process(each, task -> " " + task.pid() + "/" + task.name())));
   }
 
+  private String scopeTitle() {
+    if (args.has("-a")) {
+      return "servers and established";
+    }
+    return args.has("-l") ? "only servers" : "w/o servers";
+  }
+
   private String process(Socket socket, Function<Task, String> format) {
     return args.has("-p") ? socket.process().map(format).orElse("") : "";
   }
@@ -175,15 +179,19 @@ record Connections(Node node, Arguments args) {
       throw args.error("UDP sockets are not simulated");
     }
     List<Socket> shown = sockets.limit(MAX_ROWS).toList();
-    String note =
-        shown.size() == MAX_ROWS
-            ? node.call().tool() + ": showing " + MAX_ROWS + " sockets; ss -s counts them all"
-            : shown.stream().allMatch(each -> each.state() == State.LISTENING)
-                ? ""
-                : "note: Skew simulates ports only for listening sockets";
+    String note = noteOn(shown);
     return Turn.done(
         new ShellAnswer(header + Text.lines(shown.stream().map(format)), "", 0)
             .then(ShellAnswer.failure(0, note)));
+  }
+
+  private String noteOn(List<Socket> shown) {
+    if (shown.size() == MAX_ROWS) {
+      return node.call().tool() + ": showing " + MAX_ROWS + " sockets; ss -s counts them all";
+    }
+    return shown.stream().allMatch(each -> each.state() == State.LISTENING)
+        ? ""
+        : "note: Skew simulates ports only for listening sockets";
   }
 
   private Turn summary() {

@@ -23,6 +23,7 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code date} and {@code timedatectl}, and the declarations of the tools for time daemons. */
 final class DateTools {
@@ -193,10 +194,7 @@ final class DateTools {
                       NTP service: %s
                   RTC in local TZ: no
         """,
-                  now,
-                  now,
-                  isSynchronized,
-                  daemon == null ? "n/a" : isActive ? "active" : "inactive"));
+                  now, now, isSynchronized, serviceState(daemon, isActive)));
       case "show" -> {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("Timezone", "Etc/UTC");
@@ -220,5 +218,12 @@ final class DateTools {
       default ->
           throw args.error(args.operand(0) + " is not supported; expected status, show or set-ntp");
     };
+  }
+
+  private static String serviceState(@Nullable TimeDaemon daemon, boolean isActive) {
+    if (daemon == null) {
+      return "n/a";
+    }
+    return isActive ? "active" : "inactive";
   }
 }

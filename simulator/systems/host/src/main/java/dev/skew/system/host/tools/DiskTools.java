@@ -82,15 +82,21 @@ final class DiskTools {
           .ifPresentOrElse(
               shown::add, () -> errors.append("df: " + path + ": No such file or directory\n"));
     }
-    String out =
-        shown.isEmpty() ? "" : args.has("--output") ? fields(shown, args) : table(shown, args);
+    String out = listing(shown, args);
     return Turn.done(new ShellAnswer(out, errors.toString(), errors.isEmpty() ? 0 : 1));
+  }
+
+  private static String listing(List<Filesystem> shown, Arguments args) throws OptionException {
+    if (shown.isEmpty()) {
+      return "";
+    }
+    return args.has("--output") ? fields(shown, args) : table(shown, args);
   }
 
   private static String fields(List<Filesystem> shown, Arguments args) throws OptionException {
     List<String> names =
         List.of("source", "fstype", "size", "used", "avail", "pcent", "ipcent", "target");
-    String size = args.has("-h") ? "Size" : args.has("-m") ? "1M-blocks" : "1K-blocks";
+    String size = sizeTitle(args);
     List<String> titles =
         List.of("Filesystem", "Type", size, "Used", "Avail", "Use%", "IUse%", "Mounted on");
     List<Integer> wanted =
@@ -116,17 +122,19 @@ final class DiskTools {
     return table.render(wanted.size());
   }
 
+  private static String sizeTitle(Arguments args) {
+    if (args.has("-h")) {
+      return "Size";
+    }
+    return args.has("-m") ? "1M-blocks" : "1K-blocks";
+  }
+
   private static String percent(long used, long free) {
     return (long) Math.ceil(100.0 * (double) used / (double) (used + free)) + "%";
   }
 
   private static String table(List<Filesystem> shown, Arguments args) {
-    List<String> titles =
-        args.has("-i")
-            ? List.of("Inodes", "IUsed", "IFree", "IUse%")
-            : args.has("-h")
-                ? List.of("Size", "Used", "Avail", "Use%")
-                : List.of(args.has("-m") ? "1M-blocks" : "1K-blocks", "Used", "Available", "Use%");
+    List<String> titles = usageTitles(args);
     StringBuilder out = new StringBuilder(row(args, "Filesystem", "Type", titles, "Mounted on"));
 
     for (Filesystem each : shown) {
@@ -146,6 +154,15 @@ final class DiskTools {
     return out.toString();
   }
 
+  private static List<String> usageTitles(Arguments args) {
+    if (args.has("-i")) {
+      return List.of("Inodes", "IUsed", "IFree", "IUse%");
+    }
+    return args.has("-h")
+        ? List.of("Size", "Used", "Avail", "Use%")
+        : List.of(sizeTitle(args), "Used", "Available", "Use%");
+  }
+
   private static String row(
       Arguments args, String device, String type, List<String> cells, String mountpoint) {
     int width = args.has("-h") ? 6 : 10;
@@ -163,7 +180,8 @@ final class DiskTools {
     if (args.has("-h")) {
       return Columns.humanSize(amount);
     }
-    long unit = isCount ? 1 : args.has("-m") ? 1 << 20 : 1 << 10;
+    long blockBytes = args.has("-m") ? 1 << 20 : 1 << 10;
+    long unit = isCount ? 1 : blockBytes;
     return Long.toString((amount + unit - 1) / unit);
   }
 

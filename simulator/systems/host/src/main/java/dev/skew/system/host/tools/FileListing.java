@@ -107,12 +107,7 @@ final class FileListing {
   private static String rows(FileCall ls, List<Named> entries) {
     Arguments args = ls.args();
     Comparator<Named> order =
-        Comparator.<Named>comparingLong(
-                each ->
-                    args.has("-S")
-                        ? -size(each.file())
-                        : args.has("-t") ? -each.file().modifiedNanos() : 0)
-            .thenComparing(Named::name);
+        Comparator.<Named>comparingLong(each -> sortKey(args, each)).thenComparing(Named::name);
     List<Named> sorted =
         entries.stream().sorted(args.has("-r") ? order.reversed() : order).toList();
     if (!args.has("-l")) {
@@ -140,12 +135,22 @@ final class FileListing {
     return out.toString();
   }
 
+  private static long sortKey(Arguments args, Named entry) {
+    if (args.has("-S")) {
+      return -size(entry.file());
+    }
+    return args.has("-t") ? -entry.file().modifiedNanos() : 0;
+  }
+
   static long size(VirtualFile file) {
     return file.isDirectory() ? 4096 : file.sizeBytes();
   }
 
   private static String mode(VirtualFile file) {
-    return file.isDirectory() ? "drwxr-xr-x" : file.isLink() ? "lrwx------" : "-rw-r--r--";
+    if (file.isDirectory()) {
+      return "drwxr-xr-x";
+    }
+    return file.isLink() ? "lrwx------" : "-rw-r--r--";
   }
 
   private static Turn stat(FileCall stat) throws OptionException {
@@ -177,14 +182,27 @@ final class FileListing {
     return switch (letter) {
       case "n" -> path;
       case "s" -> Long.toString(size(file));
-      case "F" ->
-          file.isDirectory() ? "directory" : file.isLink() ? "symbolic link" : "regular file";
-      case "a" -> file.isDirectory() ? "755" : file.isLink() ? "700" : "644";
+      case "F" -> typeOf(file);
+      case "a" -> octalMode(file);
       case "A" -> mode(file);
       case "U", "G" -> file.owner();
       case "y" -> Dates.format(file.modifiedNanos(), "%F %T.%N %z");
       case "Y" -> Dates.format(file.modifiedNanos(), "%s");
       default -> "%";
     };
+  }
+
+  private static String typeOf(VirtualFile file) {
+    if (file.isDirectory()) {
+      return "directory";
+    }
+    return file.isLink() ? "symbolic link" : "regular file";
+  }
+
+  private static String octalMode(VirtualFile file) {
+    if (file.isDirectory()) {
+      return "755";
+    }
+    return file.isLink() ? "700" : "644";
   }
 }

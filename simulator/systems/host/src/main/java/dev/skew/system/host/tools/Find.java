@@ -260,8 +260,14 @@ final class Find {
 
   /** Compares with {@code N}, {@code +N} for more, or {@code -N} for less. */
   private static boolean compares(long amount, String test) {
-    return Long.signum(amount - Math.abs(Long.parseLong(test)))
-        == (test.startsWith("+") ? 1 : test.startsWith("-") ? -1 : 0);
+    return Long.signum(amount - Math.abs(Long.parseLong(test))) == signOf(test);
+  }
+
+  private static int signOf(String test) {
+    if (test.startsWith("+")) {
+      return 1;
+    }
+    return test.startsWith("-") ? -1 : 0;
   }
 
   private static boolean holds(

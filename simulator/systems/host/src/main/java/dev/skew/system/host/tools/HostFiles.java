@@ -54,14 +54,18 @@ record HostFiles(Hosts hosts) implements FileSource {
     for (DiskUsage each : os.storage().files()) {
       // An entry can represent many files, and is then a directory without a listing.
       boolean isFile = each.files() == 1 && each.path().matches(".*(/db|\\.[^/]+)");
-      String owner =
-          each.path().startsWith(os.storage().dataDirectory())
-              ? os.unit()
-              : belongsToFault(os, each.path()) ? "app" : "root";
+      String owner = ownerOf(each, os);
       Supplier<String> content = () -> each.bytes() == 0 ? "" : VirtualFile.NO_CONTENT;
       files.add(new VirtualFile(each.path(), !isFile, owner, now, each::bytes, content));
     }
     return files;
+  }
+
+  private static String ownerOf(DiskUsage usage, OperatingSystem os) {
+    if (usage.path().startsWith(os.storage().dataDirectory())) {
+      return os.unit();
+    }
+    return belongsToFault(os, usage.path()) ? "app" : "root";
   }
 
   private VirtualFile log(

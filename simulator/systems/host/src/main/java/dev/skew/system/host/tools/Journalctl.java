@@ -111,7 +111,7 @@ record Journalctl(Node node, Arguments args) {
   private long count() throws OptionException {
     List<String> operands = new ArrayList<>(args.operands());
     operands.removeIf(each -> each.contains("="));
-    String lines = args.value("-n", args.has("-f") ? "10" : args.has("-e") ? "1000" : "all");
+    String lines = args.value("-n", defaultLines());
     if (args.has("-b")) {
       operands.remove("0");
     }
@@ -122,6 +122,13 @@ record Journalctl(Node node, Arguments args) {
       throw args.error("only FIELD=VALUE and the boots 0 and -1 are supported as arguments");
     }
     return lines.equals("all") ? Long.MAX_VALUE : (long) Text.number(args, lines, 0, 1e9);
+  }
+
+  private String defaultLines() {
+    if (args.has("-f")) {
+      return "10";
+    }
+    return args.has("-e") ? "1000" : "all";
   }
 
   private Turn follow(

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** {@code lsof}: the logs, listening sockets and other descriptors that processes hold. */
 record Lsof(Node node, Arguments args) {
@@ -157,12 +158,7 @@ record Lsof(Node node, Arguments args) {
         files.add(new Open(task, 3 + files.size(), "IPv4", "0t0", address));
       }
     }
-    int firstConnection =
-        task.kind() == Task.Kind.SERVER
-            ? node.os().server().usage().openFiles()
-            : writer == null
-                ? Integer.MAX_VALUE
-                : writer.descriptors() - writer.agent().connections();
+    int firstConnection = firstConnectionOf(task, node, writer);
     return descriptor -> {
       if (descriptor >= 3 && descriptor < 3 + files.size()) {
         return files.get(descriptor - 3);
@@ -171,6 +167,13 @@ record Lsof(Node node, Arguments args) {
           ? new Open(task, descriptor, "IPv4", "0t0", Text.UNKNOWN + " (ESTABLISHED)")
           : new Open(task, descriptor, "unknown", Text.UNKNOWN, Text.UNKNOWN);
     };
+  }
+
+  private static int firstConnectionOf(Task task, Node node, @Nullable Neighbor writer) {
+    if (task.kind() == Task.Kind.SERVER) {
+      return node.os().server().usage().openFiles();
+    }
+    return writer == null ? Integer.MAX_VALUE : writer.descriptors() - writer.agent().connections();
   }
 
   static Optional<Neighbor> neighbor(Node node, Task task) {

@@ -40,7 +40,10 @@ record Pidstat(Node node, Arguments args) {
               String rows = rows(time, sample, isAverage ? first : previous);
               previous.putAll(cpuNanos());
               // The mean of the resident size is not tracked.
-              return !isAverage ? rows : args.has("-r") ? "" : "\n" + time + titles + rows;
+              if (!isAverage) {
+                return rows;
+              }
+              return args.has("-r") ? "" : "\n" + time + titles + rows;
             });
   }
 

@@ -178,10 +178,17 @@ final class Probes {
   /** With as many digits as iputils gives: three below a millisecond, fewer above. */
   private static String milliseconds(long nanos) {
     double value = (double) nanos / SimTime.MILLISECOND;
-    return String.format(
-        Locale.ROOT,
-        value < 1 ? "%.3f" : value < 10 ? "%.2f" : value < 100 ? "%.1f" : "%.0f",
-        value);
+    return String.format(Locale.ROOT, threeDigitFormat(value), value);
+  }
+
+  private static String threeDigitFormat(double value) {
+    if (value < 1) {
+      return "%.3f";
+    }
+    if (value < 10) {
+      return "%.2f";
+    }
+    return value < 100 ? "%.1f" : "%.0f";
   }
 
   private static Turn mtr(Route route, Arguments args) throws OptionException {

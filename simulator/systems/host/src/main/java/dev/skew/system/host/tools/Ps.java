@@ -46,12 +46,7 @@ final class Ps {
       throw args.error("of the BSD options, only aux and o are supported");
     }
     List<String> keys = hasBsdFormat ? args.operandsFrom(1) : args.values("-o");
-    String format =
-        !keys.isEmpty()
-            ? String.join(",", keys)
-            : bsd.contains("u")
-                ? "user,pid,%cpu,%mem,vsz,rss,tty,stat,start,bsdtime,args"
-                : args.has("-f") ? "uid,pid,ppid,c,stime,tty,time,cmd" : "pid,tty,time,ucmd";
+    String format = formatOf(keys, bsd, args);
     List<Column> columns = new ArrayList<>();
     for (String key : format.split("[, ]+", -1)) {
       Column column = column(node, args, key.replaceFirst("=.*", ""));
@@ -72,6 +67,16 @@ final class Ps {
             + Text.lines(
                 tasks.stream().map(task -> row(columns, column -> column.text().apply(task))));
     return Turn.done(new ShellAnswer(out, "", tasks.isEmpty() ? 1 : 0));
+  }
+
+  private static String formatOf(List<String> keys, String bsd, Arguments args) {
+    if (!keys.isEmpty()) {
+      return String.join(",", keys);
+    }
+    if (bsd.contains("u")) {
+      return "user,pid,%cpu,%mem,vsz,rss,tty,stat,start,bsdtime,args";
+    }
+    return args.has("-f") ? "uid,pid,ppid,c,stime,tty,time,cmd" : "pid,tty,time,ucmd";
   }
 
   private static boolean isSelected(Task task, Arguments args, boolean isDashedBsd) {

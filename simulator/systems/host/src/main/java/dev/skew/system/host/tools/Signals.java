@@ -144,15 +144,14 @@ final class Signals {
     if (args.has("-c")) {
       return Turn.done(new ShellAnswer(tasks.size() + "\n", "", tasks.isEmpty() ? 1 : 0));
     }
-    return found(
-        Text.lines(
-            tasks.stream()
-                .map(
-                    task ->
-                        task.pid()
-                            + (args.has("-a")
-                                ? " " + task.command()
-                                : args.has("-l") ? " " + task.name() : ""))));
+    return found(Text.lines(tasks.stream().map(task -> task.pid() + detailOf(args, task))));
+  }
+
+  private static String detailOf(Arguments args, Task task) {
+    if (args.has("-a")) {
+      return " " + task.command();
+    }
+    return args.has("-l") ? " " + task.name() : "";
   }
 
   private static Turn found(String out) {

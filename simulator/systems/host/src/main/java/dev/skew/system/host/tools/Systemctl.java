@@ -223,7 +223,7 @@ record Systemctl(Node node, Arguments args) {
   }
 
   private String status(Unit unit, long lines) {
-    String symbol = unit.isFailed() ? "×" : unit.active().equals("inactive") ? "○" : "●";
+    String symbol = symbolOf(unit);
     String loaded =
         fileState(unit).equals("masked")
             ? "masked (Reason: Unit %s is masked.)".formatted(unit.service())
@@ -255,6 +255,13 @@ record Systemctl(Node node, Arguments args) {
         Text.lines(
             entries.stream().skip(Math.max(0, entries.size() - lines)).map(JournalEntry::line));
     return out + "\n" + (journal.isEmpty() ? "" : "\n" + journal);
+  }
+
+  private static String symbolOf(Unit unit) {
+    if (unit.isFailed()) {
+      return "×";
+    }
+    return unit.active().equals("inactive") ? "○" : "●";
   }
 
   /** The processes of a unit, if it has several. */
@@ -343,17 +350,20 @@ record Systemctl(Node node, Arguments args) {
                     unit ->
                         Text.format(
                             "%s%-24s loaded %-10s %-12s %s",
-                            args.has("--plain") ? "" : unit.isFailed() ? "● " : "  ",
-                            unit.service(),
-                            unit.active(),
-                            unit.sub(),
-                            unit.name())));
+                            markOf(unit), unit.service(), unit.active(), unit.sub(), unit.name())));
     return Turn.print(
         args.has("--no-legend")
             ? rows
             : Text.format(
                 "%s%-24s LOAD   %-10s %-12s DESCRIPTION\n%s\n%d loaded units listed.",
                 args.has("--plain") ? "" : "  ", "UNIT", "ACTIVE", "SUB", rows, units.size()));
+  }
+
+  private String markOf(Unit unit) {
+    if (args.has("--plain")) {
+      return "";
+    }
+    return unit.isFailed() ? "● " : "  ";
   }
 
   private Turn change(String verb, Unit unit) {

@@ -64,7 +64,7 @@ record Task(
             new Task(
                 Kind.NEIGHBOR,
                 single(each.pid(), each.agent().command(), each.name(), "app", age, List.of()),
-                each.threads() > 0 ? 'R' : each.ioDepth() > 0 ? 'D' : 'S',
+                stateOf(each),
                 cpus,
                 Math.round(cpus * (double) node.ageNanos(each.busyNanos())),
                 each.residentBytes()));
@@ -72,6 +72,13 @@ record Task(
     }
     tasks.sort(Comparator.comparingInt(Task::pid));
     return tasks;
+  }
+
+  private static char stateOf(Neighbor neighbor) {
+    if (neighbor.threads() > 0) {
+      return 'R';
+    }
+    return neighbor.ioDepth() > 0 ? 'D' : 'S';
   }
 
   /** The processes of the node's system, by unit. */
@@ -111,8 +118,7 @@ record Task(
       return new Task(Kind.HELPER, process, isStopped ? 'T' : 'S', 0, 0, HELPER_BYTES);
     }
     double cpus = os.activity().serverCpu();
-    char state =
-        isStopped ? 'T' : cpus > 0.5 ? 'R' : os.activity().serverIoWait() > 0.5 ? 'D' : 'S';
+    char state = serverState(isStopped, cpus, os);
     return new Task(
         Kind.SERVER,
         process,
@@ -120,6 +126,16 @@ record Task(
         cpus,
         server.processCpuNanos(),
         server.usage().residentBytes());
+  }
+
+  private static char serverState(boolean isStopped, double cpus, OperatingSystem os) {
+    if (isStopped) {
+      return 'T';
+    }
+    if (cpus > 0.5) {
+      return 'R';
+    }
+    return os.activity().serverIoWait() > 0.5 ? 'D' : 'S';
   }
 
   private static Task daemon(

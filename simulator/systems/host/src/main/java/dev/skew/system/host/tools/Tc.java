@@ -180,9 +180,10 @@ final class Tc {
 
     private static String time(Duration time) {
       double micros = (double) time.toNanos() / 1000;
-      return micros >= 1e6
-          ? rounded(micros / 1e6) + "s"
-          : micros >= 1000 ? rounded(micros / 1000) + "ms" : rounded(micros) + "us";
+      if (micros >= 1e6) {
+        return rounded(micros / 1e6) + "s";
+      }
+      return micros >= 1000 ? rounded(micros / 1000) + "ms" : rounded(micros) + "us";
     }
 
     private static String correlation(double ratio) {

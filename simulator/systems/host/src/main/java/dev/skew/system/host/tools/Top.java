@@ -38,13 +38,7 @@ final class Top {
               "show a node's uptime and load",
               "[-s|-p]",
               Options.gnu("uptime").flags("-s --since", "-p --pretty"),
-              (node, args) ->
-                  Turn.print(
-                      args.has("-s")
-                          ? Dates.format(node.bootDateNanos(), "%F %T")
-                          : args.has("-p")
-                              ? pretty(node.uptimeNanos() / SimTime.MINUTE)
-                              : uptime(node))),
+              (node, args) -> Turn.print(uptimeAsRequested(args, node))),
           Node.tool(
               "free",
               "show a node's memory",
@@ -56,6 +50,13 @@ final class Top {
               Top::free));
 
   private Top() {}
+
+  private static String uptimeAsRequested(Arguments args, Node node) {
+    if (args.has("-s")) {
+      return Dates.format(node.bootDateNanos(), "%F %T");
+    }
+    return args.has("-p") ? pretty(node.uptimeNanos() / SimTime.MINUTE) : uptime(node);
+  }
 
   private static String pretty(long minutes) {
     List<String> parts = new ArrayList<>();
@@ -172,7 +173,7 @@ final class Top {
 
   private static Turn free(Node node, Arguments args) {
     Memory memory = node.os().memory();
-    int shift = args.has("-g") ? 30 : args.has("-m") ? 20 : args.has("-b") ? 0 : 10;
+    int shift = unitShift(args);
     LongFunction<String> text =
         bytes ->
             args.has("-h")
@@ -197,5 +198,15 @@ final class Top {
                     text.apply(usedBytes(memory)),
                     text.apply(memory.freeBytes()))
                 : ""));
+  }
+
+  private static int unitShift(Arguments args) {
+    if (args.has("-g")) {
+      return 30;
+    }
+    if (args.has("-m")) {
+      return 20;
+    }
+    return args.has("-b") ? 0 : 10;
   }
 }

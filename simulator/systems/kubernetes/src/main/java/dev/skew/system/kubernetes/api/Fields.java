@@ -51,16 +51,20 @@ record Fields(@Nullable Object value, List<Object> path) {
   }
 
   InvalidDataException expected(String what) {
-    String found =
-        value instanceof Map<?, ?>
-            ? "a map"
-            : value instanceof List<?> ? "a list" : String.valueOf(value);
+    String found = describeValue();
     boolean isQuoted = value instanceof String && found.matches("-?[1-9][0-9]{0,17}|0|true|false");
     return invalid(
         "must be "
             + what
             + ", got "
             + (isQuoted ? "the text \"" + found + "\"" : YamlNodes.shorten(found)));
+  }
+
+  private String describeValue() {
+    if (value instanceof Map<?, ?>) {
+      return "a map";
+    }
+    return value instanceof List<?> ? "a list" : String.valueOf(value);
   }
 
   @SuppressWarnings("unchecked") // all maps of manifests have text keys

@@ -129,12 +129,16 @@ public final class JsonPatch {
 
   /** The number of values; too many if they are nested too deeply. */
   private static long size(Object value, int depth) {
-    Collection<?> children =
-        value instanceof Map<?, ?> map
-            ? map.values()
-            : value instanceof List<?> list ? list : List.of();
+    Collection<?> children = childrenOf(value);
     return depth > MAX_DEPTH
         ? MAX_VALUES
         : 1 + children.stream().mapToLong(each -> size(each, depth + 1)).sum();
+  }
+
+  private static Collection<?> childrenOf(Object value) {
+    if (value instanceof Map<?, ?> map) {
+      return map.values();
+    }
+    return value instanceof List<?> list ? list : List.of();
   }
 }

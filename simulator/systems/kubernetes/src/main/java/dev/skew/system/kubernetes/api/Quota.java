@@ -33,9 +33,10 @@ public final class Quota extends ApiObject<Map<String, Long>> {
 
   /** An amount of a resource, as a quantity. */
   public static String format(String resource, long amount) {
-    return isCpu(resource)
-        ? Quantity.cpu(amount)
-        : resource.equals("pods") ? Long.toString(amount) : Quantity.bytes(amount);
+    if (isCpu(resource)) {
+      return Quantity.cpu(amount);
+    }
+    return resource.equals("pods") ? Long.toString(amount) : Quantity.bytes(amount);
   }
 
   /** The usage of each limited resource. */

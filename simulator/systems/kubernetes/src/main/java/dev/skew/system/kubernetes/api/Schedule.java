@@ -76,7 +76,14 @@ public final class Schedule {
       }
       boolean isOpen = range.group(1) != null || (range.group(3) == null && range.group(4) != null);
       int from = range.group(1) != null ? min : number(range.group(2), names);
-      int to = isOpen ? max : range.group(3) == null ? from : number(range.group(3), names);
+      int to;
+      if (isOpen) {
+        to = max;
+      } else if (range.group(3) == null) {
+        to = from;
+      } else {
+        to = number(range.group(3), names);
+      }
       if (from < min || to > max || from > to) {
         throw invalid();
       }
@@ -106,13 +113,20 @@ public final class Schedule {
     long seconds = fromSeconds;
     while (Math.abs(seconds - fromSeconds) <= MAX_YEARS * 366 * 86_400L) {
       LocalDateTime time = LocalDateTime.ofEpochSecond(seconds, 0, ZoneOffset.UTC);
-      int unit = !matchesDay(time) ? 86_400 : !hours.get(time.getHour()) ? 3_600 : 60;
+      int unit = secondsToSkip(time);
       if (unit == 60 && minutes.get(time.getMinute())) {
         return seconds;
       }
       seconds = Math.floorDiv(seconds, unit) * unit + (direction > 0 ? unit : -60);
     }
     throw invalid();
+  }
+
+  private int secondsToSkip(LocalDateTime time) {
+    if (!matchesDay(time)) {
+      return 86_400;
+    }
+    return hours.get(time.getHour()) ? 60 : 3_600;
   }
 
   private boolean matchesDay(LocalDateTime time) {

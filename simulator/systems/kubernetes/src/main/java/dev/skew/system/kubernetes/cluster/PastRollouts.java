@@ -71,12 +71,15 @@ record PastRollouts(KubernetesCluster kubernetes, RandomSource random) {
     if (patch < 0 && now.minor() == 0 && now.major() == 0) {
       return Optional.empty();
     }
-    Version older =
-        patch >= 0
-            ? new Version(now.major(), now.minor(), patch)
-            : now.minor() > 0
-                ? new Version(now.major(), now.minor() - 1, 4 + patch)
-                : new Version(now.major() - 1, 9, 4 + patch);
-    return Optional.of(older.toString().substring(tag.startsWith("v") ? 0 : 1));
+    return Optional.of(olderVersion(patch, now).toString().substring(tag.startsWith("v") ? 0 : 1));
+  }
+
+  private static Version olderVersion(int patch, Version now) {
+    if (patch >= 0) {
+      return new Version(now.major(), now.minor(), patch);
+    }
+    return now.minor() > 0
+        ? new Version(now.major(), now.minor() - 1, 4 + patch)
+        : new Version(now.major() - 1, 9, 4 + patch);
   }
 }

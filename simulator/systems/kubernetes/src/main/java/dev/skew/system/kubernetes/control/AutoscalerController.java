@@ -170,7 +170,14 @@ final class AutoscalerController implements Controller {
       boolean isStarting =
           pod.status().phase() == Pod.Phase.PENDING
               || (isCpu && usage.isPresent() && isWarmingUp(pod));
-      Load group = isStarting ? unready : usage.isEmpty() ? missing : measured;
+      Load group;
+      if (isStarting) {
+        group = unready;
+      } else if (usage.isEmpty()) {
+        group = missing;
+      } else {
+        group = measured;
+      }
       group.add(
           amount.applyAsLong(usage.orElse(Resources.NONE)),
           amount.applyAsLong(pod.spec().requests()));

@@ -204,7 +204,13 @@ final class Rollout {
       int share =
           (int) Math.round((double) set.replicas() * allowed / Math.max(1, set.number(MAX)))
               - set.replicas();
-      share = left == 0 ? 0 : change > 0 ? Math.min(share, left) : Math.max(share, left);
+      if (left == 0) {
+        share = 0;
+      } else if (change > 0) {
+        share = Math.min(share, left);
+      } else {
+        share = Math.max(share, left);
+      }
       sizes[i] = set.replicas() + share;
       left -= share;
     }

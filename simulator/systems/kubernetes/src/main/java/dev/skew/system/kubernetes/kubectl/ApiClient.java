@@ -46,7 +46,10 @@ record ApiClient(Request request, KubernetesCluster cluster) {
   }
 
   String dryRunSuffix() {
-    return isClientOnly() ? " (dry run)" : isDryRun() ? " (server dry run)" : "";
+    if (isClientOnly()) {
+      return " (dry run)";
+    }
+    return isDryRun() ? " (server dry run)" : "";
   }
 
   ApiObject<?> object(Resource resource) {

@@ -219,21 +219,18 @@ record ClusterView(KubernetesCluster cluster, Hosts hosts, Times times) implemen
     if (last.matches("-f|--filename") && !before.contains("logs")) {
       return List.of();
     }
-    Optional<ObjectKind> kind =
-        last.matches("-n|--namespace")
-            ? Optional.of(ObjectKind.NAMESPACE)
-            : last.matches("(un)?cordon|drain")
-                ? Optional.of(ObjectKind.NODE)
-                : ObjectKind.named(last);
+    Optional<ObjectKind> kind = kindAfter(last);
     if (kind.isPresent()) {
       return keys.stream().filter(key -> key.kind() == kind.get()).map(ObjectKey::name).toList();
     }
-    Stream<String> others =
-        before.contains("logs") || before.contains("exec") || before.contains("debug")
-            ? keys.stream().filter(key -> key.kind() == ObjectKind.POD).map(ObjectKey::name)
-            : last.matches("get|describe|delete|patch|label|annotate")
-                ? kinds().stream().map(Kind::plural)
-                : Stream.empty();
+    Stream<String> others;
+    if (before.contains("logs") || before.contains("exec") || before.contains("debug")) {
+      others = keys.stream().filter(key -> key.kind() == ObjectKind.POD).map(ObjectKey::name);
+    } else if (last.matches("get|describe|delete|patch|label|annotate")) {
+      others = kinds().stream().map(Kind::plural);
+    } else {
+      others = Stream.empty();
+    }
     Stream<String> workloads =
         keys.stream()
             .filter(
@@ -242,5 +239,14 @@ record ClusterView(KubernetesCluster cluster, Hosts hosts, Times times) implemen
     return last.matches("rollout|set|create|apply|top|taint")
         ? List.of()
         : Stream.concat(others, workloads).toList();
+  }
+
+  private static Optional<ObjectKind> kindAfter(String last) {
+    if (last.matches("-n|--namespace")) {
+      return Optional.of(ObjectKind.NAMESPACE);
+    }
+    return last.matches("(un)?cordon|drain")
+        ? Optional.of(ObjectKind.NODE)
+        : ObjectKind.named(last);
   }
 }

@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The commands that take or generate whole manifests: apply, replace, create and autoscale. */
 record Creation(ApiClient client) {
@@ -61,12 +62,15 @@ record Creation(ApiClient client) {
     } catch (InvalidDataException e) {
       throw source.invalid(e);
     } catch (ApiException e) {
-      String doing =
-          command.equals("replace")
-              ? "replacing"
-              : live == null || command.equals("create") ? "creating" : "applying";
-      throw new KubectlException(source.refusal(doing, e));
+      throw new KubectlException(source.refusal(actionOf(command, live), e));
     }
+  }
+
+  private static String actionOf(String command, @Nullable ApiObject<?> live) {
+    if (command.equals("replace")) {
+      return "replacing";
+    }
+    return live == null || command.equals("create") ? "creating" : "applying";
   }
 
   private Turn update(KubeAction.Apply apply, ApiObject<?> live) {

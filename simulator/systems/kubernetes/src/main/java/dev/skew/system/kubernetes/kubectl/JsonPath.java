@@ -70,7 +70,11 @@ final class JsonPath {
     int depth = 0;
     for (int i = start; i < tokens.size(); i++) {
       String action = action(tokens.get(i));
-      depth += action.startsWith("range ") ? 1 : action.equals("end") ? -1 : 0;
+      if (action.startsWith("range ")) {
+        depth++;
+      } else if (action.equals("end")) {
+        depth--;
+      }
       if (depth == 0) {
         return i;
       }
@@ -162,10 +166,10 @@ final class JsonPath {
   }
 
   private static List<Object> children(Object value) {
-    return List.copyOf(
-        value instanceof Map<?, ?> map
-            ? map.values()
-            : value instanceof List<?> list ? list : List.of());
+    if (value instanceof Map<?, ?> map) {
+      return List.copyOf(map.values());
+    }
+    return value instanceof List<?> list ? List.copyOf(list) : List.of();
   }
 
   private static Stream<Object> descendants(Object value) {
@@ -181,9 +185,14 @@ final class JsonPath {
     int order =
         compare(
             Documents.inline(left.get(0)), filter.group("right").replaceAll("^[\"']|[\"']$", ""));
-    return operator.equals("!=")
-        ? order != 0
-        : operator.contains(order == 0 ? "=" : order < 0 ? "<" : ">");
+    return operator.equals("!=") ? order != 0 : operator.contains(symbolOf(order));
+  }
+
+  private static String symbolOf(int order) {
+    if (order == 0) {
+      return "=";
+    }
+    return order < 0 ? "<" : ">";
   }
 
   /** Compares integers by value, and anything else as text. */

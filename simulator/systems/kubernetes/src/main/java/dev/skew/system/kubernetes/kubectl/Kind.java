@@ -123,8 +123,13 @@ public enum Kind {
   }
 
   public String plural() {
-    return singular().replaceFirst("y$", "ie")
-        + (this == ENDPOINTS ? "" : this == INGRESS ? "es" : "s");
+    String ending =
+        switch (this) {
+          case ENDPOINTS -> "";
+          case INGRESS -> "es";
+          default -> "s";
+        };
+    return singular().replaceFirst("y$", "ie") + ending;
   }
 
   /** As in {@code deployment.apps/web}. */

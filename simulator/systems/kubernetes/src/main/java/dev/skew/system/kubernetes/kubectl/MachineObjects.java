@@ -102,10 +102,7 @@ final class MachineObjects {
 
   private static Event event(KubeEvents.Event event) {
     KubeEvents.Cause cause = event.cause();
-    ObjectKind kind =
-        cause.isOfDeployment()
-            ? ObjectKind.DEPLOYMENT
-            : cause.isOfPod() ? ObjectKind.POD : ObjectKind.NODE;
+    ObjectKind kind = kindOf(cause);
     String source =
         switch (cause) {
           case SCALED_UP, SCALED_DOWN -> "deployment-controller";
@@ -115,5 +112,12 @@ final class MachineObjects {
         };
     boolean isWarning = cause.type().equals("Warning");
     return new Event(key(kind, event.name()), isWarning, cause.reason(), source, event.message());
+  }
+
+  private static ObjectKind kindOf(KubeEvents.Cause cause) {
+    if (cause.isOfDeployment()) {
+      return ObjectKind.DEPLOYMENT;
+    }
+    return cause.isOfPod() ? ObjectKind.POD : ObjectKind.NODE;
   }
 }

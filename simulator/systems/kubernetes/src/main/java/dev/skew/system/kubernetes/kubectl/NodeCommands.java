@@ -59,10 +59,7 @@ record NodeCommands(ApiClient client) {
     List<Taint> taints = new ArrayList<>(node.spec().taints());
     changes.forEach(change -> change(node, taints, change));
     long removals = changes.stream().filter(change -> change.endsWith("-")).count();
-    String verb =
-        removals == changes.size()
-            ? "untainted"
-            : removals > 0 || request().args().has("--overwrite") ? "modified" : "tainted";
+    String verb = taintVerb(removals, changes);
     List<?> items =
         taints.stream()
             .map(
@@ -76,6 +73,13 @@ record NodeCommands(ApiClient client) {
                         each.effect()))
             .toList();
     return client.patch(node, Trees.nest(List.of("spec", "taints"), items), verb, verb);
+  }
+
+  private String taintVerb(long removals, List<String> changes) {
+    if (removals == changes.size()) {
+      return "untainted";
+    }
+    return removals > 0 || request().args().has("--overwrite") ? "modified" : "tainted";
   }
 
   private void change(Node node, List<Taint> taints, String text) {

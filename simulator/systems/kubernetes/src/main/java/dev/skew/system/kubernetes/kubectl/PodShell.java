@@ -219,10 +219,7 @@ record PodShell(KubernetesCluster cluster, Pod pod, Kubelet kubelet, ContainerPr
   private Turn df(Arguments args) throws OptionException {
     Map<String, Claim> mounts = mounts();
     List<List<String>> rows = new ArrayList<>();
-    String titles =
-        args.has("-i")
-            ? "Inodes,IUsed,IFree,IUse%"
-            : args.has("-h") ? "Size,Used,Avail,Use%" : "1K-blocks,Used,Available,Use%";
+    String titles = usageTitles(args);
     rows.add(List.of(("Filesystem," + titles + ",Mounted on").split(",", -1)));
     for (String path : args.operands().isEmpty() ? List.copyOf(mounts.keySet()) : args.operands()) {
       Map.Entry<String, Claim> mount =
@@ -251,6 +248,13 @@ record PodShell(KubernetesCluster cluster, Pod pod, Kubelet kubelet, ContainerPr
                 + "\n"
             : "";
     return Turn.done(ShellAnswer.of(Columns.align(rows, 2, false)).withHints(hint));
+  }
+
+  private static String usageTitles(Arguments args) {
+    if (args.has("-i")) {
+      return "Inodes,IUsed,IFree,IUse%";
+    }
+    return args.has("-h") ? "Size,Used,Avail,Use%" : "1K-blocks,Used,Available,Use%";
   }
 
   private static String format(long amount, Arguments args) {

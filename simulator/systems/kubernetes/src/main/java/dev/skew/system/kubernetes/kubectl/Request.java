@@ -135,12 +135,18 @@ record Request(ToolSpec.Session session, View view, Call call, Arguments args) {
           "pod, type/name or --filename must be specified\nhint: kubectl get pods lists the pods; set $POD with POD="
               + view.example(Kind.POD));
     }
-    List<Resource> found =
-        find(List.of(word.isEmpty() ? "pods" : word.contains("/") ? word : "pods/" + word)).all();
+    List<Resource> found = find(List.of(qualifiedPod(word))).all();
     if (found.isEmpty() || found.get(0).kind() == Kind.POD) {
       return found;
     }
     return List.of(view.podOf(found.get(0), word));
+  }
+
+  private static String qualifiedPod(String word) {
+    if (word.isEmpty()) {
+      return "pods";
+    }
+    return word.contains("/") ? word : "pods/" + word;
   }
 
   List<Resource> list(Kind kind) {

@@ -90,9 +90,10 @@ record Rows(Times times) {
   }
 
   static String selector(ApiObject<?> workload) {
-    return workload instanceof Scalable scalable
-        ? scalable.selector().toString()
-        : workload instanceof Job ? "batch.kubernetes.io/controller-uid=" + workload.uid() : NONE;
+    if (workload instanceof Scalable scalable) {
+      return scalable.selector().toString();
+    }
+    return workload instanceof Job ? "batch.kubernetes.io/controller-uid=" + workload.uid() : NONE;
   }
 
   static String phase(ApiObject<?> object, String usual) {
@@ -231,11 +232,7 @@ record Rows(Times times) {
     String reason =
         pod.status().containers().stream()
             .map(ContainerStatus::state)
-            .map(
-                state ->
-                    state instanceof ContainerStatus.Waiting waiting
-                        ? waiting.reason()
-                        : state instanceof ContainerStatus.Terminated end ? end.reason() : "")
+            .map(Rows::reasonOf)
             .filter(each -> !each.isEmpty())
             .findFirst()
             .orElse(
@@ -246,6 +243,13 @@ record Rows(Times times) {
       return pod.isReady() ? "Running" : "NotReady";
     }
     return reason;
+  }
+
+  private static String reasonOf(ContainerStatus.State state) {
+    if (state instanceof ContainerStatus.Waiting waiting) {
+      return waiting.reason();
+    }
+    return state instanceof ContainerStatus.Terminated end ? end.reason() : "";
   }
 
   private static List<Object> replicaSet(ReplicaSet set, String age) {

@@ -49,14 +49,7 @@ record Top(Request request) {
             : List.of("NAME", "CPU(cores)", "CPU(%)", "MEMORY(bytes)", "MEMORY(%)"));
     found.stream()
         .flatMap(each -> kind == Kind.POD ? ofPod(each) : ofNode(each).stream())
-        .sorted(
-            Comparator.comparingLong(
-                each ->
-                    order.isEmpty()
-                        ? 0
-                        : order.equals("cpu")
-                            ? -each.used().milliCpu()
-                            : -each.used().memoryBytes()))
+        .sorted(Comparator.comparingLong(each -> sortKey(order, each)))
         .forEach(each -> rows.add(row(each)));
     if (kind == Kind.NODE) {
       found.stream()
@@ -73,6 +66,13 @@ record Top(Request request) {
                   + found.get(0).name());
     }
     return Turn.print(Get.table(rows, !request.args().has("--no-headers")));
+  }
+
+  private static long sortKey(String order, Usage entry) {
+    if (order.isEmpty()) {
+      return 0;
+    }
+    return order.equals("cpu") ? -entry.used().milliCpu() : -entry.used().memoryBytes();
   }
 
   private Stream<Usage> ofPod(Resource pod) {

@@ -101,7 +101,8 @@ record Updates(ApiClient client) {
         target -> {
           ApiObject<?> object = client.object(target);
           checkOverwrite(isLabel ? object.labels() : object.annotations(), changes);
-          String verb = !isLabel ? "annotated" : onlyRemoves ? "unlabeled" : "labeled";
+          String labelVerb = onlyRemoves ? "unlabeled" : "labeled";
+          String verb = isLabel ? labelVerb : "annotated";
           return client.patch(
               object,
               Trees.nest(List.of("metadata", field), changes),

@@ -27,12 +27,16 @@ record ResultFormat(Layout layout, boolean hasNames, boolean isRaw) {
   /** A pipe counts as one {@code --silent}. One selects tabs, and a second drops their header. */
   static ResultFormat of(Arguments args, boolean isTerminal) {
     int silence = args.values("-s").size() + (!isTerminal || args.has("-B") ? 1 : 0);
-    Layout layout =
-        args.has("-E")
-            ? Layout.VERTICAL
-            : args.has("-t") || silence == 0 ? Layout.TABLE : Layout.TABS;
+    Layout layout = layoutOf(args, silence);
     return new ResultFormat(
         layout, !args.has("-N") && !(layout == Layout.TABS && silence > 1), args.has("-r"));
+  }
+
+  private static Layout layoutOf(Arguments args, int silence) {
+    if (args.has("-E")) {
+      return Layout.VERTICAL;
+    }
+    return args.has("-t") || silence == 0 ? Layout.TABLE : Layout.TABS;
   }
 
   ResultFormat vertical(boolean keepsNames) {

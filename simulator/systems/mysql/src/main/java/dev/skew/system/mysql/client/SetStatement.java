@@ -148,12 +148,19 @@ record SetStatement(Hosts hosts, ClientSession session) {
     if (!GlobalVariables.exists(variable, server.view())) {
       throw unknown(name);
     }
-    long number = variable.isSwitch() ? (isOn(name, value) ? 1 : 0) : number(variable, value);
+    long number = valueOf(variable, name, value);
     return List.of(
         chaos(ServerFault.SetGlobal.class)
             .with("variable", variable.label())
             .with("value", number)
             .with("scope", scope.replace('_', '-')));
+  }
+
+  private long valueOf(ServerVariable variable, String name, String value) {
+    if (variable.isSwitch()) {
+      return isOn(name, value) ? 1 : 0;
+    }
+    return number(variable, value);
   }
 
   private static StatementException unsupported(String name) {

@@ -102,7 +102,13 @@ record SqlDialect(SelectList server) {
         String item = items.get(i);
         boolean isName = item.matches("[\\w.`]+") && !item.matches("[\\d.]+");
         boolean hasAlias = SelectList.alias(item).filter(given.get(i)::equals).isPresent();
-        titles.set(i, hasAlias ? given.get(i) : isName ? item.replaceAll(".*\\.|`", "") : item);
+        if (hasAlias) {
+          titles.set(i, given.get(i));
+        } else if (isName) {
+          titles.set(i, item.replaceAll(".*\\.|`", ""));
+        } else {
+          titles.set(i, item);
+        }
       }
     }
     return titles;

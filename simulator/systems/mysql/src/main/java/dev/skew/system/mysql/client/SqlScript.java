@@ -70,7 +70,11 @@ final class SqlScript {
     int start = 0;
     for (int i = 0; i < list.length(); ) {
       char next = list.charAt(i);
-      depth += next == '(' ? 1 : next == ')' ? -1 : 0;
+      if (next == '(') {
+        depth++;
+      } else if (next == ')') {
+        depth--;
+      }
       if (next == ',' && depth == 0) {
         items.add(list.substring(start, i).strip());
         start = i + 1;

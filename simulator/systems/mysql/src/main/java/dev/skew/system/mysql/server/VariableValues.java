@@ -27,10 +27,10 @@ public final class VariableValues {
     if (!value.matches(variable.isSwitch() ? SWITCH : "-?\\d+")) {
       return Optional.empty();
     }
-    return Optional.of(
-        variable.isSwitch()
-            ? (isOn(value) ? 1L : 0L)
-            : clamp(value, variable.min(), Math.min(variable.max(), MAX_COUNT)));
+    if (variable.isSwitch()) {
+      return Optional.of(isOn(value) ? 1L : 0L);
+    }
+    return Optional.of(clamp(value, variable.min(), Math.min(variable.max(), MAX_COUNT)));
   }
 
   public static boolean isOn(String value) {

@@ -271,8 +271,8 @@ final class Leadership {
     boolean isForced =
         Stream.concat(losses.stream(), evidence.on(List.of(takeover.former), failures).stream())
             .anyMatch(each -> each.when().covers(takeover.when.first(), REJOIN_MILLIS));
-    Kind kind =
-        !PostgresAnalysis.hasPatroni(cluster) ? PROMOTION : isForced ? FAILOVER : SWITCHOVER;
+    Kind byPatroni = isForced ? FAILOVER : SWITCHOVER;
+    Kind kind = PostgresAnalysis.hasPatroni(cluster) ? byPatroni : PROMOTION;
     String text =
         "It became the primary in place of "
             + takeover.former.name()

@@ -84,9 +84,7 @@ record WalFaults(RecordedCluster cluster, RecordedServer server, DetectorResults
   private void detectArchiveFailures() {
     Curve failed = server.target().max(NOT_ARCHIVED).increases();
     Curve archived = server.target().max(ARCHIVED).increases();
-    Curve outcomes =
-        failed.with(
-            archived, (failures, successes) -> successes > 0 ? 0 : failures > 0 ? 1 : Double.NaN);
+    Curve outcomes = failed.with(archived, WalFaults::failureFlag);
     Curve isFailing = failed.compute(time -> outcomes.at(time, Episode.OPEN) == 1 ? 1 : 0);
     for (Episode each : isFailing.lasting(value -> value == 1)) {
       double count = failed.during(each).values().sum();
@@ -101,6 +99,14 @@ record WalFaults(RecordedCluster cluster, RecordedServer server, DetectorResults
         evidence.add(DetectedFault.of(ARCHIVE, server, when, text.formatted(Math.round(count))));
       }
     }
+  }
+
+  /** 1 if every attempt failed, 0 if any succeeded, and NaN without attempts. */
+  private static double failureFlag(double failures, double successes) {
+    if (successes > 0) {
+      return 0;
+    }
+    return failures > 0 ? 1 : Double.NaN;
   }
 
   /** Patroni resumes replay in its next cycle, unless it is paused itself. */

@@ -180,8 +180,7 @@ final class StatisticsQueries {
       if (each.type() != Parameter.Type.ENUM
           && each.type() != Parameter.Type.TEXT
           && each != Parameter.ARCHIVE_MODE) {
-        String suffix =
-            each.unit().isEmpty() ? "" : each.unit().endsWith("B") ? "_bytes" : "_seconds";
+        String suffix = suffixOf(each);
         double divisor = suffix.equals("_seconds") ? 1e9 : 1;
         query.gauge(
             each.label() + suffix,
@@ -203,5 +202,12 @@ final class StatisticsQueries {
             state ->
                 state.server().isInRecovery()
                     || state.server().parameters().isOn(Parameter.DEFAULT_TRANSACTION_READ_ONLY));
+  }
+
+  private static String suffixOf(Parameter parameter) {
+    if (parameter.unit().isEmpty()) {
+      return "";
+    }
+    return parameter.unit().endsWith("B") ? "_bytes" : "_seconds";
   }
 }

@@ -94,7 +94,11 @@ final class ManagedServer {
   void refresh() {
     if (action == null && running().isPresent()) {
       state = "running";
-      role = isPrimary() ? "master" : role.equals("promoted") ? role : "replica";
+      if (isPrimary()) {
+        role = "master";
+      } else if (!role.equals("promoted")) {
+        role = "replica";
+      }
     } else if (action == null && state.equals("running")) {
       state = host.config().isPaused() ? "stopped" : "crashed";
     }

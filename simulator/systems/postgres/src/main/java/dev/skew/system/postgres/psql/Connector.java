@@ -120,9 +120,10 @@ record Connector(Hosts hosts, @Nullable NodeId client, ConnectionString paramete
 
   private Optional<NodeId> resolve(Target target) {
     boolean isMissing = target.isSocket() && !target.host().endsWith("/run/postgresql");
-    return isMissing
-        ? Optional.empty()
-        : isLocal(target) ? Optional.ofNullable(client) : hosts.resolve(target.host());
+    if (isMissing) {
+      return Optional.empty();
+    }
+    return isLocal(target) ? Optional.ofNullable(client) : hosts.resolve(target.host());
   }
 
   private Attempt greet(Target target, NodeId node) {

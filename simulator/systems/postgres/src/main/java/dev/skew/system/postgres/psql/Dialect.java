@@ -192,7 +192,10 @@ final class Dialect {
       case "COLUMN_REF" -> Tree.last(item.path("column_names")).asText();
       case "FUNCTION", "WINDOW" -> {
         boolean isOperator = item.path("is_operator").asBoolean();
-        yield isOperator ? NO_TITLE : isExtract(item) ? "extract" : TITLES.getOrDefault(name, name);
+        if (isOperator) {
+          yield NO_TITLE;
+        }
+        yield isExtract(item) ? "extract" : TITLES.getOrDefault(name, name);
       }
       case "CAST" -> {
         JsonNode value = item.path("child");

@@ -44,7 +44,9 @@ final class Printer {
     }
     String count = "(" + rows.size() + (rows.size() == 1 ? " row)" : " rows)");
     boolean isCounted = hasFooter && (!expanded || (rows.isEmpty() && format == Format.ALIGNED));
-    String end = isTuplesOnly ? "" : !footer.isEmpty() ? footer : isCounted ? count : "";
+    String defaultFooter = isCounted ? count : "";
+    String shownFooter = footer.isEmpty() ? defaultFooter : footer;
+    String end = isTuplesOnly ? "" : shownFooter;
     String title = isTuplesOnly ? "" : result.title();
     return switch (format) {
       case CSV -> delimited(names, rows, expanded, "", "");

@@ -9,7 +9,6 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.postgres.engine.Postgres;
-import dev.skew.system.postgres.psql.Session.Transaction;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -149,9 +148,11 @@ final class Psql implements Foreground {
     Connection connection = session.connection();
     boolean isSuperuser = connection.isConsole() || connection.isSuperuser();
     String transaction =
-        session.transaction == Transaction.OPEN
-            ? "*"
-            : session.transaction == Transaction.FAILED ? "!" : "";
+        switch (session.transaction) {
+          case OPEN -> "*";
+          case FAILED -> "!";
+          default -> "";
+        };
     return connection.database() + Script.state(buffer) + transaction + (isSuperuser ? "# " : "> ");
   }
 

@@ -43,7 +43,7 @@ final class Script {
         start = -1;
         continue;
       }
-      depth = Math.max(0, depth + (token.is("(") ? 1 : token.is(")") ? -1 : 0));
+      depth = Math.max(0, depth + depthChange(token));
       start = start < 0 ? token.start() : start;
       end = token.end();
       if (token.is(";") && depth == 0) {
@@ -53,6 +53,13 @@ final class Script {
     }
     script.add(Kind.FRAGMENT, start, end);
     return script.items;
+  }
+
+  private static int depthChange(Token token) {
+    if (token.is("(")) {
+      return 1;
+    }
+    return token.is(")") ? -1 : 0;
   }
 
   private void add(Kind kind, int start, int end) {
@@ -71,9 +78,12 @@ final class Script {
       if (token.kind() == Token.Kind.UNTERMINATED) {
         return token.text().replaceFirst("^[eE/]", "").substring(0, 1);
       }
-      depth = Math.max(0, depth + (token.is("(") ? 1 : token.is(")") ? -1 : 0));
+      depth = Math.max(0, depth + depthChange(token));
     }
-    return buffer.isEmpty() ? "=" : depth > 0 ? "(" : "-";
+    if (buffer.isEmpty()) {
+      return "=";
+    }
+    return depth > 0 ? "(" : "-";
   }
 
   /** Replaces {@code :name}, {@code :'name'} and {@code :"name"} where the variable is set. */

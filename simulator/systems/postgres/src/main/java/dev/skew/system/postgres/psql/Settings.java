@@ -134,9 +134,10 @@ record Settings(Session session) {
     if (parameter == Parameter.DEADLOCK_TIMEOUT || parameter == Parameter.LOG_LOCK_WAITS) {
       return "superuser";
     }
-    return parameter.needsRestart()
-        ? "postmaster"
-        : USER_CONTEXT.contains(parameter) ? "user" : "sighup";
+    if (parameter.needsRestart()) {
+      return "postmaster";
+    }
+    return USER_CONTEXT.contains(parameter) ? "user" : "sighup";
   }
 
   /** SET, or RESET with null. */

@@ -110,14 +110,20 @@ record Statements(Session session, Statement sql, Function<Result, Turn> output)
       return sql.syntaxErrorAt(0);
     }
     boolean hasObject = Set.of("create", "drop", "alter").contains(verb) && sql.tokens().size() > 1;
-    String object =
-        hasObject ? " " + sql.tokens().get(1).value() : verb.equals("truncate") ? " table" : "";
+    String object = objectOf(hasObject, verb);
     String command = (verb + object).toUpperCase(Locale.ROOT);
     return server
         .writeRefusal(command)
         .filter(error -> WRITES.contains(verb))
         .map(SqlError::of)
         .orElseGet(() -> SqlError.notSimulated(command));
+  }
+
+  private String objectOf(boolean hasObject, String verb) {
+    if (hasObject) {
+      return " " + sql.tokens().get(1).value();
+    }
+    return verb.equals("truncate") ? " table" : "";
   }
 
   private Turn endTransaction() {

@@ -54,11 +54,7 @@ record ClusterView(ClusterState keys) {
     String name = member.name();
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("name", name);
-    json.put(
-        "role",
-        isLeader(name)
-            ? "leader"
-            : keys.syncStandbys().contains(name) ? "sync_standby" : "replica");
+    json.put("role", roleOf(name));
     json.put("state", member.state());
     json.put("api_url", Patroni.apiUrl(name));
     json.put("host", name);
@@ -74,6 +70,13 @@ record ClusterView(ClusterState keys) {
           member.lsn() == 0 ? "unknown" : (Object) Math.max(0, keys.leaderLsn() - member.lsn()));
     }
     return json;
+  }
+
+  private String roleOf(String name) {
+    if (isLeader(name)) {
+      return "leader";
+    }
+    return keys.syncStandbys().contains(name) ? "sync_standby" : "replica";
   }
 
   /** The output of {@code list}, or with the format {@code topology} of that command. */
@@ -105,12 +108,7 @@ record ClusterView(ClusterState keys) {
           switch (key) {
             case "name" -> cells.put("Member", indent + value);
             case "host" -> cells.put("Host", value);
-            case "role" ->
-                cells.put(
-                    "Role",
-                    value.equals("leader")
-                        ? "Leader"
-                        : value.equals("replica") ? "Replica" : "Sync Standby");
+            case "role" -> cells.put("Role", roleTitle(value));
             case "state" -> cells.put("State", value);
             case "timeline" -> cells.put("TL", value);
             case "lag" ->
@@ -123,6 +121,13 @@ record ClusterView(ClusterState keys) {
           }
         });
     return cells;
+  }
+
+  private static String roleTitle(Object value) {
+    if (value.equals("leader")) {
+      return "Leader";
+    }
+    return value.equals("replica") ? "Replica" : "Sync Standby";
   }
 
   String history(String format) {

@@ -28,9 +28,10 @@ final class PlainData {
     if (json.isNumber()) {
       return json.numberValue();
     }
-    return json.isBoolean()
-        ? (Object) json.asBoolean()
-        : json.isTextual() ? json.asText() : YamlData.Null.VALUE;
+    if (json.isBoolean()) {
+      return json.asBoolean();
+    }
+    return json.isTextual() ? json.asText() : YamlData.Null.VALUE;
   }
 
   /** The leaves of nested maps, by their dotted paths. A null is the empty text. */

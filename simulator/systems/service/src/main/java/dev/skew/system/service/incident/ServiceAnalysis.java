@@ -56,10 +56,7 @@ final class ServiceAnalysis implements RecordedApplication {
     this.assumptions = assumptions;
     long step = Counters.spacing(series.stream().map(Measured::curve).toList());
     Calls planned = own.map(Calls::of).orElseGet(Calls::new);
-    String source =
-        planned.isEmpty()
-            ? "the metrics' labels"
-            : recorded.isEmpty() ? "the scenario" : "the metrics' labels and the scenario";
+    String source = sourceOfCalls(planned, recorded);
     Calls calls = recorded.and(planned);
     weights = new Weights(series, calls);
     changes = findChanges();
@@ -76,6 +73,13 @@ final class ServiceAnalysis implements RecordedApplication {
 
     addFaults(first.stream().filter(each -> isInPeriod(each.when())).toList(), origins);
     noteLimits(own.isPresent());
+  }
+
+  private static String sourceOfCalls(Calls planned, Calls recorded) {
+    if (planned.isEmpty()) {
+      return "the metrics' labels";
+    }
+    return recorded.isEmpty() ? "the scenario" : "the metrics' labels and the scenario";
   }
 
   /** The start of the data counts as normal, unless the opposite gives a far stronger change. */
@@ -195,7 +199,7 @@ final class ServiceAnalysis implements RecordedApplication {
     List<String> missing = new ArrayList<>(List.of("errors", "latency", "traffic"));
     for (Measured each : series) {
       Quantity kind = each.quantity();
-      missing.remove(kind.isError() ? "errors" : kind.isLatency() ? "latency" : kind.label());
+      missing.remove(signalName(kind));
     }
     if (!missing.isEmpty()) {
       notes.add("The data has no " + String.join(" or ", missing) + " of any service.");
@@ -213,6 +217,13 @@ final class ServiceAnalysis implements RecordedApplication {
                 .formatted(MetricsSheet.listed(draft.withoutTraffic())));
       }
     }
+  }
+
+  private static String signalName(Quantity kind) {
+    if (kind.isError()) {
+      return "errors";
+    }
+    return kind.isLatency() ? "latency" : kind.label();
   }
 
   private void note(Predicate<Measured> isAffected, String template) {

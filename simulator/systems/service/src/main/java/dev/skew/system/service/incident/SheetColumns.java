@@ -190,10 +190,7 @@ final class SheetColumns {
       return new Unit(quantity, "s", isMillis ? 1e-3 : 1);
     }
     if (quantity == Quantity.ERRORS) {
-      assume(
-          "Errors",
-          peak <= 1 ? "ratios" : peak <= 100 ? "percentages" : "requests per second",
-          "ratio, (%) or (req/s)");
+      assume("Errors", errorUnit(peak), "ratio, (%) or (req/s)");
       return peak <= 100
           ? new Unit(quantity, "%", peak <= 1 ? 1 : 0.01)
           : new Unit(Quantity.FAILURES, "/s", 1);
@@ -203,6 +200,13 @@ final class SheetColumns {
     }
     assume("Request rates", "per second", "(req/s) or (req/min)");
     return new Unit(quantity, "/s", 1);
+  }
+
+  private static String errorUnit(double peak) {
+    if (peak <= 1) {
+      return "ratios";
+    }
+    return peak <= 100 ? "percentages" : "requests per second";
   }
 
   private void assume(String subject, String unit, String examples) {
