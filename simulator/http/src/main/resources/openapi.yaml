@@ -6645,6 +6645,7 @@ components:
       properties:
         program: { type: string, description: How the commands in the report start Skew. }
         arguments: { type: string, description: "Their system and options, each after a space." }
+        filesUsed: { type: string, description: "The line that says which files of a project the client has sent, for the report." }
         columns: { type: integer, description: "The width of `formatted`: from 80 to 1,000, or 0 for no limit." }
         colors: { type: boolean, description: Whether `formatted` has the colors of a terminal. }
         html: { type: boolean, description: Adds the report as a page in `html`. }
@@ -7048,6 +7049,7 @@ components:
         changes: { type: string, description: The changes to make as YAML; those to make by hand are comments. }
         audit: { $ref: "#/components/schemas/Audit" }
         history: { $ref: "#/components/schemas/TuningHistory" }
+        filesUsed: { type: string, description: "The `filesUsed` of the `client`, unless that is empty." }
         confirmingProfile: { type: string, description: A profile that confirms all assumed bindings; empty if there are none. }
         assumed:
           type: array

@@ -3,6 +3,7 @@ package dev.skew.serve.cli;
 import com.typesafe.config.ConfigFactory;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BundledText;
+import dev.skew.project.FilesUsed;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.runs.file.OutputFile;
@@ -49,7 +50,7 @@ final class WarmUpCommand extends CliCommand {
         new RunRequest(file.scenario(), 1, List.of(), OptionalLong.of(UNTIL_NANOS));
     FinishedRun run = new FinishedRun(services.runner().run(request, RunListener.NONE), 1);
     for (OutputFormat format : OutputFormat.values()) {
-      format.results(console, "").writeSingle(run);
+      format.results(console, "", FilesUsed.NONE).writeSingle(run);
     }
     String name = scenario.toString();
     Console terminal =

@@ -3,6 +3,7 @@ package dev.skew.serve.job;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a server must know to give {@code skew tune --server} the output of a local tuning;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 public record ClientOptions(
     String program,
     String arguments,
+    @Nullable String filesUsed,
     Names names,
     int columns,
     boolean colors,

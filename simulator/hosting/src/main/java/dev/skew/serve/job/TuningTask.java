@@ -20,12 +20,14 @@ import dev.skew.map.report.PreviewText;
 import dev.skew.map.trial.TuningTrial;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.alert.RuleSource;
+import dev.skew.project.FilesUsed;
 import dev.skew.runs.document.Printer;
 import dev.skew.runs.job.JobContext;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -203,11 +205,13 @@ public final class TuningTask extends ComputeTask implements TuneListener {
   }
 
   private TuneReport withCommands(TuneReport report) {
-    long seed = spec.request().seeds().first();
-    return options
-        .client()
-        .map(client -> report.with(new MapCommands(client.program(), client.arguments(), seed)))
-        .orElse(report);
+    ClientOptions client = options.client().orElse(null);
+    if (client == null) {
+      return report;
+    }
+    return report.with(
+        new MapCommands(client.program(), client.arguments(), spec.request().seeds().first()),
+        new FilesUsed(Objects.requireNonNullElse(client.filesUsed(), "")));
   }
 
   private String export(TuneReport report, JobContext context) {

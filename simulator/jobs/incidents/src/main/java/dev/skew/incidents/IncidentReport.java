@@ -102,7 +102,11 @@ public record IncidentReport(
 
   /** Requires a {@link #document}. */
   public String html() {
-    IncidentDocument incident = document().orElseThrow();
-    return HtmlWriter.page(new IncidentPage(incident, answers).document());
+    return HtmlWriter.page(page());
+  }
+
+  /** The content of {@link #html}. */
+  public Document page() {
+    return new IncidentPage(document().orElseThrow(), answers).document();
   }
 }

@@ -3,13 +3,13 @@ package dev.skew.project;
 import dev.skew.monitoring.files.FileTree;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,16 +49,40 @@ public final class AuditedProjects {
 
   /** The working directory, and the monitoring that its project has elsewhere. */
   public List<Path> defaultPaths() {
-    List<Path> paths = new ArrayList<>();
-    Optional.ofNullable(byManifest.get(Project.absolute(directory.resolve(Project.MANIFEST))))
-        .stream()
-        .flatMap(project -> project.monitoring().stream())
-        .filter(each -> !Project.contains(directory, each))
-        .forEach(paths::add);
+    List<Path> paths = new ArrayList<>(monitoringOutside(List.of(directory)));
     if (paths.stream().noneMatch(each -> Project.contains(each, directory))) {
       paths.add(0, directory);
     }
     return paths;
+  }
+
+  /** Names the monitoring that the {@link #defaultPaths} add to the working directory. */
+  public FilesUsed usedByDefault() {
+    return describe("also using", monitoringOutside(List.of(directory)));
+  }
+
+  /** Names the monitoring that some paths do not cover. */
+  public FilesUsed leftOutBy(List<Path> paths) {
+    return describe("not using all of", monitoringOutside(paths));
+  }
+
+  private static FilesUsed describe(String verb, List<Path> paths) {
+    return paths.isEmpty()
+        ? FilesUsed.NONE
+        : new FilesUsed(
+            verb
+                + " this project's monitoring in "
+                + InputFiles.listing(
+                    paths.stream()
+                        .map(path -> path.toString().isEmpty() ? "." : path.toString())
+                        .toList()));
+  }
+
+  private List<Path> monitoringOutside(List<Path> paths) {
+    return Stream.ofNullable(byManifest.get(Project.absolute(directory.resolve(Project.MANIFEST))))
+        .flatMap(project -> project.monitoring().stream())
+        .filter(each -> paths.stream().noneMatch(path -> Project.contains(path, each)))
+        .toList();
   }
 
   /** Gives each file the pagers of the projects that it belongs to. */

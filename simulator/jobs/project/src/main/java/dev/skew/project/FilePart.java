@@ -2,7 +2,9 @@ package dev.skew.project;
 
 import dev.skew.kernel.text.Keyword;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** A kind of file in a project or a course, with the names by which it is found. */
@@ -17,6 +19,17 @@ public enum FilePart implements Keyword {
 
   FilePart(String usualName) {
     this.usualName = Pattern.compile(usualName, Pattern.CASE_INSENSITIVE);
+  }
+
+  /** The parts that remain when options replace some. */
+  public static Set<FilePart> otherThan(boolean hasRules, boolean hasRouting, boolean hasProfile) {
+    Set<FilePart> parts = EnumSet.allOf(FilePart.class);
+    parts.removeIf(
+        each ->
+            (each == RULES && hasRules)
+                || (each == ROUTING && hasRouting)
+                || (each == PROFILE && hasProfile));
+    return parts;
   }
 
   boolean hasUsualName(String fileName) {

@@ -3,6 +3,7 @@ package dev.skew.project;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -33,5 +34,10 @@ public record NamedFiles(
     return Stream.of(system.stream(), profile.stream(), rules.stream(), routing.stream())
         .flatMap(each -> each)
         .toList();
+  }
+
+  /** The parts of a project or a course that none of these files replaces. */
+  public Set<FilePart> absentParts() {
+    return FilePart.otherThan(!rules.isEmpty(), routing.isPresent(), profile.isPresent());
   }
 }

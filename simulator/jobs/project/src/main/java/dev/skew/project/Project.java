@@ -3,13 +3,14 @@ package dev.skew.project;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.monitoring.input.FileKind;
 import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.observe.pager.PagerComments;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The files of a directory that {@code skew init} wrote: as its manifest says, or else by the names
@@ -17,6 +18,7 @@ import java.util.Set;
  *
  * @param system the scenario
  * @param rules files and directories
+ * @param runbooks files and directories
  * @param monitoring the files and directories that deploy and configure the monitoring
  * @param pagers the receivers that count as pagers, as if a comment in the routing said so
  */
@@ -25,6 +27,7 @@ public record Project(
     Optional<Path> profile,
     List<Path> rules,
     Optional<Path> routing,
+    List<Path> runbooks,
     List<Path> monitoring,
     List<String> pagers) {
   public static final String SCENARIO_FILE = "scenario.yaml";
@@ -43,10 +46,18 @@ public record Project(
     }
     // Other tools also have a scenario.yaml.
     Path system = directory.resolve(SCENARIO_FILE);
-    Set<String> keys = FileKind.keysOf(system);
-    return FileKind.isSystem(keys)
-        ? Optional.of(complete(directory, system, keys, List.of(), List.of(), List.of(), List.of()))
+    return FileKind.isSystem(FileKind.keysOf(system))
+        ? Optional.of(complete(directory, system, ProjectManifest.EMPTY))
         : Optional.empty();
+  }
+
+  /** The project of a command that needs none, and therefore ignores an invalid one. */
+  public static Optional<Project> findValid(Path directory) {
+    try {
+      return find(directory);
+    } catch (BadInputException invalid) {
+      return Optional.empty();
+    }
   }
 
   /** The project of a command that has no other input, and reports it as missing otherwise. */
@@ -71,42 +82,27 @@ public record Project(
           "%s: there is no %s beside it; set system to the path of your scenario"
               .formatted(manifest, SCENARIO_FILE));
     }
-    return complete(
-            manifest.resolveSibling(""),
-            scenario,
-            FileKind.keysOf(scenario),
-            named.named(FilePart.PROFILE),
-            named.rules(),
-            named.named(FilePart.ROUTING),
-            named.monitoring())
-        .withPagers(named.pagers());
-  }
-
-  private Project withPagers(List<String> names) {
-    return new Project(system, profile, rules, routing, monitoring, names);
+    return complete(manifest.resolveSibling(""), scenario, named);
   }
 
   /** Finds the files that are not named. The scenario's own profile replaces one beside it. */
-  private static Project complete(
-      Path directory,
-      Path system,
-      Set<String> systemKeys,
-      List<Path> profile,
-      List<Path> rules,
-      List<Path> routing,
-      List<Path> monitoring) {
+  private static Project complete(Path directory, Path system, ProjectManifest<Path> named) {
+    boolean hasOwnProfile =
+        named.profile().isEmpty() && FileKind.keysOf(system).contains("monitoring");
     return new Project(
         system,
-        profile.isEmpty() && systemKeys.contains("monitoring")
+        hasOwnProfile
             ? Optional.empty()
-            : orUsual(profile, directory, FilePart.PROFILE).stream().findFirst(),
-        orUsual(rules, directory, FilePart.RULES),
-        orUsual(routing, directory, FilePart.ROUTING).stream().findFirst(),
-        monitoring,
-        List.of());
+            : orUsual(named, directory, FilePart.PROFILE).stream().findFirst(),
+        orUsual(named, directory, FilePart.RULES),
+        orUsual(named, directory, FilePart.ROUTING).stream().findFirst(),
+        orUsual(named, system.resolveSibling(""), FilePart.RUNBOOKS),
+        named.monitoring(),
+        named.pagers());
   }
 
-  private static List<Path> orUsual(List<Path> named, Path directory, FilePart part) {
+  private static List<Path> orUsual(ProjectManifest<Path> manifest, Path directory, FilePart part) {
+    List<Path> named = manifest.named(part);
     List<Path> paths = named.isEmpty() ? part.usualFilesIn(directory) : named;
     if (part.isSingle() && paths.size() > 1) {
       throw new BadInputException(
@@ -151,6 +147,11 @@ public record Project(
     return ProjectPagers.addTo(file, pagers, isRouting(file));
   }
 
+  /** The text of a file, with the comments for the pagers if the file is the project's routing. */
+  public String withPagers(Path file, String text) {
+    return hasRouting(file) ? PagerComments.addTo(text, pagers) : text;
+  }
+
   private boolean isRouting(RepositoryFile file) {
     return file.location().filter(this::hasRouting).isPresent();
   }
@@ -172,9 +173,10 @@ public record Project(
     return rules.stream().anyMatch(each -> contains(each, path));
   }
 
-  /** Whether a path is one of its {@link #files}, or is below one. */
+  /** Whether a path is one of its {@link #files} or runbooks, or is below one. */
   boolean has(Path path) {
-    return files().paths().stream().anyMatch(each -> contains(each, path));
+    return Stream.concat(files().paths().stream(), runbooks.stream())
+        .anyMatch(each -> contains(each, path));
   }
 
   static boolean contains(Path outer, Path inner) {

@@ -24,10 +24,21 @@ public record ProjectManifest<P>(
     Optional<P> profile,
     List<P> rules,
     Optional<P> routing,
+    List<P> runbooks,
     List<P> monitoring,
     List<String> pagers) {
 
   public static final String NAME = "skew-project.yaml";
+
+  static final ProjectManifest<Path> EMPTY =
+      new ProjectManifest<>(
+          Optional.empty(),
+          Optional.empty(),
+          List.of(),
+          Optional.empty(),
+          List.of(),
+          List.of(),
+          List.of());
 
   private static final YamlTree.Kind KIND = new YamlTree.Kind("a project", "system or rules");
 
@@ -58,13 +69,15 @@ public record ProjectManifest<P>(
     Map<String, YamlValue> fields =
         root == null
             ? Map.of()
-            : root.fields("system", "profile", "rules", "routing", "monitoring", "pagers");
+            : root.fields(
+                "system", "profile", "rules", "routing", "runbooks", "monitoring", "pagers");
     ProjectManifest<P> manifest =
         new ProjectManifest<>(
             paths(fields.get("system"), false, resolver).stream().findFirst(),
             paths(fields.get("profile"), false, resolver).stream().findFirst(),
             paths(fields.get("rules"), true, resolver),
             paths(fields.get("routing"), false, resolver).stream().findFirst(),
+            paths(fields.get("runbooks"), true, resolver),
             paths(fields.get("monitoring"), true, resolver),
             names(fields.get("pagers")));
     if (problems.count() > 0) {
@@ -106,7 +119,8 @@ public record ProjectManifest<P>(
       case RULES -> rules;
       case ROUTING -> routing.stream().toList();
       case PROFILE -> profile.stream().toList();
-      case RUNBOOKS, DASHBOARDS -> List.of();
+      case RUNBOOKS -> runbooks;
+      case DASHBOARDS -> List.of();
     };
   }
 }

@@ -1,23 +1,27 @@
 package dev.skew.project;
 
-import dev.skew.kernel.text.ControlCharacters;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.pager.DefaultRouting;
-import dev.skew.observe.pager.PagerComments;
 import dev.skew.observe.pager.UnsentComments;
 import dev.skew.observe.pager.UnsentRules;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ProfileWarnings;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
-import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.InputMessages;
+import dev.skew.runs.input.ScenarioFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The system, profile, rules and routing that a command uses, and the audit that applies to them.
+ * The system, names, rules, routing and runbooks that a command uses, and the audit that applies to
+ * them.
  *
  * <p>A command either works on a project, and each named file then replaces only its own part, or
  * it uses only the named files. In both cases, the project's rules are subject to its audit and its
@@ -29,51 +33,89 @@ public final class TeamFiles {
   private final Optional<Project> project;
   private final boolean isCompleted;
 
-  /** Read once, because the file may be a pipe. */
+  private final List<Path> runbooks;
+
+  // Each file is read once, because it may be a pipe.
   private @Nullable SourceText routing;
+  private @Nullable MonitoringProfile profile;
 
   private @Nullable Audited audited;
 
   private record Audited(Optional<WiringReport> report, UnsentRules unsent) {}
 
-  private TeamFiles(NamedFiles inUse, Optional<Project> project, boolean isCompleted) {
+  private TeamFiles(
+      NamedFiles inUse, Optional<Project> project, boolean isCompleted, List<Path> runbooks) {
     this.inUse = inUse;
     this.project = project;
     this.isCompleted = isCompleted;
+    this.runbooks = runbooks;
   }
 
   /** The named files, and those of a project for the other parts. */
   public static TeamFiles completedBy(Project project, NamedFiles named) {
-    return new TeamFiles(named.or(project.files()), Optional.of(project), true);
+    return new TeamFiles(named.or(project.files()), Optional.of(project), true, List.of());
+  }
+
+  /** The same with the project's runbooks, for a command that puts someone on call. */
+  public static TeamFiles forOnCall(Project project, NamedFiles named) {
+    return new TeamFiles(named.or(project.files()), Optional.of(project), true, project.runbooks());
+  }
+
+  /** Only the system of a project, for a command that evaluates no alerts. */
+  public static TeamFiles systemOf(Project project) {
+    NamedFiles system =
+        new NamedFiles(
+            Optional.of(project.system()), Optional.empty(), List.of(), Optional.empty());
+    return new TeamFiles(system, Optional.of(project), true, List.of());
   }
 
   /** Only the named files, some of which may belong to a project. */
   public static TeamFiles beside(Optional<Project> project, NamedFiles named) {
-    return new TeamFiles(named, project, false);
-  }
-
-  /** The same for the project in a directory. One that is not used need not be valid. */
-  public static TeamFiles beside(Path directory, NamedFiles named) {
-    try {
-      return beside(Project.find(directory), named);
-    } catch (BadInputException invalid) {
-      return beside(Optional.empty(), named);
-    }
+    return new TeamFiles(named, project, false, List.of());
   }
 
   public NamedFiles inUse() {
     return inUse;
   }
 
+  public List<Path> runbooks() {
+    return runbooks;
+  }
+
+  /** The profile, which gives the simulation the team's names; empty for the scenario's own. */
+  public Optional<MonitoringProfile> profile() {
+    if (profile == null) {
+      profile = inUse.profile().map(InputFiles::profile).orElse(null);
+    }
+    return Optional.ofNullable(profile);
+  }
+
+  /**
+   * A scenario with the names of the profile. A job that adopts names from the rules takes only the
+   * ones that this scenario leaves open.
+   *
+   * @param warnings takes the warnings about telemetry that the profile loses
+   */
+  public Scenario withNames(Scenario scenario, Consumer<String> warnings) {
+    Scenario named = profile().map(scenario::withMonitoring).orElse(scenario);
+    boolean isDefault = named.monitoring().equals(MonitoringProfile.DEFAULT);
+    (isDefault ? ProfileWarnings.ofSample(named) : ProfileWarnings.of(named)).forEach(warnings);
+    return named;
+  }
+
+  /** The system of a scenario file, without its timeline and {@link #withNames with the names}. */
+  public ScenarioFile asSystem(ScenarioFile file, Consumer<String> warnings) {
+    return new ScenarioFile(file.file(), file.text(), withNames(file.asSystem(), warnings));
+  }
+
   /** The routing file, with the comments for the pagers of its project. */
   public Optional<SourceText> routingFile() {
     Path file = inUse.routing().orElse(null);
     if (file != null && routing == null) {
-      List<String> pagers =
-          project.filter(each -> each.hasRouting(file)).map(Project::pagers).orElse(List.of());
+      String text = InputFiles.routingText(file);
       routing =
           new SourceText(
-              file.toString(), PagerComments.addTo(InputFiles.routingText(file), pagers));
+              file.toString(), project.map(each -> each.withPagers(file, text)).orElse(text));
     }
     return Optional.ofNullable(routing);
   }
@@ -131,26 +173,25 @@ public final class TeamFiles {
         : monitoring;
   }
 
-  /** One line that says which files of the project are used; empty outside a project. */
-  public Optional<String> summary() {
-    return project
-        .map(each -> isCompleted ? describeUse(each) : describeDisuse(each))
-        .filter(line -> !line.isEmpty())
-        .map(ControlCharacters::toSpaces);
+  /** The line for the command's report. */
+  public FilesUsed used() {
+    return new FilesUsed(
+        project.map(each -> isCompleted ? describeUse(each) : describeDisuse(each)).orElse(""));
   }
 
   private String describeUse(Project used) {
-    List<Path> own = inUse.paths().stream().filter(used::has).toList();
-    List<Path> others = inUse.paths().stream().filter(each -> !used.has(each)).toList();
-    return own.isEmpty() && auditedProject().isEmpty()
-        ? ""
-        : "using %sthis project's %s; --no-project ignores it"
-            .formatted(
-                others.isEmpty() ? "" : InputFiles.listing(others) + ", and ",
-                own.isEmpty()
-                    ? "audit"
-                    : InputFiles.listing(own)
-                        + (auditedProject().isPresent() ? ", with its audit" : ""));
+    List<Path> all = Stream.concat(inUse.paths().stream(), runbooks.stream()).toList();
+    List<Path> own = all.stream().filter(used::has).toList();
+    List<Path> others = all.stream().filter(each -> !used.has(each)).toList();
+    String start = others.isEmpty() ? "using " : "using " + InputFiles.listing(others) + ", and ";
+    boolean isAudited = auditedProject().isPresent();
+    if (own.isEmpty()) {
+      return isAudited ? start + "this project's audit" : "";
+    }
+    return start
+        + "this project's "
+        + InputFiles.listing(own)
+        + (isAudited ? ", with its audit" : "");
   }
 
   private String describeDisuse(Project unused) {
@@ -158,18 +199,25 @@ public final class TeamFiles {
         inUse.or(unused.files()).paths().stream()
             .filter(each -> !inUse.paths().contains(each))
             .toList();
+    boolean isAudited = auditedProject().isPresent();
     if (left.isEmpty()) {
-      return auditedProject().isPresent() ? "using the named files, with this project's audit" : "";
+      return isAudited ? FilesUsed.ONLY_AUDIT.line() : "";
     }
-    return "not using this project's %s%s"
-        .formatted(
-            InputFiles.listing(left),
-            auditedProject().isPresent() ? "; its audit applies to the named rules" : "");
+    return "not using this project's "
+        + InputFiles.listing(left)
+        + (isAudited ? "; its audit applies to the named rules" : "");
   }
 
-  /** Says what is used, and warns once of each reason for which alerts are never sent. */
+  /** Says what is used before the work starts, so that it also precedes an error. */
+  public void noteUse(InputMessages messages) {
+    used()
+        .text()
+        .ifPresent(line -> messages.note(isCompleted ? line + "; --no-project ignores it" : line));
+  }
+
+  /** Notes what is used, and warns once of each reason for which alerts are never sent. */
   public void announce(InputMessages messages) {
-    summary().ifPresent(messages::note);
+    noteUse(messages);
     if (isCompleted && inUse.rules().isEmpty()) {
       messages.note("this project has no alert rules, so the alerts are Skew's built-in ones");
     }

@@ -45,7 +45,7 @@ class TeamFilesTest {
     assertThat(files.inUse().rules()).containsExactly(root.resolve("alerts.yml"));
     assertThat(routingOf(files).receivers()).containsOnlyKeys("others");
     assertThat(unsentIn(routingOf(files))).containsExactly("Down");
-    assertThat(files.summary().orElseThrow()).contains("other.yml", "with its audit");
+    assertThat(files.used().line()).contains("other.yml", "with its audit");
   }
 
   @Test
@@ -62,7 +62,7 @@ class TeamFilesTest {
     NamedFiles own =
         named(List.of(root.resolve("./alerts.yml")), Optional.of(root.resolve("alertmanager.yml")));
 
-    assertThat(routingOf(TeamFiles.beside(root, own)).text())
+    assertThat(routingOf(TeamFiles.beside(Project.find(root), own)).text())
         .isEqualTo(routingOf(TeamFiles.completedBy(project(), NamedFiles.NONE)).text())
         .contains("skew pager", "skew unsent");
   }
@@ -71,16 +71,17 @@ class TeamFilesTest {
   void otherRulesBesideAProjectAreNotAudited() throws IOException {
     Path other = write("other.yml", RULES.formatted("Down"));
 
-    TeamFiles files = TeamFiles.beside(root, named(List.of(other), Optional.empty()));
+    TeamFiles files = TeamFiles.beside(Project.find(root), named(List.of(other), Optional.empty()));
 
     assertThat(files.routing()).isEmpty();
-    assertThat(files.summary().orElseThrow()).startsWith("not using").contains("alertmanager.yml");
+    assertThat(files.used().line()).startsWith("not using").contains("alertmanager.yml");
   }
 
   @Test
   void theDefaultRoutingKeepsUnsentRulesInItsStoredText() throws Exception {
     TeamFiles files =
-        TeamFiles.beside(root, named(List.of(root.resolve("alerts.yml")), Optional.empty()));
+        TeamFiles.beside(
+            Project.find(root), named(List.of(root.resolve("alerts.yml")), Optional.empty()));
 
     assertThat(unsentIn(Routing.read("stored", routingOf(files).text()))).containsExactly("Down");
   }

@@ -16,6 +16,7 @@ import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.monitoring.source.SourceCode;
 import dev.skew.project.AuditedProjects;
+import dev.skew.project.FilesUsed;
 import dev.skew.runs.document.MarkdownWriter;
 import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.file.OutputFile;
@@ -154,18 +155,21 @@ public final class AuditCommand extends CliCommand {
           audit.since(
               MergeBase.compare(since, paths, audit.findings(), base -> findingsAt(base, paths)));
     }
+    FilesUsed used = inputs.isEmpty() ? projects.usedByDefault() : projects.leftOutBy(paths);
     if (output != null) {
-      OutputFile.replace(output, String.join("\n", lines(audit, format)) + "\n");
+      OutputFile.replace(output, String.join("\n", lines(audit, used, format)) + "\n");
     }
-    lines(audit, output == null ? format : Format.TEXT).forEach(console::println);
+    lines(audit, used, output == null ? format : Format.TEXT).forEach(console::println);
     return audit.newDefects().isEmpty() ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private List<String> lines(Audit audit, Format wanted) {
+  private List<String> lines(Audit audit, FilesUsed used, Format wanted) {
     return switch (wanted) {
-      case TEXT -> TerminalWriter.text(AuditDocument.of(audit, verbose)).lines().toList();
-      case JSON -> List.of(JsonText.object(json -> AuditJson.write(json, audit)));
-      case MARKDOWN -> MarkdownWriter.page(AuditDocument.of(audit, true)).lines().toList();
+      case TEXT ->
+          TerminalWriter.text(used.addTo(AuditDocument.of(audit, verbose))).lines().toList();
+      case JSON -> List.of(JsonText.object(used.addTo(json -> AuditJson.write(json, audit))));
+      case MARKDOWN ->
+          MarkdownWriter.page(used.addTo(AuditDocument.of(audit, true))).lines().toList();
       case SARIF ->
           List.of(
               JsonText.object(

@@ -169,7 +169,7 @@ public final class TuneCommand extends CliCommand {
   public Integer call() throws Exception {
     TeamFiles files = resolveFiles();
     validateOptions(files);
-    files.summary().ifPresent(console::note);
+    files.noteUse(console);
     Optional<CacheSpace> space =
         server.isGiven() || scenarios.isDryRun()
             ? Optional.empty()
@@ -214,7 +214,7 @@ public final class TuneCommand extends CliCommand {
 
   private LocalTuning local(TuneReport report, TeamFiles files, TuneInputs inputs) {
     return new LocalTuning(
-        report.with(commands(files, inputs.request())),
+        report.with(commands(files, inputs.request()), files.used()),
         inputs.rules(),
         outputs,
         services.runner(),
@@ -252,7 +252,7 @@ public final class TuneCommand extends CliCommand {
       Optional<FinishedTuning> tuning =
           job.isPresent()
               ? Optional.of(local(run(job.get(), cache, interruption::isRequested), files, inputs))
-              : submit(inputs, commands(files, request), interruption);
+              : submit(inputs, files, interruption);
       if (tuning.isPresent()) {
         deliver(tuning.get(), targets, files, request);
       }
@@ -265,8 +265,10 @@ public final class TuneCommand extends CliCommand {
 
   /** Empty if Ctrl-C has left no report. */
   private Optional<FinishedTuning> submit(
-      TuneInputs inputs, MapCommands commands, Interruption interruption) {
-    TuningSubmission submission = new TuningSubmission(inputs, outputs, commands, console);
+      TuneInputs inputs, TeamFiles files, Interruption interruption) {
+    TuningSubmission submission =
+        new TuningSubmission(
+            inputs, outputs, commands(files, inputs.request()), files.used(), console);
     TuningClient client =
         new TuningClient(server.open(console), interruption, services.wallNanos(), console);
     return client

@@ -8,6 +8,8 @@ import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
 import dev.skew.project.TeamFiles;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.job.OptionStyle;
@@ -60,10 +62,9 @@ final class TuneScenarios {
   @Mixin private ModelOption model = new ModelOption();
   @Mixin private ProjectOption project = new ProjectOption();
 
-  /** The system and the profile in effect; see {@link #resolve}. */
+  // The system and the other files in effect; see resolve.
   private @Nullable Path system;
-
-  private ProfileOption profile = new ProfileOption();
+  private TeamFiles team = TeamFiles.beside(Optional.empty(), NamedFiles.NONE);
 
   private final TuneOptions options;
 
@@ -83,19 +84,19 @@ final class TuneScenarios {
     Optional<Path> simulated =
         Optional.ofNullable(namedSystem).or(() -> files.stream().findFirst());
     NamedFiles named = new NamedFiles(simulated, namedProfile.file(), rules, routing);
-    TeamFiles team =
+    team =
         projectFor(rules, services)
             .map(found -> TeamFiles.completedBy(found, named))
-            .orElseGet(() -> project.beside(services, named));
+            .orElseGet(() -> TeamFiles.beside(project.findValid(services), named));
     system = files.isEmpty() ? team.inUse().system().orElse(null) : namedSystem;
-    profile = new ProfileOption();
-    team.inUse().profile().ifPresent(profile::select);
     return team;
   }
 
   private Optional<Project> projectFor(List<Path> rules, Services services) {
     if (namedSystem != null) {
-      return rules.isEmpty() ? project.find(services) : project.describing(namedSystem, services);
+      return rules.isEmpty()
+          ? project.find(services)
+          : project.findValid(services).filter(each -> each.hasSystem(namedSystem));
     }
     if (!rules.isEmpty()) {
       return Optional.empty();
@@ -109,18 +110,20 @@ final class TuneScenarios {
     return Optional.of(found);
   }
 
-  /** Reads a system, and applies the profile to it. */
   private ScenarioFile readSystem(Path path, Console console) {
-    ScenarioFile file = ScenarioFile.read(path, model.value());
-    return new ScenarioFile(file.file(), file.text(), profile.apply(file.asSystem(), console));
+    return team.asSystem(ScenarioFile.read(path, model.value()), console::warn);
   }
 
   boolean savesPlan() {
     return directory != null;
   }
 
+  /** The text or the built-in name of the profile, as a server takes it. */
   Optional<String> profileField() {
-    return profile.requestField();
+    return team.profile()
+        .flatMap(MonitoringProfile::source)
+        .map(SourceText::text)
+        .or(() -> team.inUse().profile().map(Path::toString));
   }
 
   Optional<Model> model() {
@@ -159,7 +162,7 @@ final class TuneScenarios {
     }
     if (files.isEmpty()) {
       return new TuneTarget.Automatic(
-          profile.value(),
+          team.profile().orElse(MonitoringProfile.DEFAULT),
           Objects.requireNonNullElse(model.value(), Model.DEFAULT),
           options.faults(),
           adoption.adopts(),
@@ -175,12 +178,12 @@ final class TuneScenarios {
 
   private ScenarioFile readScenario(Path path, Console console) {
     ScenarioFile file = ScenarioFile.read(path, model.value());
-    return new ScenarioFile(path, file.text(), profile.apply(file.scenario(), console));
+    return new ScenarioFile(path, file.text(), team.withNames(file.scenario(), console::warn));
   }
 
   void saveIfRequested(TuningPlan plan, Console console) {
     if (directory != null) {
-      TuneExport.into(directory).write(plan, profile.argument(), console);
+      TuneExport.into(directory).write(plan, ProfileOption.argument(team.inUse()), console);
     }
   }
 
@@ -189,7 +192,7 @@ final class TuneScenarios {
     return namedSystem != null
         || !files.isEmpty()
         || options.isPerEntry()
-        || namedProfile.isGiven()
+        || namedProfile.file().isPresent()
         || !adoption.adopts()
         || model.value() != null;
   }
@@ -198,7 +201,7 @@ final class TuneScenarios {
   String systemArguments() {
     return " "
         + DisplayText.quoted(String.valueOf(system))
-        + profile.argument()
+        + ProfileOption.argument(team.inUse())
         + model.argument()
         + project.argument();
   }
@@ -217,7 +220,7 @@ final class TuneScenarios {
       words.addAll(List.of("--faults", String.join(",", options.faults())));
     }
     options.answers().forEach(answer -> words.addAll(List.of("--set", answer)));
-    profile.file().ifPresent(file -> words.addAll(List.of("--profile", file.toString())));
+    team.inUse().profile().ifPresent(file -> words.addAll(List.of("--profile", file.toString())));
     if (!adoption.adopts()) {
       words.add("--no-adopt");
     }

@@ -11,6 +11,7 @@ import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleRedaction;
 import dev.skew.observe.alert.RuleSource;
+import dev.skew.project.FilesUsed;
 import dev.skew.project.WiringReport;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Model;
@@ -28,7 +29,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the inputs of {@code tune} as the body of {@code POST /api/tunings}. */
 record TuningSubmission(
-    TuneInputs inputs, TuneOutputs outputs, MapCommands commands, Console console) {
+    TuneInputs inputs,
+    TuneOutputs outputs,
+    MapCommands commands,
+    FilesUsed files,
+    Console console) {
   TuningSubmission {
     if (outputs.rulePath().isPresent()) {
       inputs.rules().templates().forEach(TuningSubmission::refuseTemplate);
@@ -170,6 +175,7 @@ record TuningSubmission(
     return new ClientOptions(
         commands.program(),
         commands.arguments(),
+        files.line(),
         names,
         Math.min(console.columns(), ClientOptions.MAX_COLUMNS),
         console.colors(),

@@ -5,6 +5,7 @@ import dev.skew.kernel.text.ControlCharacters;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
+import dev.skew.project.FilesUsed;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.runs.input.InputMessages;
 import dev.skew.serve.job.AnsiColors;
@@ -78,6 +79,11 @@ public record Console(
 
   public void print(Opening opening) {
     opening.lines(columns, this::paint).forEach(out::println);
+  }
+
+  /** Ends a text report with the files that it used. */
+  public void print(FilesUsed files) {
+    files.footer().ifPresent(line -> paragraph(paint(Paint.FAINT, line)));
   }
 
   /** Prints a JSON object on one line. */

@@ -2,6 +2,7 @@ package dev.skew.serve.cli.console;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.project.FilesUsed;
 import dev.skew.runs.result.FinishedRun;
 import dev.skew.runs.result.ResultWriter;
 import dev.skew.runs.result.RunJson;
@@ -13,7 +14,8 @@ import java.io.PrintStream;
  *
  * @param replayCommand reproduces a run of a sweep when the seed is appended
  */
-public record JsonResults(PrintStream out, String replayCommand) implements ResultWriter {
+public record JsonResults(PrintStream out, String replayCommand, FilesUsed files)
+    implements ResultWriter {
 
   @Override
   public void writeSingle(FinishedRun run) {
@@ -22,6 +24,7 @@ public record JsonResults(PrintStream out, String replayCommand) implements Resu
         json -> {
           RunJson.write(json, run);
           RunJson.timeline(json, run.report());
+          files.writeTo(json);
         });
   }
 
@@ -37,6 +40,7 @@ public record JsonResults(PrintStream out, String replayCommand) implements Resu
 
   private void summary(JsonObject json, SweepSummary summary) {
     summary.writeJson(json);
+    files.writeTo(json);
     summary.firstFailingSeed().ifPresent(seed -> json.put("replay", replayCommand + " " + seed));
   }
 

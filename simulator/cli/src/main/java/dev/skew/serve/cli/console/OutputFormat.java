@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.console;
 
+import dev.skew.project.FilesUsed;
 import dev.skew.runs.result.JunitResults;
 import dev.skew.runs.result.ResultWriter;
 import java.util.Locale;
@@ -10,10 +11,10 @@ public enum OutputFormat {
   JSON,
   JUNIT;
 
-  public ResultWriter results(Console console, String replayCommand) {
+  public ResultWriter results(Console console, String replayCommand, FilesUsed files) {
     return switch (this) {
-      case TEXT -> new TextResults(console, replayCommand);
-      case JSON -> new JsonResults(console.out(), replayCommand);
+      case TEXT -> new TextResults(console, replayCommand, files);
+      case JSON -> new JsonResults(console.out(), replayCommand, files);
       case JUNIT -> new JunitResults(console.out());
     };
   }

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.console;
 
 import dev.skew.kernel.text.Paint;
+import dev.skew.project.FilesUsed;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.report.ReportText;
@@ -16,7 +17,8 @@ import dev.skew.runs.result.SweepSummary;
  *
  * @param replayCommand reproduces a run of a sweep when the seed is appended
  */
-public record TextResults(Console console, String replayCommand) implements ResultWriter {
+public record TextResults(Console console, String replayCommand, FilesUsed files)
+    implements ResultWriter {
 
   @Override
   public void writeSingle(FinishedRun run) {
@@ -41,6 +43,7 @@ public record TextResults(Console console, String replayCommand) implements Resu
     // The runs scroll past as they end, so the last screen is the one that users see.
     console.println();
     console.print(RunOpening.of(summary, replayCommand));
+    console.print(files);
   }
 
   private String verdictWord(Report report) {

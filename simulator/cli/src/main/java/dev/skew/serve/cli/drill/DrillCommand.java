@@ -1,5 +1,7 @@
 package dev.skew.serve.cli.drill;
 
+import dev.skew.project.FilesUsed;
+import dev.skew.project.Project;
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.drill.RecordedResponses;
@@ -208,7 +210,8 @@ public final class DrillCommand extends CliCommand {
     if (!isBuiltIn) {
       RecordedResponses.unmarked(file.scenario()).ifPresent(console::note);
     }
-    if (isBuiltIn || !CourseReader.playsInCourse(file, options.overrides(), console)) {
+    if (isBuiltIn || !CourseReader.playsInCourse(file, options.team().inUse(), console)) {
+      options.useBeside(Project.findValid(services.directory()), argument, console);
       return withOptions(new InputRun(RunRequest.of(file.scenario(), seedOrDefault())));
     }
     CourseDrill drill = CourseReader.drill(file, options.overrides(), console);
@@ -220,6 +223,9 @@ public final class DrillCommand extends CliCommand {
   }
 
   private Assignment generate(Path argument) {
+    if (Project.findValid(services.directory()).isPresent()) {
+      console.note(FilesUsed.ONLY_BESIDE.line());
+    }
     IncidentSource source =
         IncidentSource.read(argument, model.value(), options.overrides(), console);
     console.live("Preparing an incident...");

@@ -127,7 +127,7 @@ final class RemoteDrill {
   static Map<String, Object> scenarioFields(
       Console console, Path scenario, @Nullable Model model, MonitoringOptions options) {
     ScenarioFile file = Files.exists(scenario) ? ScenarioFile.read(scenario, model) : null;
-    if (file != null && CourseReader.playsInCourse(file, options.overrides(), console)) {
+    if (file != null && CourseReader.playsInCourse(file, options.team().inUse(), console)) {
       return drillFields(console, CourseReader.drill(file, options.overrides(), console), options);
     }
     Map<String, Object> fields = new HashMap<>(options.requestFields(console));

@@ -113,7 +113,9 @@ public final class ShellCommand extends CliCommand {
       RemoteShell shell = new RemoteShell(remote.open(console));
       return runSession(shell, shell::type, "Type 'help' for commands or 'exit' to quit.\n");
     }
-    source.scenarioPath().ifPresent(file -> options.useBeside(project, services, file, console));
+    source
+        .scenarioPath()
+        .ifPresent(file -> options.useBeside(project.findValid(services), file, console));
     InputRun input = options.apply(source.open(services, console), console);
     RunRequest request = input.request();
     at.requireWithin(request.scenario().duration(), "--at");

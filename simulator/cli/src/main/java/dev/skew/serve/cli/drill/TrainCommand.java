@@ -1,8 +1,11 @@
 package dev.skew.serve.cli.drill;
 
 import dev.skew.incidents.document.DrillScenarios;
+import dev.skew.project.FilesUsed;
 import dev.skew.project.Project;
+import dev.skew.project.TeamFiles;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.report.AlertWarnings;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
@@ -129,9 +132,7 @@ public final class TrainCommand extends CliCommand {
     Path source = arguments.isEmpty() ? projectSystem() : source();
     if (source != null && server == null && IncidentSource.isScenario(source)) {
       if (!arguments.isEmpty()) {
-        project
-            .describing(source, services)
-            .ifPresent(found -> monitoring.useProject(found, console));
+        project.findValid(services).ifPresent(found -> useProjectIfOwn(found, source));
       }
       return generate(source, givenMonitoring);
     }
@@ -144,7 +145,11 @@ public final class TrainCommand extends CliCommand {
     String name = drillName(source);
     Training training = openTraining(source);
     if (source == null && server == null) {
-      projectCourse().ifPresent(this::noteUnusedCourse);
+      project
+          .findValid(services)
+          .map(Project::system)
+          .flatMap(CourseReader::courseBeside)
+          .ifPresent(this::noteUnusedCourse);
     }
     if (readiness.isWanted()) {
       readiness.print(training, trainee.isNamed() ? trainee.name() : null, console);
@@ -208,6 +213,8 @@ public final class TrainCommand extends CliCommand {
       seed = Attempt.freshSeed(); // the trainee knows the cause, so it is practice
     }
     Assignment incident = nextIncident(incidents, traineeName);
+    AlertWarnings.untestableIn(incident.drill().scenario(), incident.drill().alerting())
+        .forEach(console::warn);
     if (saves) {
       save(incidents, incident.drill(), givenMonitoring);
       return ExitCode.MET;
@@ -231,6 +238,7 @@ public final class TrainCommand extends CliCommand {
             text);
 
     debrief.ifPresent(each -> text.debrief(each, repeat));
+    debrief.ifPresent(each -> console.print(monitoring.team().used()));
     incidents.overrides().lookbackWarning(drill).ifPresent(console::warn);
     return exitCode(debrief);
   }
@@ -301,20 +309,22 @@ public final class TrainCommand extends CliCommand {
     if (server != null || needsCourse()) {
       return null;
     }
-    return project
-        .find(services)
-        .filter(found -> IncidentSource.isScenario(found.system()))
-        .map(found -> monitoring.useProject(found, console))
-        .orElse(null);
+    Optional<Project> found =
+        project.find(services).filter(each -> IncidentSource.isScenario(each.system()));
+    found.ifPresent(this::useProject);
+    return found.map(Project::system).orElse(null);
   }
 
-  /** The built-in course needs no project, so an invalid one is ignored. */
-  private Optional<Path> projectCourse() {
-    try {
-      return project.find(services).map(Project::system).flatMap(CourseReader::courseBeside);
-    } catch (BadInputException invalid) {
-      return Optional.empty();
+  private void useProjectIfOwn(Project found, Path scenario) {
+    if (found.hasSystem(scenario)) {
+      useProject(found);
+    } else {
+      console.note(FilesUsed.ONLY_BESIDE.line());
     }
+  }
+
+  private void useProject(Project found) {
+    monitoring.use(TeamFiles.forOnCall(found, monitoring.named(Optional.empty())), console);
   }
 
   private void noteUnusedCourse(Path course) {

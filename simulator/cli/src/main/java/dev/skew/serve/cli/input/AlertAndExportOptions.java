@@ -91,11 +91,10 @@ public final class AlertAndExportOptions {
     return config.routingOutsideDrill(scenario);
   }
 
-  /** Works on a project, and returns its system. Rules or a routing turn alerts on. */
-  public Path useProject(Project project, Console console) {
-    Path system = options.useProject(project, console);
+  /** Works on a project. Rules or a routing turn alerts on. */
+  public void useProject(Project project, Console console) {
+    options.useProject(project, console);
     alerts |= hasRules() || hasRouting();
-    return system;
   }
 
   /** Reads the rules and routing by which the scenario's expectations are evaluated. */

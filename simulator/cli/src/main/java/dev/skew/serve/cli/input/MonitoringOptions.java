@@ -11,6 +11,7 @@ import dev.skew.project.TeamFiles;
 import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.scenario.AwaitedRules;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.AlertingConfig;
@@ -19,7 +20,6 @@ import dev.skew.runs.input.RunOptions;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.Services;
 import dev.skew.training.input.FileOverrides;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,8 +76,10 @@ public final class MonitoringOptions {
     }
   }
 
-  /** Null until the options are resolved. */
+  /** Null until the options are first used. */
   private @Nullable TeamFiles team;
+
+  private boolean isResolved;
 
   /** The rules for each scenario, read once because a file may be a pipe. */
   private final Map<Scenario, RuleFiles> ruleFiles = new HashMap<>(); // never iterated
@@ -100,44 +102,36 @@ public final class MonitoringOptions {
     return deferred == null ? console::warn : deferred::add;
   }
 
-  private NamedFiles named(Optional<Path> system) {
+  /** The files that the options name, for a scenario if the user has named one. */
+  public NamedFiles named(Optional<Path> system) {
     return new NamedFiles(system, profile.file(), rules, Optional.ofNullable(routing));
   }
 
-  private TeamFiles team() {
+  /** The files in use: only the named ones, unless {@link #use} has chosen others. */
+  public TeamFiles team() {
     if (team == null) {
       team = TeamFiles.beside(Optional.empty(), named(Optional.empty()));
     }
     return team;
   }
 
-  /** Takes the files that no option names from a project, and says so. Returns its system. */
-  public Path useProject(Project project, Console console) {
-    resolveTo(TeamFiles.completedBy(project, named(Optional.empty())), console);
-    NamedFiles inUse = team().inUse();
-    inUse.profile().filter(file -> !profile.isGiven()).ifPresent(profile::select);
-    rules = inUse.rules();
-    routing = inUse.routing().orElse(null);
-    return project.system();
-  }
-
-  /**
-   * Uses only the named files with a scenario of the user's choice, and says which files of the
-   * project in the working directory that leaves out.
-   */
-  public void useBeside(ProjectOption project, Services services, Path scenario, Console console) {
-    if (team == null) {
-      resolveTo(project.beside(services, named(Optional.of(scenario))), console);
+  /** Decides which files the command uses, and says so. Only the first call has an effect. */
+  public void use(TeamFiles files, Console console) {
+    if (!isResolved) {
+      isResolved = true;
+      team = files;
+      files.announce(console);
     }
   }
 
-  private void resolveTo(TeamFiles files, Console console) {
-    team = files;
-    files.announce(console);
+  /** Takes the files that no option names from a project. */
+  public void useProject(Project project, Console console) {
+    use(TeamFiles.completedBy(project, named(Optional.empty())), console);
   }
 
-  public ProfileOption profile() {
-    return profile;
+  /** Uses only the named files with a scenario of the user's choice. */
+  public void useBeside(Optional<Project> project, Path scenario, Console console) {
+    use(TeamFiles.beside(project, named(Optional.of(scenario))), console);
   }
 
   public Optional<Duration> history() {
@@ -145,11 +139,11 @@ public final class MonitoringOptions {
   }
 
   public List<Path> rulePaths() {
-    return rules;
+    return team().inUse().rules();
   }
 
   public @Nullable Path routingPath() {
-    return routing;
+    return team().inUse().routing().orElse(null);
   }
 
   /** Reads the rules for a scenario to which the profile has been applied, and prints notes. */
@@ -159,8 +153,8 @@ public final class MonitoringOptions {
   }
 
   private RuleFiles readRules(Scenario scenario, Console console) {
-    RuleFiles files = ScenarioRules.read(rules, scenario, console);
-    if (!rules.isEmpty()) {
+    RuleFiles files = ScenarioRules.read(rulePaths(), scenario, console);
+    if (!rulePaths().isEmpty()) {
       ScenarioRules.lookbackWarning(files.groups(), scenario).ifPresent(historyWarnings(console));
     }
     return files;
@@ -168,11 +162,7 @@ public final class MonitoringOptions {
 
   /** The options as replacements for the files of a drill. */
   public FileOverrides overrides() {
-    return new FileOverrides(
-        rules,
-        routingFile(),
-        profile.isGiven() ? Optional.of(profile.value()) : Optional.empty(),
-        history());
+    return FileOverrides.of(team(), history());
   }
 
   /** Applies {@code --profile} and {@code --history} to a run, and the rules that it waits for. */
@@ -188,16 +178,16 @@ public final class MonitoringOptions {
 
   private Scenario apply(Scenario scenario, Console console) {
     Scenario monitored =
-        profile.apply(history == null ? scenario : scenario.withHistory(history), console);
-    return rules.isEmpty() || !AwaitedRules.mayApplyTo(monitored)
+        team().withNames(history == null ? scenario : scenario.withHistory(history), console::warn);
+    return rulePaths().isEmpty() || !AwaitedRules.mayApplyTo(monitored)
         ? monitored
         : AwaitedRules.bind(monitored, rules(monitored, console).groups());
   }
 
   /** Whether the options or the recording replace the built-in rules or the default routing. */
   public boolean customizesAlerting(InputRun input) {
-    return !rules.isEmpty()
-        || routing != null
+    return !rulePaths().isEmpty()
+        || routingPath() != null
         || !input.rules().isEmpty()
         || input.routing().isPresent()
         || !input.ignoredAlerts().isEmpty();
@@ -216,7 +206,7 @@ public final class MonitoringOptions {
   public AlertingConfig alerting(InputRun input, Console console) {
     Scenario scenario = input.request().scenario();
     List<RuleFile> files =
-        rules.isEmpty() && !input.rules().isEmpty()
+        rulePaths().isEmpty() && !input.rules().isEmpty()
             ? input.rules().stream().map(file -> ScenarioRules.parse(file, scenario)).toList()
             : List.of(ScenarioRules.requireUsable(rules(scenario, console)).merged());
     RuleFile all = RuleFile.merge("rules", files);
@@ -248,9 +238,10 @@ public final class MonitoringOptions {
   public Map<String, Object> requestFields(Console console) {
     requireNoHistory();
     Map<String, Object> fields = new TreeMap<>();
-    profile.value().source().ifPresent(source -> fields.put("profile", source.text()));
-    if (!rules.isEmpty()) {
-      RuleFiles files = RuleFiles.read(rules, Model.DEFAULT, profile.value().dialect());
+    MonitoringProfile names = team().profile().orElse(MonitoringProfile.DEFAULT);
+    names.source().ifPresent(source -> fields.put("profile", source.text()));
+    if (!rulePaths().isEmpty()) {
+      RuleFiles files = RuleFiles.read(rulePaths(), Model.DEFAULT, names.dialect());
       files.printNotes(console);
       fields.put("rules", files.files().stream().map(this::requestItem).toList());
     }
@@ -261,7 +252,7 @@ public final class MonitoringOptions {
   /** The server adapts a built-in file to the profile if it has its original name. */
   private Map<String, String> requestItem(RuleFiles.Entry file) {
     String name =
-        ScenarioRules.isBuiltInName(file, rules)
+        ScenarioRules.isBuiltInName(file, rulePaths())
             ? String.valueOf(file.path().getFileName())
             : file.rules().name();
     return Map.of("name", name, "text", SourceText.ofRules(name, file.text()).text());
@@ -289,16 +280,20 @@ public final class MonitoringOptions {
 
   /** The given options, each after a space, for printed commands. */
   public String arguments() {
-    return rules.stream()
+    return rulePaths().stream()
             .map(file -> " --rules " + DisplayText.quoted(file.toString()))
             .collect(Collectors.joining())
-        + (routing == null ? "" : " --routing " + DisplayText.quoted(routing.toString()))
+        + team()
+            .inUse()
+            .routing()
+            .map(file -> " --routing " + DisplayText.quoted(file.toString()))
+            .orElse("")
         + scenarioArguments();
   }
 
   /** The command-line text of the options that replace keys of the scenario. */
   public String scenarioArguments() {
-    return profile.argument()
+    return ProfileOption.argument(team().inUse())
         + (history == null ? "" : " --history " + Durations.format(history.toMillis()));
   }
 }

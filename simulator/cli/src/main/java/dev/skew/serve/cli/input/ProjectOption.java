@@ -1,11 +1,8 @@
 package dev.skew.serve.cli.input;
 
-import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
-import dev.skew.project.TeamFiles;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Services;
-import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -32,20 +29,9 @@ public final class ProjectOption {
     return Project.require(services.directory(), missing);
   }
 
-  /** The project whose system is this scenario. The command needs none, so it may be invalid. */
-  public Optional<Project> describing(Path scenario, Services services) {
-    try {
-      return find(services).filter(each -> each.hasSystem(scenario));
-    } catch (BadInputException invalid) {
-      return Optional.empty();
-    }
-  }
-
-  /** Only the named files, with the audit and the pagers of the project that they belong to. */
-  public TeamFiles beside(Services services, NamedFiles named) {
-    return isIgnored
-        ? TeamFiles.beside(Optional.empty(), named)
-        : TeamFiles.beside(services.directory(), named);
+  /** The project of a command that needs none, and therefore ignores an invalid one. */
+  public Optional<Project> findValid(Services services) {
+    return isIgnored ? Optional.empty() : Project.findValid(services.directory());
   }
 
   /** The option with a leading space, for printed commands; empty if it was not given. */

@@ -4,6 +4,7 @@ import dev.skew.observe.dashboard.DashboardText;
 import dev.skew.observe.dashboard.DashboardView;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.dashboard.Trend;
+import dev.skew.project.Project;
 import dev.skew.rehearse.monitor.AlertSummary;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.AlertHistory;
@@ -82,6 +83,9 @@ public final class DashboardCommand extends CliCommand {
           "--before supports only %s, got %s"
               .formatted(String.join(" and ", Trend.DASHBOARDS), name));
     }
+    run.scenarioPath()
+        .ifPresent(
+            file -> options.useBeside(Project.findValid(services.directory()), file, console));
     InputRun input = options.apply(run.open(services, console), console);
     Optional<AlertingConfig> alerting = options.alertingIf(false, input, console);
     RunRequest request = input.request();

@@ -10,6 +10,7 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlResult;
+import dev.skew.project.Project;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
@@ -143,6 +144,9 @@ public final class QueryCommand extends CliCommand {
       options.requireAbsentForSandbox();
       return queryServer(queries, printer);
     }
+    run.scenarioPath()
+        .ifPresent(
+            file -> options.useBeside(Project.findValid(services.directory()), file, console));
     if (options.routingPath() != null) {
       console.note("routing affects notifications, not query results");
     }
@@ -246,8 +250,8 @@ public final class QueryCommand extends CliCommand {
 
   /** The samples of a file, and the series that {@code --rules} derive from them. */
   private Telemetry loadFile(Path file) {
-    profile = options.profile().value();
-    if (options.profile().isGiven()) {
+    profile = options.team().profile().orElse(MonitoringProfile.DEFAULT);
+    if (options.team().profile().isPresent()) {
       console.note(
           "stored samples keep their labels; only the profile's promql_mode and evaluation_interval apply");
     }

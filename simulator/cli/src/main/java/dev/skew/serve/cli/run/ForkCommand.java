@@ -102,7 +102,9 @@ public final class ForkCommand extends CliCommand {
 
   @Override
   public Integer call() {
-    source.scenarioPath().ifPresent(file -> options.useBeside(project, services, file, console));
+    source
+        .scenarioPath()
+        .ifPresent(file -> options.useBeside(project.findValid(services), file, console));
     InputRun input = options.apply(input(), console);
     AlertingConfig alerting =
         options.alertingIf(alerts, input, console).orElse(AlertingConfig.of(List.of()));
@@ -112,9 +114,10 @@ public final class ForkCommand extends CliCommand {
     }
     boolean diverged = input.reportDivergence(services, console) || remote.hasDiverged();
     if (format.isJson()) {
-      console.printJson(json -> RunJson.comparison(json, comparison));
+      console.printJson(options.team().used().addTo(json -> RunJson.comparison(json, comparison)));
     } else {
       TerminalWriter.write(ForkDocument.of(comparison), LocalJob.printer(console));
+      console.print(options.team().used());
     }
     if (remote.isSpecified()) {
       createBranchSandbox();

@@ -17,8 +17,9 @@ import dev.skew.incidents.report.DraftSections;
 import dev.skew.incidents.report.TimelineSections;
 import dev.skew.incidents.source.IncidentContent;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.ControlCharacters;
+import dev.skew.project.FilesUsed;
 import dev.skew.project.Project;
+import dev.skew.project.TeamFiles;
 import dev.skew.rehearse.incident.ReplayCheck;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.TimelineJson;
@@ -137,6 +138,8 @@ public final class ImportCommand extends CliCommand {
 
   @Mixin private TextOrJson format = new TextOrJson();
 
+  private FilesUsed filesUsed = FilesUsed.NONE;
+
   @Override
   public Integer call() throws BadFileException {
     output.validate(asked.files());
@@ -232,14 +235,14 @@ public final class ImportCommand extends CliCommand {
   /** An incident that does not fit the project's system is drafted as it is without a project. */
   private Edits onProject(IncidentContent content, Edits edits, Questions questions) {
     try {
-      Path file = project.find(services).map(Project::system).orElse(null);
-      if (file != null && !output.replaces(file)) {
-        Edits located = ImpactOptions.on(file, edits);
+      Project found = project.find(services).orElse(null);
+      if (found != null && !output.replaces(found.system())) {
+        Edits located = ImpactOptions.on(found.system(), edits);
         system(content, located); // throws if it does not fit
         if (!questions.usesMonitoring()) { // otherwise, one line names all files
-          console.note(
-              ControlCharacters.toSpaces(
-                  "using this project's %s; --no-project ignores it".formatted(file)));
+          TeamFiles system = TeamFiles.systemOf(found);
+          system.noteUse(console);
+          filesUsed = system.used();
         }
         return located;
       }
@@ -310,16 +313,19 @@ public final class ImportCommand extends CliCommand {
 
     report.draft().ifPresent(output::write);
     String runOptions = " --seed " + request.seed() + options.arguments();
-    asked.write(report, runOptions, !options.rulePaths().isEmpty(), console);
+    asked.write(report, filesUsed, runOptions, !options.rulePaths().isEmpty(), console);
     report.comparison().ifPresent(each -> each.caveats().forEach(console::warn));
     if (format.isJson()) {
       console.printJson(
-          json -> report.writeJson(json.putIfPresent("file", output.file().map(Path::toString))));
+          filesUsed.addTo(
+              json ->
+                  report.writeJson(json.putIfPresent("file", output.file().map(Path::toString)))));
     } else if (output.isDrill()) {
       TerminalWriter.write(
           DraftSections.drill(output.file().orElseThrow()), LocalJob.printer(console));
     } else {
       TerminalWriter.write(report.results(output.file()), LocalJob.printer(console));
+      console.print(filesUsed);
     }
     return report;
   }
@@ -354,19 +360,22 @@ public final class ImportCommand extends CliCommand {
   /** A scenario on the project's system, such as a draft, gets the project's other files. */
   private void monitorAsProject(Scenario scenario) {
     try {
-      Project found = project.find(services).orElse(null);
-      Scenario system =
-          found == null ? null : ScenarioFile.read(found.system(), scenario.model()).scenario();
-      if (found != null
-          && system != null
-          && system.topology().equals(scenario.topology())
-          && system.monitoring().equals(scenario.monitoring())) {
-        options.useProject(found, console);
+      Optional<Project> found = project.find(services);
+      if (found.isPresent() && hasSystemOf(found.get(), scenario)) {
+        options.useProject(found.get(), console);
+      } else {
+        options.use(TeamFiles.beside(found, options.named(source.scenarioPath())), console);
       }
-      options.useBeside(project, services, Path.of(scenario.name()), console);
+      filesUsed = options.team().used();
     } catch (BadInputException e) {
       warnOfProject(e);
     }
+  }
+
+  private static boolean hasSystemOf(Project found, Scenario scenario) {
+    Scenario system = ScenarioFile.read(found.system(), scenario.model()).scenario();
+    return system.topology().equals(scenario.topology())
+        && system.monitoring().equals(scenario.monitoring());
   }
 
   private void warnOfProject(BadInputException e) {

@@ -7,6 +7,8 @@ import dev.skew.incidents.analysis.Questions;
 import dev.skew.incidents.analysis.Shift;
 import dev.skew.incidents.change.ItemFiles;
 import dev.skew.kernel.text.YamlText;
+import dev.skew.project.FilesUsed;
+import dev.skew.runs.document.HtmlWriter;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.result.DisplayText;
@@ -124,7 +126,12 @@ final class QuestionOptions {
    *     space
    * @param hasRules whether they name the team's rules
    */
-  void write(IncidentReport report, String runOptions, boolean hasRules, Console console) {
+  void write(
+      IncidentReport report,
+      FilesUsed files,
+      String runOptions,
+      boolean hasRules,
+      Console console) {
     if (check != null) {
       boolean addsAlerts = questions().items().newAlerts() > 0;
       String rules = addsAlerts && !hasRules ? " --rules FILE" : "";
@@ -137,7 +144,7 @@ final class QuestionOptions {
       }
     }
     if (page != null) {
-      OutputFile.replace(page, report.html());
+      OutputFile.replace(page, HtmlWriter.page(files.addTo(report.page())));
       console.note("wrote the report to " + page);
     }
   }

@@ -2,6 +2,7 @@ package dev.skew.serve.cli.run;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Paint;
+import dev.skew.project.FilesUsed;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.recording.Recording;
@@ -114,7 +115,7 @@ public final class ReplayCommand extends CliCommand {
       json(run, recording, comparison);
       return;
     }
-    new TextResults(console, "").writeSingle(run);
+    new TextResults(console, "", FilesUsed.NONE).writeSingle(run);
     String verdict =
         comparison.isEqual()
             ? console.paint(Paint.GOOD, "replay matches the recording")

@@ -2,6 +2,7 @@ package dev.skew.serve.cli.run;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.monitoring.input.RuleFiles;
+import dev.skew.project.FilesUsed;
 import dev.skew.project.Project;
 import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.scenario.Scenario;
@@ -14,6 +15,7 @@ import dev.skew.runs.SeedJob;
 import dev.skew.runs.SeedReport;
 import dev.skew.runs.SeedRequest;
 import dev.skew.runs.SeedRequest.Detail;
+import dev.skew.runs.document.Document;
 import dev.skew.runs.document.HtmlWriter;
 import dev.skew.runs.document.Printer;
 import dev.skew.runs.document.TerminalWriter;
@@ -202,10 +204,11 @@ public final class RunCommand extends CliCommand {
   private ScenarioFile readScenario() {
     if (argument != null) {
       scenario = argument;
-      monitoringOptions.options().useBeside(project, services, scenario, console);
+      monitoringOptions.options().useBeside(project.findValid(services), scenario, console);
     } else {
       Project found = project.require(services, "missing SCENARIO; name a file or a built-in");
-      scenario = monitoringOptions.useProject(found, console);
+      scenario = found.system();
+      monitoringOptions.useProject(found, console);
     }
     ScenarioFile file = ScenarioFile.read(scenario, model.value());
     if (fault != null && record != null) {
@@ -253,7 +256,7 @@ public final class RunCommand extends CliCommand {
     if (format == OutputFormat.TEXT) {
       describe(run, overview.orElseThrow(), file.scenario());
     } else {
-      format.results(console, "").writeSingle(run);
+      format.results(console, "", filesUsed()).writeSingle(run);
     }
     if (report != null) {
       writePage(report, run, file, overview.orElseThrow());
@@ -289,9 +292,8 @@ public final class RunCommand extends CliCommand {
   private void writePage(Path page, FinishedRun run, ScenarioFile file, RunOverview overview) {
     String command = replayCommand() + " " + seeds.single;
     OverviewSections events = events(run, overview, file.scenario());
-    OutputFile.replace(
-        page,
-        HtmlWriter.page(RunDocument.withCharts(events, file.scenario().description(), command)));
+    Document content = RunDocument.withCharts(events, file.scenario().description(), command);
+    OutputFile.replace(page, HtmlWriter.page(filesUsed().addTo(content)));
     console.err().println("report written to " + page);
   }
 
@@ -316,6 +318,7 @@ public final class RunCommand extends CliCommand {
       TerminalWriter.write(
           isApplication ? RunDocument.ofApplication(shown, events, verbose) : RunDocument.of(run),
           printer);
+      console.print(filesUsed());
     }
   }
 
@@ -340,7 +343,10 @@ public final class RunCommand extends CliCommand {
     SweepSummary summary = new SweepSummary(range.count());
     SweepOutput output =
         new SweepOutput(
-            format.results(console, replayCommand()), summary, console, services.wallNanos());
+            format.results(console, replayCommand(), filesUsed()),
+            summary,
+            console,
+            services.wallNanos());
     Thread printPartialSummary = new Thread(output::close, "interrupted");
     Runtime.getRuntime().addShutdownHook(printPartialSummary);
     try (Threads pool = new Threads(threads)) {
@@ -364,6 +370,10 @@ public final class RunCommand extends CliCommand {
   private SeedReport runInSweep(SeedRequest request) {
     return FailedSeedException.attributeTo(
         request.run().seed(), () -> runSeed(request, RunListener.NONE));
+  }
+
+  private FilesUsed filesUsed() {
+    return monitoringOptions.options().team().used();
   }
 
   private String replayCommand() {

@@ -119,7 +119,7 @@ public final class SearchCommand extends CliCommand {
   @Override
   public Integer call() {
     int threads = Threads.count(jobs);
-    monitoring.useBeside(project, services, scenario, console);
+    monitoring.useBeside(project.findValid(services), scenario, console);
     SearchRequest request =
         request(monitoring.apply(ScenarioFile.read(scenario, model.value()), console));
     if (out != null) {
@@ -164,7 +164,7 @@ public final class SearchCommand extends CliCommand {
       }
     }
     if (format.isJson()) {
-      console.printJson(report::writeTo);
+      console.printJson(monitoring.team().used().addTo(report::writeTo));
       return;
     }
     // Alerts that fire with no fault do not count as pages in the replay either.
@@ -175,6 +175,7 @@ public final class SearchCommand extends CliCommand {
     report.print(
         LocalJob.printer(console),
         new SearchDocument.Replay(services.program(), Optional.ofNullable(out), options));
+    console.print(monitoring.team().used());
   }
 
   private static void createDirectory(Path directory) {

@@ -10,6 +10,7 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.monitoring.input.FileKind;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.project.AuditedProjects;
+import dev.skew.project.FilesUsed;
 import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
 import dev.skew.project.TeamFiles;
@@ -116,11 +117,11 @@ public final class CheckCommand extends CliCommand {
   public Integer call() {
     Optional<Project> project = project();
     List<Path> paths = project.map(each -> each.files().paths()).orElseGet(this::inputPaths);
-    CheckInputs inputs = new CheckInputs(paths, routing);
+    CheckInputs inputs = new CheckInputs(paths, routing, project);
+    TeamFiles team = team(project, inputs);
     List<RepositoryFile> ofProject =
-        project.map(Project::monitoringFiles).orElseGet(() -> monitoringOfNamedRules(inputs));
-    project.ifPresent(inputs::addPagersOf);
-    MonitoringProfile profile = profile(inputs);
+        project.map(Project::monitoringFiles).orElseGet(team::monitoring);
+    MonitoringProfile profile = profile(inputs, team);
     Optional<Long> scrapeMillis = CheckRequest.parseScrape(scrape, OptionStyle.FLAGS);
     DrillChecks drills = new DrillChecks(paths, model.value(), console);
     List<CheckedFile> parsed = drills.addProblems(check(inputs, profile));
@@ -145,10 +146,12 @@ public final class CheckCommand extends CliCommand {
     if (project.filter(each -> each.rules().isEmpty()).isPresent()) {
       console.note("this project has no alert rules; put yours in rules.yml");
     }
+    FilesUsed ofNamedFiles = ofProject.isEmpty() ? FilesUsed.NONE : FilesUsed.ONLY_AUDIT;
+    FilesUsed used = project.isPresent() ? team.used() : ofNamedFiles;
     if (format.isJson()) {
-      printJson(checked, report, drills);
+      printJson(checked, report, drills, used);
     } else {
-      printText(checked, report, drills);
+      printText(checked, report, drills, used);
     }
     // Named files can be a part of the whole, so only the audit of a project can fail.
     boolean hasWiringErrors = report.wiring().filter(WiringReport::hasErrors).isPresent();
@@ -165,16 +168,15 @@ public final class CheckCommand extends CliCommand {
     return problems > 0 ? ExitCode.BAD_INPUT : hasFindings ? ExitCode.FAILED : ExitCode.MET;
   }
 
-  /** The monitoring of the project in the working directory, if its rules are among the files. */
-  private List<RepositoryFile> monitoringOfNamedRules(CheckInputs inputs) {
-    List<Path> ruleFiles =
-        inputs.all().stream()
-            .filter(each -> each.kind() == FileKind.RULES)
-            .map(CheckInputs.Input::file)
-            .toList();
+  /** The audit of the project in the working directory also applies if its rules are named. */
+  private TeamFiles team(Optional<Project> project, CheckInputs inputs) {
+    List<Path> ruleFiles = project.isPresent() ? List.of() : inputs.filesOf(FileKind.RULES);
     NamedFiles named =
-        new NamedFiles(Optional.empty(), Optional.empty(), ruleFiles, Optional.ofNullable(routing));
-    return TeamFiles.beside(services.directory(), named).monitoring();
+        new NamedFiles(
+            system.file(), profileOption.file(), ruleFiles, Optional.ofNullable(routing));
+    return project
+        .map(each -> TeamFiles.completedBy(each, named))
+        .orElseGet(() -> TeamFiles.beside(Project.findValid(services.directory()), named));
   }
 
   /** Named files get the pagers of their projects, as in {@code skew audit}. */
@@ -194,29 +196,33 @@ public final class CheckCommand extends CliCommand {
         : Optional.empty();
   }
 
-  /** One object for each file. The first also has the audit. */
-  private void printJson(List<CheckedFile> checked, CheckReport report, DrillChecks drills) {
+  /** One object for each file. The first also has the audit and the files used. */
+  private void printJson(
+      List<CheckedFile> checked, CheckReport report, DrillChecks drills, FilesUsed used) {
     for (CheckedFile each : checked) {
       console.printJson(
           json -> {
             write(json, each, report, drills.of(each.file()));
             if (each.file().equals(checked.get(0).file())) {
               report.wiring().ifPresent(wiring -> wiring.writeTo(json));
+              used.writeTo(json);
             }
           });
     }
   }
 
-  private void printText(List<CheckedFile> checked, CheckReport report, DrillChecks drills) {
+  private void printText(
+      List<CheckedFile> checked, CheckReport report, DrillChecks drills, FilesUsed used) {
     CheckDocument document = new CheckDocument(checked, report, drills, services.program());
     TerminalWriter.write(
         document.at(System.currentTimeMillis(), verbose), LocalJob.printer(console));
+    console.print(used);
     checked.forEach(each -> each.problems().forEach(console.err()::println));
   }
 
   private boolean namesMonitoring(List<Path> paths, CheckInputs inputs) {
     return routing != null
-        || profileOption.isGiven()
+        || profileOption.file().isPresent()
         || !rules.isEmpty()
         || inputs.all().stream()
             .anyMatch(each -> each.kind() != FileKind.SCENARIO && paths.contains(each.file()));
@@ -229,13 +235,13 @@ public final class CheckCommand extends CliCommand {
   }
 
   /** The profile of the option, the only one among the files, or else that of the system. */
-  private MonitoringProfile profile(CheckInputs inputs) {
+  private MonitoringProfile profile(CheckInputs inputs, TeamFiles team) {
     List<CheckInputs.Input> found =
         inputs.all().stream().filter(each -> each.kind() == FileKind.PROFILE).toList();
-    boolean hasRules = inputs.all().stream().anyMatch(each -> each.kind() == FileKind.RULES);
+    boolean hasRules = !inputs.filesOf(FileKind.RULES).isEmpty();
     Optional<Scenario> given = system.given(model.value());
-    if (profileOption.isGiven()) {
-      return profileOption.apply(given.orElse(ReferenceSeries.scenario()), console).monitoring();
+    if (profileOption.file().isPresent()) {
+      return team.withNames(given.orElse(ReferenceSeries.scenario()), console::warn).monitoring();
     }
     if (found.size() != 1 || !hasRules) {
       return given.map(Scenario::monitoring).orElse(MonitoringProfile.DEFAULT);

@@ -8,7 +8,6 @@ import dev.skew.monitoring.input.FoundRouting;
 import dev.skew.monitoring.input.FoundRules;
 import dev.skew.monitoring.input.MonitoringDirectory;
 import dev.skew.monitoring.repository.RepositoryFile;
-import dev.skew.observe.pager.PagerComments;
 import dev.skew.observe.pager.Routing;
 import dev.skew.project.Project;
 import dev.skew.rehearse.catalog.ScenarioBase;
@@ -46,9 +45,11 @@ final class CheckInputs {
   private final List<MonitoringDirectory> directories = new ArrayList<>();
   private final List<RepositoryFile> monitoring = new ArrayList<>();
   private final List<String> ruleNotes = new ArrayList<>();
+  private final Optional<Project> project;
   private long characters;
 
-  CheckInputs(List<Path> arguments, @Nullable Path routing) {
+  CheckInputs(List<Path> arguments, @Nullable Path routing, Optional<Project> project) {
+    this.project = project;
     for (Path argument : arguments) {
       if (Files.isDirectory(argument)) {
         addDirectory(argument);
@@ -62,18 +63,8 @@ final class CheckInputs {
     }
   }
 
-  /** Gives the routing the comments for the pagers of its project. */
-  void addPagersOf(Project project) {
-    inputs.replaceAll(
-        each ->
-            project.routing().equals(Optional.of(each.file)) && each.problems.isEmpty()
-                ? new Input(
-                    each.file,
-                    PagerComments.addTo(each.text, project.pagers()),
-                    each.kind,
-                    each.problems,
-                    each.hasRoutingToo)
-                : each);
+  List<Path> filesOf(FileKind kind) {
+    return inputs.stream().filter(each -> each.kind == kind).map(Input::file).toList();
   }
 
   List<Input> all() {
@@ -82,9 +73,7 @@ final class CheckInputs {
 
   /** The files to audit; none unless there is exactly one routing. */
   List<RepositoryFile> audited() {
-    return inputs.stream().filter(each -> each.kind == FileKind.ROUTING).count() == 1
-        ? monitoring
-        : List.of();
+    return filesOf(FileKind.ROUTING).size() == 1 ? monitoring : List.of();
   }
 
   /** Notes on what was not checked. */
@@ -214,7 +203,8 @@ final class CheckInputs {
 
   private void add(Input input) {
     if (visited.add(input.file().toAbsolutePath().normalize())) {
-      inputs.add(input);
+      String text = project.map(each -> each.withPagers(input.file, input.text)).orElse(input.text);
+      inputs.add(new Input(input.file, text, input.kind, input.problems, input.hasRoutingToo));
       characters += input.text().length();
     }
     if (characters > InputFiles.MAX_TOTAL_CHARACTERS) {

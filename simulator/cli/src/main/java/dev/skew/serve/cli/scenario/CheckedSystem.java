@@ -30,6 +30,10 @@ final class CheckedSystem {
   /** Read once, because the file may be a pipe. */
   private @Nullable Scenario given;
 
+  Optional<Path> file() {
+    return Optional.ofNullable(file);
+  }
+
   /** The system of the option. */
   Optional<Scenario> given(@Nullable Model model) {
     if (file != null && given == null) {

@@ -158,7 +158,7 @@ public final class ServeCommand extends CliCommand {
   }
 
   private ProjectScenario read(Project found) {
-    TeamFiles files = TeamFiles.completedBy(found, NamedFiles.NONE);
+    TeamFiles files = TeamFiles.forOnCall(found, NamedFiles.NONE);
     files.announce(console);
     return ProjectScenario.read(files, console);
   }

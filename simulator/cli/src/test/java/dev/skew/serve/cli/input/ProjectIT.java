@@ -59,6 +59,7 @@ class ProjectIT {
                 Optional.of(moved.resolve("out/profile.yml")),
                 List.of(moved.resolve("my alerts")),
                 Optional.of(moved.resolve("am.yml")),
+                List.of(),
                 List.of(
                     moved.resolve("compose.yaml"),
                     moved.resolve("my alerts"),

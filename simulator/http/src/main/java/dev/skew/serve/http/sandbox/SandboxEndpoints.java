@@ -15,6 +15,7 @@ import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.scenario.Story;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.whatif.ScheduledAction;
+import dev.skew.runs.report.AlertWarnings;
 import dev.skew.serve.http.alertmanager.AlertShape;
 import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
@@ -136,7 +137,11 @@ public record SandboxEndpoints(
             AlertHandling.NONE),
         training == null || training.isHosted() ? pace(request.speed()) : training.initialPace(),
         InheritedHistory.NONE,
-        setup.notes().with(setup.untestableIn(scenario)).with(pushWarnings(call, setup))::writeTo);
+        setup
+                .notes()
+                .with(AlertWarnings.untestableIn(scenario, setup.alerting()))
+                .with(pushWarnings(call, setup))
+            ::writeTo);
   }
 
   private static List<String> pushWarnings(Call call, MonitoringSetup setup) {

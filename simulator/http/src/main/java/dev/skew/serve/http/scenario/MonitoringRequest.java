@@ -25,13 +25,27 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a request that hold rules and other monitoring files. */
+/**
+ * The fields of a request that hold rules and other monitoring files.
+ *
+ * @param notes say which of the files come from the server's project
+ */
 public record MonitoringRequest(
     @Nullable JsonNode rules,
     @Nullable String routing,
     @Nullable String profile,
     @Nullable List<SourceText> runbooks,
-    @Nullable List<SourceText> dashboards) {
+    @Nullable List<SourceText> dashboards,
+    List<String> notes) {
+
+  public MonitoringRequest(
+      @Nullable JsonNode rules,
+      @Nullable String routing,
+      @Nullable String profile,
+      @Nullable List<SourceText> runbooks,
+      @Nullable List<SourceText> dashboards) {
+    this(rules, routing, profile, runbooks, dashboards, List.of());
+  }
 
   public MonitoringRequest(
       @Nullable JsonNode rules, @Nullable String routing, @Nullable String profile) {
@@ -40,14 +54,16 @@ public record MonitoringRequest(
 
   /** The files that a recording contains. */
   public static MonitoringRequest of(Recording recording) {
-    ArrayNode files = JsonNodeFactory.instance.arrayNode();
-    recording
-        .rules()
-        .forEach(each -> files.addObject().put("name", each.name()).put("text", each.text()));
     return new MonitoringRequest(
-        files.isEmpty() ? null : files,
+        recording.rules().isEmpty() ? null : rulesField(recording.rules()),
         recording.routing().map(SourceText::text).orElse(null),
         recording.profile().map(SourceText::text).orElse(null));
+  }
+
+  static JsonNode rulesField(List<SourceText> rules) {
+    ArrayNode files = JsonNodeFactory.instance.arrayNode();
+    rules.forEach(each -> files.addObject().put("name", each.name()).put("text", each.text()));
+    return files;
   }
 
   /** The given profile, if any. */
@@ -83,7 +99,7 @@ public record MonitoringRequest(
       throw invalid("runbooks", e);
     }
     try {
-      return stored.read(scenario);
+      return stored.read(scenario).withRemarks(notes);
     } catch (BadFileException e) {
       throw invalid("rules", e);
     }

@@ -1,15 +1,15 @@
 package dev.skew.serve.http.scenario;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.pager.UnsentComments;
 import dev.skew.project.TeamFiles;
-import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.InputMessages;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.training.course.DrillFiles;
 import dev.skew.training.input.CourseReader;
 import dev.skew.training.input.FileOverrides;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,32 +19,43 @@ public record ProjectScenario(String name, String text, DrillFiles files) {
   /** Reads the files of a project, which has a system. */
   public static ProjectScenario read(TeamFiles team, InputMessages messages) {
     ScenarioFile file = ScenarioFile.read(team.inUse().system().orElseThrow(), null);
-    FileOverrides overrides =
-        new FileOverrides(
-            team.inUse().rules(),
-            team.routing(),
-            team.inUse().profile().map(InputFiles::profile),
-            Optional.empty());
-    return of(file.scenario(), file.text(), CourseReader.files(file, overrides, messages));
-  }
-
-  public static ProjectScenario of(Scenario scenario, String text, DrillFiles files) {
     return new ProjectScenario(
-        "project/" + scenario.name().replaceAll("[^\\w-]+", "-"), text, files);
+        "project/" + file.scenario().name().replaceAll("[^\\w-]+", "-"),
+        file.text(),
+        CourseReader.files(file, FileOverrides.of(team, Optional.empty()), messages));
   }
 
-  /** A request with these files in place of those that it lacks. */
+  /** A request with these files in place of those that it lacks, and a note that names them. */
   MonitoringRequest complete(MonitoringRequest given) {
-    ArrayNode rules = JsonNodeFactory.instance.arrayNode();
-    files
-        .rules()
-        .forEach(each -> rules.addObject().put("name", each.name()).put("text", each.text()));
+    boolean usesRules = RuleField.isAbsent(given.rules()) && !files.rules().isEmpty();
+    List<String> used = new ArrayList<>(List.of("system"));
+    if (given.profile() == null && !files.profile().isEmpty()) {
+      used.add("profile");
+    }
+    if (usesRules) {
+      used.add("rules");
+    }
+    if (given.routing() == null && !files.routing().isEmpty()) {
+      used.add("routing");
+    }
     return new MonitoringRequest(
-        RuleField.isAbsent(given.rules()) && !rules.isEmpty() ? rules : given.rules(),
-        either(given.routing(), files.routing()),
+        usesRules ? MonitoringRequest.rulesField(files.rules()) : given.rules(),
+        either(usesRules ? withAudit(given.routing()) : given.routing(), files.routing()),
         either(given.profile(), files.profile()),
         given.runbooks() == null ? files.runbooks() : given.runbooks(),
-        given.dashboards() == null ? files.dashboards() : given.dashboards());
+        given.dashboards() == null ? files.dashboards() : given.dashboards(),
+        List.of("using this project's " + String.join(", ", used)));
+  }
+
+  /** Another routing does not deliver the alerts that Prometheus never sends. */
+  private @Nullable String withAudit(@Nullable String routing) {
+    try {
+      return routing == null
+          ? null
+          : UnsentComments.addTo(routing, UnsentComments.in(name, files.routing()));
+    } catch (BadFileException e) {
+      throw MonitoringRequest.invalid("routing", e);
+    }
   }
 
   private static @Nullable String either(@Nullable String given, String own) {

@@ -4,6 +4,7 @@ import dev.skew.alerts.tuning.Tuning;
 import dev.skew.alerts.tuning.Tuning.RuleTuning;
 import dev.skew.history.report.HistorySections;
 import dev.skew.history.report.ReportedRule;
+import dev.skew.kernel.text.Opening;
 import dev.skew.map.report.ComponentSections;
 import dev.skew.map.report.MapGraph;
 import dev.skew.map.report.MapSections;
@@ -56,13 +57,17 @@ public final class TuneDocument {
   /** A map is reviewed in short unless the report is detailed. */
   public Document forTerminal() {
     return tuning.map().isPresent() && !isDetailed
-        ? new Document(report.title(), opening.withTitle(), shortReview(/* hasRest= */ false))
+        ? document(report.title(), opening.withTitle(), shortReview(/* hasRest= */ false))
         : withEvidence(isDetailed);
   }
 
   /** For the log of a CI job, whose reader cannot ask for more. */
   Document forLog() {
     return withEvidence(/* hasRest= */ true);
+  }
+
+  private Document document(String title, Opening start, List<Block> blocks) {
+    return report.filesUsed().addTo(new Document(title, start, blocks));
   }
 
   private Document withEvidence(boolean hasRest) {
@@ -74,7 +79,7 @@ public final class TuneDocument {
     blocks.addAll(answer(/* isBrief= */ false));
     blocks.addAll(TuneMatrix.withLegend(report.matrices(isDetailed)));
     blocks.addAll(evidence(map().map(MapSections::all)));
-    return new Document(report.title(), opening.withTitle(), blocks);
+    return document(report.title(), opening.withTitle(), blocks);
   }
 
   /** For a pull request: the answer, and the main evidence folded. */
@@ -89,7 +94,7 @@ public final class TuneDocument {
     folded.addAll(briefEvidence());
     List<Block> open = List.copyOf(blocks);
     folded.stream().filter(each -> !open.contains(each)).forEach(each -> blocks.add(each.folded()));
-    return new Document("Alert rules: " + report.title(), opening.opening(), blocks);
+    return document("Alert rules: " + report.title(), opening.opening(), blocks);
   }
 
   /** The first tasks of a map, the answers to what the user has asked, and what qualifies them. */
@@ -128,7 +133,7 @@ public final class TuneDocument {
     history().map(HistorySections::charts).ifPresent(blocks::add);
     pageDetails().forEach(each -> blocks.add(each.folded()));
     blocks.add(Paragraph.of(Tone.FAINT, "Brackets show 95 % confidence intervals."));
-    return new Document(report.title(), opening.opening(), blocks);
+    return document(report.title(), opening.opening(), blocks);
   }
 
   /** The review stands for the answer of a map, except for a comparison and requirements. */

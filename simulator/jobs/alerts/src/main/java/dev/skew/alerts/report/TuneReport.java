@@ -18,6 +18,7 @@ import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.pager.Routing;
+import dev.skew.project.FilesUsed;
 import dev.skew.project.WiringReport;
 import dev.skew.rehearse.adopt.AssumedBinding;
 import dev.skew.rehearse.adopt.ProfileProposal;
@@ -58,7 +59,8 @@ public record TuneReport(
     Optional<MapCommands> commands,
     Map<String, TuningTrial> examples,
     Optional<WiringReport> wiring,
-    List<ChartTemplate> templates) {
+    List<ChartTemplate> templates,
+    FilesUsed filesUsed) {
   /** A report that is not detailed has the matrices and names of at most this many groups. */
   static final int MAX_GROUPS = 3;
 
@@ -89,10 +91,12 @@ public record TuneReport(
         Optional.empty(),
         Map.of(),
         Optional.empty(),
-        List.of());
+        List.of(),
+        FilesUsed.NONE);
   }
 
-  public TuneReport with(MapCommands other) {
+  /** The report with what only the caller of the job knows. */
+  public TuneReport with(MapCommands other, FilesUsed used) {
     return new TuneReport(
         file,
         findings,
@@ -105,7 +109,8 @@ public record TuneReport(
         Optional.of(other),
         examples,
         wiring,
-        templates);
+        templates,
+        used);
   }
 
   public TuneReport with(Map<String, TuningTrial> runs, Optional<WiringReport> audit) {
@@ -121,7 +126,8 @@ public record TuneReport(
         commands,
         runs,
         audit,
-        templates);
+        templates,
+        filesUsed);
   }
 
   public TuneReport withTemplates(List<ChartTemplate> others) {
@@ -137,7 +143,8 @@ public record TuneReport(
         commands,
         examples,
         wiring,
-        others);
+        others,
+        filesUsed);
   }
 
   /** How the recommendations are written. */

@@ -17,6 +17,7 @@ final class TuneReportJson {
         .put("changes", TuneRecommendations.text(report))
         .put("confirmingProfile", TuneReport.confirmingProfile(report.assumed()))
         .putObjects("assumed", report.assumed(), CheckedRules::assumption);
+    report.filesUsed().writeTo(json);
     CheckedRules.writeFindings(json, report.findings());
     report.wiring().ifPresent(each -> each.writeTo(json));
     TuningJson.write(json, report.tuning(), report.changes());

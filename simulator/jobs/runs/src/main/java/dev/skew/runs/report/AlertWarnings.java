@@ -1,16 +1,21 @@
 package dev.skew.runs.report;
 
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RuleErrors;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -56,5 +61,22 @@ public record AlertWarnings(
           Sentences.count(all.size() - shown.size(), "more alert") + " not tested; see skew check");
     }
     return shown;
+  }
+
+  /**
+   * A warning for each of the team's alerts that reads series which a scenario does not have. A run
+   * has only the names of its profile, and adopts none from the rules.
+   */
+  public static List<String> untestableIn(Scenario scenario, AlertingConfig config) {
+    List<RuleGroup> builtIn = scenario.builtInRules();
+    if (config.alerts().stream().allMatch(alert -> RuleSet.contains(builtIn, alert))) {
+      return List.of();
+    }
+    Adoption asWritten = Adoption.onSystem(config.rules(), List.of(), scenario, false);
+    IdentityHashMap<Rule, String> reasons = new IdentityHashMap<>(); // never iterated
+    asWritten.alerts().stream()
+        .filter(each -> !each.coverage().isTestable() && !RuleSet.contains(builtIn, each.rule()))
+        .forEach(each -> reasons.put(each.rule(), each.reason(config.skipped())));
+    return untested(config, rule -> Optional.ofNullable(reasons.get(rule)));
   }
 }

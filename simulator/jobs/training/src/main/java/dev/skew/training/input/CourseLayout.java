@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -73,16 +72,15 @@ public record CourseLayout(
     return rootOf(file).equals(own) ? own.resolve(DRILLS) : own;
   }
 
-  /**
-   * The caller must report its {@link #problems}.
-   *
-   * @param parts the file parts to look for
-   */
-  static CourseLayout of(Path root, Set<FilePart> parts, Optional<CourseProject> project) {
+  /** Looks for the parts that are not overridden. The caller must report its {@link #problems}. */
+  static CourseLayout of(Path root, FileOverrides overrides, Optional<CourseProject> project) {
     Map<FilePart, List<Path>> shared = new EnumMap<>(FilePart.class);
-    for (FilePart part : parts) {
+    for (FilePart part : overrides.partsOfCourse()) {
       List<Path> ofProject = project.map(each -> each.paths(part)).orElse(List.of());
       shared.put(part, ofProject.isEmpty() ? part.usualFilesIn(root) : ofProject);
+    }
+    if (!overrides.runbooks().isEmpty()) {
+      shared.put(FilePart.RUNBOOKS, overrides.runbooks());
     }
     Map<String, String> texts = new HashMap<>();
     List<CourseManifest> manifests =

@@ -66,6 +66,7 @@ record CourseProject(Path directory, ProjectManifest<Path> manifest) {
         paths(FilePart.PROFILE).stream().findFirst(),
         paths(FilePart.RULES),
         paths(FilePart.ROUTING).stream().findFirst(),
+        paths(FilePart.RUNBOOKS),
         manifest.monitoring(),
         manifest.pagers());
   }

@@ -9,6 +9,7 @@ import dev.skew.monitoring.input.ScenarioRules;
 import dev.skew.observe.pager.Routing;
 import dev.skew.project.FileLayout;
 import dev.skew.project.FilePart;
+import dev.skew.project.NamedFiles;
 import dev.skew.rehearse.catalog.ScenarioBase;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.scenario.DrillPart;
@@ -76,7 +77,7 @@ public final class CourseReader {
 
   private CourseReader(
       Path root, Optional<CourseProject> project, FileOverrides overrides, InputMessages messages) {
-    this.layout = CourseLayout.of(root, overrides.partsOfCourse(), project);
+    this.layout = CourseLayout.of(root, overrides, project);
     this.overrides = overrides;
     this.messages = messages;
   }
@@ -161,8 +162,7 @@ public final class CourseReader {
    * Whether {@code skew drill} plays a file as {@code skew train} does. Warns if a frozen model
    * leaves files beside the drill unused.
    */
-  public static boolean playsInCourse(
-      ScenarioFile file, FileOverrides overrides, InputMessages messages) {
+  public static boolean playsInCourse(ScenarioFile file, NamedFiles named, InputMessages messages) {
     if (isCourseDrill(file)) {
       return true;
     }
@@ -171,7 +171,7 @@ public final class CourseReader {
       return !filesBeside(file, EnumSet.allOf(FilePart.class)).isEmpty()
           && !BuiltIns.isScenario(file.file());
     }
-    List<Path> unused = filesBeside(file, overrides.partsOfCourse());
+    List<Path> unused = filesBeside(file, named.absentParts());
     if (!unused.isEmpty()) {
       messages.warn(
           "not using %s; to use them as skew train does, add \"level: 1\" to the drill section of %s"

@@ -5,6 +5,7 @@ import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.monitoring.input.ScenarioRules;
 import dev.skew.observe.pager.Routing;
 import dev.skew.project.FilePart;
+import dev.skew.project.TeamFiles;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
@@ -14,7 +15,6 @@ import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.DrillFiles;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,34 +24,31 @@ import java.util.Set;
  *
  * @param rules files, directories and built-in names
  * @param routing an Alertmanager configuration, which may contain credentials
+ * @param runbooks the project's, which a {@code course.yaml} or a drill can replace
  * @param history the length of the healthy monitoring data before the drill
  */
 public record FileOverrides(
     List<Path> rules,
     Optional<SourceText> routing,
     Optional<MonitoringProfile> profile,
+    List<Path> runbooks,
     Optional<Duration> history) {
 
   public static final FileOverrides NONE =
-      new FileOverrides(List.of(), Optional.empty(), Optional.empty(), Optional.empty());
+      new FileOverrides(List.of(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
   public FileOverrides {
     rules = List.copyOf(rules);
   }
 
+  public static FileOverrides of(TeamFiles team, Optional<Duration> history) {
+    return new FileOverrides(
+        team.inUse().rules(), team.routing(), team.profile(), team.runbooks(), history);
+  }
+
   /** The parts that are still read from the course. */
   Set<FilePart> partsOfCourse() {
-    Set<FilePart> parts = EnumSet.of(FilePart.RUNBOOKS, FilePart.DASHBOARDS);
-    if (rules.isEmpty()) {
-      parts.add(FilePart.RULES);
-    }
-    if (routing.isEmpty()) {
-      parts.add(FilePart.ROUTING);
-    }
-    if (profile.isEmpty()) {
-      parts.add(FilePart.PROFILE);
-    }
-    return parts;
+    return FilePart.otherThan(!rules.isEmpty(), routing.isPresent(), profile.isPresent());
   }
 
   /** The files of a drill, with these in their place. */

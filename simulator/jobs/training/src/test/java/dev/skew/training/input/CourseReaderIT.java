@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.observe.alert.Rule;
+import dev.skew.project.NamedFiles;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.SourceText;
@@ -176,11 +177,10 @@ class CourseReaderIT {
     files.write("plain.yaml", files.text("system.yaml") + "drill: {}");
     files.write("alone/plain.yaml", files.text("plain.yaml"));
 
-    assertThat(CourseReader.playsInCourse(scenario("plain.yaml"), FileOverrides.NONE, messages))
+    assertThat(CourseReader.playsInCourse(scenario("plain.yaml"), NamedFiles.NONE, messages))
         .isTrue();
     assertThat(single("plain.yaml", FileOverrides.NONE).files().rules()).isNotEmpty();
-    assertThat(
-            CourseReader.playsInCourse(scenario("alone/plain.yaml"), FileOverrides.NONE, messages))
+    assertThat(CourseReader.playsInCourse(scenario("alone/plain.yaml"), NamedFiles.NONE, messages))
         .isFalse();
   }
 
@@ -188,7 +188,7 @@ class CourseReaderIT {
   void theBuiltInRulesMakeNoCourseOfABuiltInScenario() {
     ScenarioFile builtIn = ScenarioFile.read(Path.of("truth-crisis"), null);
 
-    assertThat(CourseReader.playsInCourse(builtIn, FileOverrides.NONE, messages)).isFalse();
+    assertThat(CourseReader.playsInCourse(builtIn, NamedFiles.NONE, messages)).isFalse();
   }
 
   @Test
@@ -199,11 +199,8 @@ class CourseReaderIT {
     boolean isInCourse =
         CourseReader.playsInCourse(
             scenario("plain.yaml"),
-            new FileOverrides(
-                List.of(),
-                Optional.of(new SourceText("a.yml", "")),
-                Optional.empty(),
-                Optional.empty()),
+            new NamedFiles(
+                Optional.empty(), Optional.empty(), List.of(), Optional.of(Path.of("a.yml"))),
             messages);
 
     assertThat(isInCourse).isFalse();
@@ -230,6 +227,7 @@ class CourseReaderIT {
                 List.of(parent.resolve("rules.yml")),
                 Optional.of(routing),
                 kubePrometheus(),
+                List.of(),
                 Optional.empty()));
 
     assertThat(drill.alerting().alerts()).extracting(Rule::name).containsExactly("OrdersFailing");
@@ -243,7 +241,11 @@ class CourseReaderIT {
 
     FileOverrides withHistory =
         new FileOverrides(
-            List.of(), Optional.empty(), kubePrometheus(), Optional.of(Duration.ofHours(1)));
+            List.of(),
+            Optional.empty(),
+            kubePrometheus(),
+            List.of(),
+            Optional.of(Duration.ofHours(1)));
 
     CourseDrill drill = single(DRILL, withHistory);
 

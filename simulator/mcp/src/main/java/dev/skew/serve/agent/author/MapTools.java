@@ -15,11 +15,10 @@ import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
 import dev.skew.project.TeamFiles;
 import dev.skew.rehearse.init.Notes;
-import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.runs.document.Document;
 import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.job.OptionStyle;
 import dev.skew.serve.agent.Tool;
@@ -28,10 +27,10 @@ import dev.skew.setup.draft.Corrections;
 import dev.skew.setup.draft.MonitoringQuestions;
 import dev.skew.setup.project.ProjectWriter;
 import dev.skew.setup.project.StoredCorrections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The tool {@code map}, which asks what {@code skew tune} asks in the project's directory. */
 record MapTools(TeamSystem system) {
@@ -44,8 +43,11 @@ record MapTools(TeamSystem system) {
     TeamFiles files = TeamFiles.completedBy(project(), NamedFiles.NONE);
     TuneOptions options = options(arguments);
     MapStage until = options.until();
+    List<String> warnings = new ArrayList<>();
+    ScenarioFile file = ScenarioFile.read(files.inUse().system().orElseThrow(), null);
     var target =
-        new TuneTarget.OwnSystem(read(files.inUse()), options.faults(), true, Optional.empty());
+        new TuneTarget.OwnSystem(
+            files.asSystem(file, warnings::add), options.faults(), true, Optional.empty());
     RuleFiles rules = RuleFiles.onSystem(files.inUse().rules(), target.system().scenario());
     TuneRequest request = request(files, target, rules, options);
 
@@ -58,9 +60,10 @@ record MapTools(TeamSystem system) {
         arguments.path("show").isTextual()
             ? MapReply.View.valueOf(arguments.get("show").asText().toUpperCase(Locale.ROOT))
             : MapReply.View.usual(until, options.faults());
-    String reply =
-        TerminalWriter.text(new MapReply(report, until, questions(report, request)).document(view))
-            + Workspace.warnings(warnings(request));
+    request.notes().forEach(each -> warnings.add(String.valueOf(each)));
+    request.rules().skipped().forEach(each -> warnings.add(String.valueOf(each)));
+    Document content = new MapReply(report, until, questions(report, request)).document(view);
+    String reply = TerminalWriter.text(files.used().addTo(content)) + Workspace.warnings(warnings);
     return ToolText.page(reply, arguments.get("page").asInt());
   }
 
@@ -93,15 +96,6 @@ record MapTools(TeamSystem system) {
     return project;
   }
 
-  private static ScenarioFile read(NamedFiles files) {
-    ScenarioFile file = ScenarioFile.read(files.system().orElseThrow(), null);
-    Scenario scenario = file.asSystem();
-    return new ScenarioFile(
-        file.file(),
-        file.text(),
-        files.profile().map(InputFiles::profile).map(scenario::withMonitoring).orElse(scenario));
-  }
-
   private static TuneRequest request(
       TeamFiles files, TuneTarget target, RuleFiles rules, TuneOptions options) {
     Optional<SourceText> routing = files.routingFile();
@@ -115,11 +109,5 @@ record MapTools(TeamSystem system) {
         new TuneRequest.NoiseSources(Optional.empty(), Optional.empty(), options.policy()),
         options,
         OptionStyle.FIELDS);
-  }
-
-  private static List<String> warnings(TuneRequest request) {
-    return Stream.concat(request.notes().stream(), request.rules().skipped().stream())
-        .map(String::valueOf)
-        .toList();
   }
 }
