@@ -147,6 +147,9 @@ public final class ServeCommand extends CliCommand {
     Config withoutDefault = options.load(options.fromFile()).withoutPath("skew.scenarios");
     if (scenarios != null
         || preferUserScenarios(options.fromFile(), withoutDefault).hasPath("skew.scenarios")) {
+      if (project.findValid(services).isPresent()) {
+        console.note("not serving this project, because a directory of scenarios is set");
+      }
       return null;
     }
     try {
