@@ -69,11 +69,7 @@ public record AlertingConfig(
 
   /** The alerting rules, in file order. */
   public List<Rule.Alerting> alerts() {
-    return rules.stream()
-        .flatMap(group -> group.rules().stream())
-        .filter(Rule.Alerting.class::isInstance)
-        .map(Rule.Alerting.class::cast)
-        .toList();
+    return RuleGroup.alertsOf(rules);
   }
 
   @Override

@@ -76,8 +76,7 @@ record EmptyResultExplainer(Function<Expr, PromqlResult> evaluator) {
 
   /** Adds the {@code bool} modifier, so that a false comparison yields 0. */
   private static Expr asBool(Binary binary) {
-    return new Binary(
-        binary.operator(), binary.left(), binary.right(), true, binary.matching(), binary.span());
+    return binary.withBool(true);
   }
 
   private String describeThreshold(Binary binary) {

@@ -49,11 +49,7 @@ public final class RuleEditor {
   }
 
   private static List<Rule.Alerting> alerts(RuleFile file) {
-    return file.groups().stream()
-        .flatMap(group -> group.rules().stream())
-        .filter(Rule.Alerting.class::isInstance)
-        .map(Rule.Alerting.class::cast)
-        .toList();
+    return RuleGroup.alertsOf(file.groups());
   }
 
   /**

@@ -39,6 +39,15 @@ public record RuleGroup(
     this(file, name, intervalMillis, queryOffsetMillis, limit, rules, true);
   }
 
+  /** The alerting rules of some groups, in file order. */
+  public static List<Rule.Alerting> alertsOf(List<RuleGroup> groups) {
+    return groups.stream()
+        .flatMap(group -> group.rules.stream())
+        .filter(Rule.Alerting.class::isInstance)
+        .map(Rule.Alerting.class::cast)
+        .toList();
+  }
+
   /** Returns a copy with a different interval. */
   public RuleGroup every(long otherIntervalMillis) {
     return new RuleGroup(file, name, otherIntervalMillis, queryOffsetMillis, limit, rules);

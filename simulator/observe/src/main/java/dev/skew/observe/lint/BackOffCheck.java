@@ -47,18 +47,18 @@ final class BackOffCheck implements RuleLint.Check {
     String owner = delay.ownerLabel();
     List<Aggregate> aggregates =
         ExprTrees.walk(alert.expression(), Aggregate.class)
-            .filter(each -> ExprEdits.contains(each, call))
+            .filter(each -> ExprTrees.contains(each, call))
             .toList();
     boolean isShared = !aggregates.stream().allMatch(each -> ExprTrees.keeps(each, owner));
     // A longer window around this one can fill the gaps.
     if ((isShared && !isForAnyOne(alert, call, aggregates))
         || ExprTrees.walk(alert.expression(), Expr.Subquery.class)
-            .anyMatch(each -> ExprEdits.contains(each, call))) {
+            .anyMatch(each -> ExprTrees.contains(each, call))) {
       return;
     }
     Expr counted =
         aggregates.stream()
-            .filter(each -> ExprTrees.stripParens(each.operand()).equals(call))
+            .filter(each -> each.operand().withoutParens().equals(call))
             .filter(each -> !ExprTrees.ignoresValues(each))
             .<Expr>map(each -> each)
             .findFirst()
@@ -122,7 +122,7 @@ final class BackOffCheck implements RuleLint.Check {
         && aggregates.size() == 1
         && List.of(AggregateOperator.SUM, AggregateOperator.MAX)
             .contains(aggregates.get(0).operator())
-        && ExprTrees.stripParens(aggregates.get(0).operand()).equals(call)
+        && aggregates.get(0).operand().withoutParens().equals(call)
         && ExprTrees.walk(alert.expression(), Expr.Binary.class)
             .noneMatch(each -> ExprTrees.isDivision(each) && each.right().readsSeries());
   }

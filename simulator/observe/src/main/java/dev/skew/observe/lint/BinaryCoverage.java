@@ -75,7 +75,7 @@ final class BinaryCoverage {
 
   /** Recognizes {@code 0 * series}, a default that only borrows labels. */
   private static boolean isZero(Expr expression) {
-    Expr bare = ExprTrees.stripParens(expression);
+    Expr bare = expression.withoutParens();
     if (bare instanceof Binary product && product.operator() == BinaryOperator.MULTIPLY) {
       return isZero(product.left()) || isZero(product.right());
     }
@@ -102,12 +102,12 @@ final class BinaryCoverage {
 
   /** Whether an expression filters its series, other than to list the targets that are up. */
   private static boolean isFailureCondition(Expr expression) {
-    if (ExprTrees.stripParens(expression) instanceof VectorSelector selector
+    if (expression.withoutParens() instanceof VectorSelector selector
         && FAILURE_ONLY.matcher(selector.metric()).matches()) {
       return true;
     }
-    if (ExprTrees.stripParens(expression) instanceof Binary comparison
-        && ExprTrees.stripParens(comparison.left()) instanceof VectorSelector selector
+    if (expression.withoutParens() instanceof Binary comparison
+        && comparison.left().withoutParens() instanceof VectorSelector selector
         && (selector.metric().equals("up") || selector.metric().endsWith("_up"))
         && comparison.right() instanceof NumberLiteral number) {
       return switch (comparison.operator()) {

@@ -16,7 +16,7 @@ public record Comparison(Expr operand, BinaryOperator operator, Expr threshold) 
 
   /** The comparison that an expression is, unless it has the {@code bool} modifier. */
   public static Optional<Comparison> filtering(Expr expression) {
-    return ExprTrees.stripParens(expression) instanceof Binary binary
+    return expression.withoutParens() instanceof Binary binary
             && binary.operator().isComparison()
             && !binary.isBool()
         ? Optional.of(of(binary))
@@ -38,7 +38,7 @@ public record Comparison(Expr operand, BinaryOperator operator, Expr threshold) 
   public static Expr unfiltered(Expr expression) {
     return filtering(expression)
         .map(each -> unfiltered(each.operand))
-        .orElseGet(() -> ExprTrees.stripParens(expression));
+        .orElseGet(() -> expression.withoutParens());
   }
 
   public boolean isAbove() {

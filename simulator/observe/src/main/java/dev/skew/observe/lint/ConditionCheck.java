@@ -8,6 +8,7 @@ import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.ValueType;
 import java.util.List;
@@ -55,19 +56,10 @@ final class ConditionCheck implements RuleLint.Check {
       return;
     }
     String suggestion = "add a comparison with a threshold";
-    if (ExprTrees.stripParens(expression) instanceof Binary binary
+    if (expression.withoutParens() instanceof Binary binary
         && binary.isBool()
         && ExprTrees.isVector(binary)) {
-      suggestion =
-          findings.replacing(
-              binary,
-              new Binary(
-                  binary.operator(),
-                  binary.left(),
-                  binary.right(),
-                  false,
-                  binary.matching(),
-                  binary.span()));
+      suggestion = findings.replacing(binary, binary.withBool(false));
     }
     findings.add(
         LintKind.ALWAYS_FIRES,
@@ -127,7 +119,7 @@ final class ConditionCheck implements RuleLint.Check {
 
   /** NaN is unequal to everything, so only {@code !=} keeps it. */
   private static void checkNan(Expr expression, FindingCollector findings) {
-    if (ExprTrees.stripParens(expression) instanceof Binary binary
+    if (expression.withoutParens() instanceof Binary binary
         && binary.operator() == BinaryOperator.NOT_EQUAL) {
       ExprTrees.walk(binary.left(), Binary.class)
           .filter(

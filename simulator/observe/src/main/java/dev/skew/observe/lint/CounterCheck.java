@@ -12,6 +12,7 @@ import dev.skew.observe.promql.Expr.Call;
 import dev.skew.observe.promql.Expr.MatrixSelector;
 import dev.skew.observe.promql.Expr.Subquery;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -62,9 +63,9 @@ final class CounterCheck implements RuleLint.Check {
             findings.replacing(call, fixed));
       }
     } else if (range instanceof Subquery subquery
-        && ExprTrees.stripParens(subquery.inner()) instanceof Aggregate sum
+        && subquery.inner().withoutParens() instanceof Aggregate sum
         && sum.operator() == AggregateOperator.SUM
-        && ExprTrees.stripParens(sum.operand()) instanceof VectorSelector counter) {
+        && sum.operand().withoutParens() instanceof VectorSelector counter) {
       Expr rate =
           ExprEdits.call(
               function, new MatrixSelector(counter, subquery.rangeMillis(), call.span()));
@@ -86,7 +87,7 @@ final class CounterCheck implements RuleLint.Check {
    * @param isSole whether no other condition can raise the alert
    */
   private static void checkCondition(Expr condition, boolean isSole, FindingCollector findings) {
-    if (ExprTrees.stripParens(condition) instanceof Binary set && set.operator().isSet()) {
+    if (condition.withoutParens() instanceof Binary set && set.operator().isSet()) {
       if (set.operator() == BinaryOperator.OR) {
         set.children().forEach(each -> checkCondition(each, false, findings));
       } else if (ExprTrees.walk(set.left()).anyMatch(ExprTrees::isDivision)) {
@@ -95,7 +96,7 @@ final class CounterCheck implements RuleLint.Check {
       }
       return;
     }
-    Expr bare = ExprTrees.stripParens(condition);
+    Expr bare = condition.withoutParens();
     if (ExprTrees.isCall(bare, RELABELING)) {
       checkCondition(bare.children().get(0), isSole, findings);
     }
@@ -104,19 +105,16 @@ final class CounterCheck implements RuleLint.Check {
     filter.ifPresent(each -> checkComparison(each, isSole, findings));
     filter
         .map(Comparison::operand)
-        .filter(each -> ExprTrees.isCall(ExprTrees.stripParens(each), RELABELING))
+        .filter(each -> ExprTrees.isCall(each.withoutParens(), RELABELING))
         .ifPresent(each -> checkCondition(each, isSole, findings));
   }
 
   private static void checkComparison(
       Comparison comparison, boolean isSole, FindingCollector findings) {
     boolean isQuantile =
-        ExprTrees.isCall(
-            ExprTrees.stripParens(comparison.operand()), List.of("histogram_quantile"));
+        ExprTrees.isCall(comparison.operand().withoutParens(), List.of("histogram_quantile"));
     Expr operand =
-        isQuantile
-            ? ExprTrees.stripParens(comparison.operand()).children().get(1)
-            : comparison.operand();
+        isQuantile ? comparison.operand().withoutParens().children().get(1) : comparison.operand();
     List<VectorSelector> selectors = ExprTrees.walk(operand, VectorSelector.class).toList();
     boolean isRatio =
         isQuantile

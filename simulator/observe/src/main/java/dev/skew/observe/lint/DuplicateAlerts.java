@@ -5,6 +5,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.template.AlertTemplate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,9 +27,7 @@ final class DuplicateAlerts {
 
   void add(Rule.Alerting alert, RuleGroup group) {
     Expr shape =
-        ExprEdits.replaceSelectors(
-            alert.expression(),
-            each -> new VectorSelector(each.metric(), List.of(), each.shift(), each.span()));
+        ExprEdits.replaceSelectors(alert.expression(), each -> each.withMatchers(List.of()));
     List<Rule> earlier =
         byShape.computeIfAbsent(
             List.of(group.file(), alert.name(), AlertTemplate.texts(alert.labels()), shape),

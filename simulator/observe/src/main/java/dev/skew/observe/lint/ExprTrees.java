@@ -8,7 +8,6 @@ import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.Call;
 import dev.skew.observe.promql.Expr.Matching;
 import dev.skew.observe.promql.Expr.MatrixSelector;
-import dev.skew.observe.promql.Expr.Parens;
 import dev.skew.observe.promql.Expr.Unary;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
@@ -45,8 +44,10 @@ public final class ExprTrees {
     return walk(expression).filter(type::isInstance).map(type::cast);
   }
 
-  public static Expr stripParens(Expr expression) {
-    return expression instanceof Parens parens ? stripParens(parens.inner()) : expression;
+  /** Whether a node is in a tree. Equal nodes at other positions do not count. */
+  @SuppressWarnings("ReferenceEquality")
+  static boolean contains(Expr tree, Expr node) {
+    return walk(tree).anyMatch(each -> each == node);
   }
 
   static boolean isVector(Expr expression) {
@@ -67,24 +68,20 @@ public final class ExprTrees {
         && matching.many() == Matching.Many.NONE;
   }
 
-  public static boolean matchesOn(Binary binary, String label) {
-    return binary.matching().labels().contains(label) == binary.matching().isOn();
-  }
-
   /** Whether each series is paired with itself because the operands are written alike. */
   static boolean hasEqualOperands(Binary binary) {
     return matchesAllLabels(binary)
-        && stripParens(binary.left()).equals(stripParens(binary.right()));
+        && binary.left().withoutParens().equals(binary.right().withoutParens());
   }
 
   /** Whether the result of an aggregation keeps a label of its operand. */
   public static boolean keeps(Aggregate aggregate, String label) {
     return aggregate.operator() == AggregateOperator.TOPK
         || aggregate.operator() == AggregateOperator.BOTTOMK
-        || aggregate.grouping().labels().contains(label) != aggregate.grouping().isWithout();
+        || aggregate.grouping().keeps(label);
   }
 
-  static boolean isDivision(Expr expression) {
+  public static boolean isDivision(Expr expression) {
     return expression instanceof Binary binary && binary.operator() == BinaryOperator.DIVIDE;
   }
 
@@ -107,7 +104,7 @@ public final class ExprTrees {
 
   /** The operands of the outermost {@code or}, or else the expression. */
   static List<Expr> alternatives(Expr expression) {
-    Expr bare = stripParens(expression);
+    Expr bare = expression.withoutParens();
     return bare instanceof Binary binary && binary.operator() == BinaryOperator.OR
         ? binary.children().stream().flatMap(each -> alternatives(each).stream()).toList()
         : List.of(bare);
@@ -141,7 +138,7 @@ public final class ExprTrees {
 
   /** An expression without its multiplications by scalars. */
   static Expr withoutFactor(Expr expression) {
-    Expr bare = stripParens(expression);
+    Expr bare = expression.withoutParens();
     return bare instanceof Binary product
             && product.operator() == BinaryOperator.MULTIPLY
             && isVector(product.left()) != isVector(product.right())
@@ -151,7 +148,7 @@ public final class ExprTrees {
 
   /** Returns the selector whose series map one-to-one to the expression's, or null. */
   static @Nullable VectorSelector selected(Expr expression) {
-    Expr bare = stripParens(expression);
+    Expr bare = expression.withoutParens();
     if (bare instanceof VectorSelector selector) {
       return selector;
     }

@@ -3,6 +3,7 @@ package dev.skew.observe.lint;
 import dev.skew.kernel.text.Problem;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.promql.PromqlEngine;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +67,7 @@ final class FindingCollector {
     return ExprTrees.walk(expression, Expr.Binary.class)
         .filter(each -> each.children().stream().allMatch(ExprTrees::isVector))
         .flatMap(each -> each.children().stream())
-        .anyMatch(operand -> ExprEdits.contains(operand, part));
+        .anyMatch(operand -> ExprTrees.contains(operand, part));
   }
 
   /** Adds a finding about a part that returns no series. */

@@ -9,6 +9,7 @@ import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.NumberLiteral;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.telemetry.Labels;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -136,7 +137,7 @@ final class GaugeCheck implements RuleLint.Check {
   private static void checkState(Rule rule, Binary binary, FindingCollector findings) {
     Comparison comparison = Comparison.filtering(binary).orElse(null);
     if (comparison == null
-        || !(ExprTrees.stripParens(comparison.operand()) instanceof VectorSelector selector)) {
+        || !(comparison.operand().withoutParens() instanceof VectorSelector selector)) {
       return;
     }
     Trait.States states =

@@ -1,144 +1,89 @@
 package dev.skew.observe.lint;
 
+import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.Call;
-import dev.skew.observe.promql.Expr.Matching;
 import dev.skew.observe.promql.Expr.StringLiteral;
 import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.promql.PromqlEngine;
-import dev.skew.observe.promql.ValueType;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The label names that the series of an expression may have.
  *
- * @param isOpen whether {@code names} lists the excluded labels instead of the only possible ones
+ * @param added the labels that a rule sets on them
  */
-record LabelSet(boolean isOpen, Set<String> names) {
+record LabelSet(Expr expression, Collection<String> added) {
 
-  private static final LabelSet NONE = new LabelSet(false, Set.of());
+  /** Stands for all the labels that an expression does not mention. */
+  private static final String ANY_OTHER = "";
+
+  static LabelSet of(Expr expression) {
+    return new LabelSet(expression, List.of());
+  }
 
   boolean mayHave(String name) {
-    return names.contains(name) != isOpen;
+    return added.contains(name) || mayHave(expression, name);
   }
 
   /** Whether the series have no labels, so that there is at most one. */
   boolean isEmpty() {
-    return !isOpen && names.isEmpty();
+    return added.isEmpty()
+        && !mayHave(ANY_OTHER)
+        && ExprTrees.walk(expression).flatMap(LabelSet::mentionedBy).noneMatch(this::mayHave);
   }
 
-  LabelSet with(Collection<String> added) {
-    return listing(added, !isOpen);
+  private static boolean mayHave(Expr node, String name) {
+    if (node instanceof VectorSelector selector) {
+      return !selector.matchers().contains(LabelMatcher.equal(name, ""));
+    }
+    return writtenBy(node).anyMatch(name::equals)
+        || sourcesOf(node, name).anyMatch(source -> mayHave(source, name));
   }
 
-  private LabelSet without(Collection<String> removed) {
-    return listing(removed, isOpen);
+  /** The operands from which the result can take a label. */
+  private static Stream<Expr> sourcesOf(Expr node, String name) {
+    Stream<Expr> copying =
+        node.children().stream().filter(operand -> LabelFlow.copies(node, operand, name));
+    if (node instanceof Call call) {
+      return isAbsence(call)
+          ? Stream.empty()
+          : ExprTrees.isCall(call, List.of("info")) ? Stream.of(call.arguments().get(0)) : copying;
+    }
+    // The right side of a pair has a label only if the left side has it.
+    return node instanceof Binary binary && binary.operator() != BinaryOperator.OR
+        ? copying.limit(1)
+        : copying;
   }
 
-  private LabelSet listing(Collection<String> others, boolean isListed) {
-    Set<String> changed = new HashSet<>(names);
-    if (isListed) {
-      changed.addAll(others);
-    } else {
-      changed.removeAll(others);
+  /** The labels that an operation may add. One of its string arguments names such a label. */
+  private static Stream<String> writtenBy(Expr node) {
+    if (node instanceof Binary binary) {
+      return binary.matching().included().stream();
     }
-    return new LabelSet(isOpen, changed);
-  }
-
-  private LabelSet keeping(Collection<String> kept) {
-    return new LabelSet(false, new HashSet<>(kept.stream().filter(this::mayHave).toList()));
-  }
-
-  private LabelSet or(LabelSet other) {
-    if (isOpen && other.isOpen) {
-      return with(names.stream().filter(other::mayHave).toList());
+    if (node instanceof Call call && isAbsence(call)) {
+      return Stream.ofNullable(ExprTrees.selected(call.arguments().get(0)))
+          .flatMap(selector -> selector.matchers().stream())
+          .map(LabelMatcher::name);
     }
-    return other.isOpen ? other.with(names) : with(other.names);
-  }
-
-  static LabelSet of(Expr expression) {
-    if (expression instanceof VectorSelector selector) {
-      List<String> absent =
-          selector.matchers().stream()
-              .filter(each -> each.kind() == LabelMatcher.Kind.EQUAL && each.value().isEmpty())
-              .map(LabelMatcher::name)
-              .toList();
-      return new LabelSet(true, new HashSet<>(absent));
-    }
-    if (expression instanceof Aggregate aggregate) {
-      return of(aggregate);
-    }
-    if (expression instanceof Binary binary) {
-      return of(binary);
-    }
-    if (expression instanceof Call call) {
-      return of(call);
-    }
-    return expression.children().isEmpty() ? NONE : of(expression.children().get(0));
-  }
-
-  private static LabelSet of(Aggregate aggregate) {
-    LabelSet operand = of(aggregate.operand());
-
-    List<String> labels = aggregate.grouping().labels();
-    LabelSet grouped =
-        aggregate.grouping().isWithout() ? operand.without(labels) : operand.keeping(labels);
-    return switch (aggregate.operator()) {
-      case TOPK, BOTTOMK -> operand;
-      case COUNT_VALUES -> grouped.with(stringArguments(aggregate.children()));
-      default -> grouped;
-    };
-  }
-
-  private static LabelSet of(Binary binary) {
-    if (!ExprTrees.isVector(binary.left()) || !ExprTrees.isVector(binary.right())) {
-      return of(ExprTrees.isVector(binary.left()) ? binary.left() : binary.right());
-    }
-    LabelSet left = of(binary.left());
-    LabelSet right = of(binary.right());
-    Matching matching = binary.matching();
-    if (binary.operator().isSet()) {
-      return binary.operator().symbol().equals("or") ? left.or(right) : left;
-    }
-    return switch (matching.many()) {
-      case LEFT -> left.with(matching.included());
-      case RIGHT -> right.with(matching.included());
-      case NONE ->
-          matching.isOn() ? left.keeping(matching.labels()) : left.without(matching.labels());
-    };
-  }
-
-  private static LabelSet of(Call call) {
-    String name = call.function().name();
-    if (name.startsWith("absent")) {
-      VectorSelector selector = ExprTrees.selected(call.arguments().get(0));
-      return selector == null
-          ? NONE
-          : NONE.with(selector.matchers().stream().map(LabelMatcher::name).toList());
-    }
-    for (Expr each : call.arguments()) {
-      ValueType type = PromqlEngine.typeOf(each);
-      if (type == ValueType.VECTOR || type == ValueType.MATRIX) {
-        LabelSet labels = of(each);
-        return name.equals("histogram_quantile")
-            ? labels.without(List.of("le"))
-            : labels.with(stringArguments(call.arguments()));
-      }
-    }
-    return NONE;
-  }
-
-  /** Returns the string arguments, one of which names the created label. */
-  private static List<String> stringArguments(List<Expr> arguments) {
-    return arguments.stream()
+    return node.children().stream()
         .filter(StringLiteral.class::isInstance)
-        .map(each -> ((StringLiteral) each).value())
-        .toList();
+        .map(each -> ((StringLiteral) each).value());
+  }
+
+  private static Stream<String> mentionedBy(Expr node) {
+    List<String> listed =
+        node instanceof Aggregate aggregate
+            ? aggregate.grouping().labels()
+            : node instanceof Binary binary ? binary.matching().labels() : List.of();
+    return Stream.concat(listed.stream(), writtenBy(node));
+  }
+
+  private static boolean isAbsence(Call call) {
+    return call.function().name().startsWith("absent");
   }
 }

@@ -101,7 +101,7 @@ final class MatchingCheck implements RuleLint.Check {
     for (LabelMatcher one : matchers(binary.left(), context)) {
       right.stream()
           .filter(
-              other -> ExprTrees.matchesOn(binary, one.name()) && Selectors.contradict(one, other))
+              other -> binary.matching().compares(one.name()) && Selectors.contradict(one, other))
           .forEach(other -> conflicts.put(one.name(), one + " with " + other));
     }
     if (conflicts.isEmpty()) {
@@ -114,16 +114,7 @@ final class MatchingCheck implements RuleLint.Check {
     Matching ignoring = new Matching(false, names, Matching.Many.NONE, List.of());
     return Optional.of(
         ExprTrees.matchesAllLabels(binary) && Collections.disjoint(names, ALWAYS_PRESENT)
-            ? new Flaw(
-                LintKind.NO_PARTNER,
-                reason,
-                new Binary(
-                    binary.operator(),
-                    binary.left(),
-                    binary.right(),
-                    binary.isBool(),
-                    ignoring,
-                    binary.span()))
+            ? new Flaw(LintKind.NO_PARTNER, reason, binary.withMatching(ignoring))
             : new Flaw(LintKind.NO_PARTNER, reason, REMATCH));
   }
 
@@ -155,7 +146,7 @@ final class MatchingCheck implements RuleLint.Check {
     }
     LabelSet possible = possibleLabels(other, context);
     return labels.stream()
-        .filter(name -> ExprTrees.matchesOn(binary, name))
+        .filter(name -> binary.matching().compares(name))
         .filter(
             name -> !possible.mayHave(name) || SelectorCheck.lacksDimension(other, name, context))
         .toList();
@@ -168,7 +159,7 @@ final class MatchingCheck implements RuleLint.Check {
       if (writers.size() == 1
           && writers.get(0) instanceof Rule.Recording rule
           && !rule.expression().readsSeries()) {
-        return LabelSet.of(rule.expression()).with(rule.labels().names());
+        return new LabelSet(rule.expression(), rule.labels().names());
       }
     }
     return LabelSet.of(operand);

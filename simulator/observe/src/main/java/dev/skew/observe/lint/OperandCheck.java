@@ -8,6 +8,7 @@ import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.List;
 import java.util.Optional;
@@ -41,12 +42,12 @@ final class OperandCheck implements RuleLint.Check {
         || !ratio.right().readsSeries()) {
       return;
     }
-    Expr divisor = ExprTrees.stripParens(ratio.right());
+    Expr divisor = ratio.right().withoutParens();
     Expr whole =
-        divisor.equals(ExprTrees.stripParens(binary.left()))
+        divisor.equals(binary.left().withoutParens())
             ? binary.left()
             : ExprTrees.withoutFactor(binary.left());
-    if (divisor.equals(ExprTrees.stripParens(whole))) {
+    if (divisor.equals(whole.withoutParens())) {
       Binary difference = ExprEdits.binary(whole, BinaryOperator.SUBTRACT, ratio.left());
       Binary share = ExprEdits.binary(difference, BinaryOperator.DIVIDE, ratio.right());
       Expr scaled = ExprEdits.replace(binary.right(), ratio, share);
@@ -106,7 +107,7 @@ final class OperandCheck implements RuleLint.Check {
   }
 
   private static Expr.@Nullable VectorSelector summed(Expr operand) {
-    return ExprTrees.stripParens(operand) instanceof Aggregate sum
+    return operand.withoutParens() instanceof Aggregate sum
         ? ExprTrees.selected(sum.operand())
         : null;
   }
@@ -138,7 +139,7 @@ final class OperandCheck implements RuleLint.Check {
     }
     Aggregate around =
         ExprTrees.walk(rule.expression(), Aggregate.class)
-            .filter(each -> ExprEdits.contains(each, binary))
+            .filter(each -> ExprTrees.contains(each, binary))
             .reduce((outer, inner) -> inner)
             .orElse(null);
     if (around == null) {
@@ -147,7 +148,7 @@ final class OperandCheck implements RuleLint.Check {
     }
     boolean movesInward =
         around.operator() == AggregateOperator.SUM
-            && ExprTrees.stripParens(around.operand()).equals(binary)
+            && around.operand().withoutParens().equals(binary)
             && narrowing.stream().noneMatch(label -> ExprTrees.keeps(around, label));
     return Optional.of(
         movesInward

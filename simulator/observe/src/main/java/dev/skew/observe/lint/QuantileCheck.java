@@ -34,7 +34,7 @@ final class QuantileCheck implements RuleLint.Check {
    * mistake.
    */
   private static void noteBareMetric(Expr buckets, FindingCollector findings) {
-    if (ExprTrees.stripParens(buckets) instanceof VectorSelector selector
+    if (buckets.withoutParens() instanceof VectorSelector selector
         && selector.metric().matches("\\w+")
         && !selector.metric().contains("bucket")
         && findings.context().recordingRules().count(selector.metric()) == 0) {
@@ -84,7 +84,7 @@ final class QuantileCheck implements RuleLint.Check {
     }
     String reason =
         "drops the le label, so histogram_quantile has no buckets and returns no result";
-    if (ExprTrees.stripParens(buckets) instanceof Aggregate sum
+    if (buckets.withoutParens() instanceof Aggregate sum
         && LabelSet.of(sum.operand()).mayHave("le")) {
       List<String> labels = new ArrayList<>(sum.grouping().labels());
       if (!labels.remove("le")) {

@@ -192,8 +192,8 @@ final class RangeAnalysis {
     if (age.isPresent()) {
       return Range.exactly(age.getAsDouble()).because(Timestamps.REASON);
     }
-    return ExprTrees.isCall(ExprTrees.stripParens(binary.right()), List.of("time"))
-            && ExprTrees.stripParens(binary.left()) instanceof VectorSelector selector
+    return ExprTrees.isCall(binary.right().withoutParens(), List.of("time"))
+            && binary.left().withoutParens() instanceof VectorSelector selector
             && context.known(selector.metric()).is(Trait.Timestamp.PAST)
         ? Range.of(-Range.INFINITY, 0, selector.metric() + " is a time in the past")
         : left.plus(right.negated());

@@ -85,7 +85,7 @@ final class RangeCheck implements RuleLint.Check {
     List<Expr> alternatives = ExprTrees.alternatives(rule.expression());
     return !comparison.isAbove()
         && alternatives.contains(binary)
-        && ExprTrees.stripParens(comparison.operand()) instanceof Expr.Aggregate count
+        && comparison.operand().withoutParens() instanceof Expr.Aggregate count
         && alternatives.stream()
             .map(Comparison::unfiltered)
             .anyMatch(
@@ -114,7 +114,7 @@ final class RangeCheck implements RuleLint.Check {
   }
 
   private static Expr valuesOf(Expr expression) {
-    Expr bare = ExprTrees.stripParens(expression);
+    Expr bare = expression.withoutParens();
     return ExprTrees.valueSource(bare).map(RangeCheck::valuesOf).orElse(bare);
   }
 
@@ -162,7 +162,7 @@ final class RangeCheck implements RuleLint.Check {
   private static String suggestion(Binary binary, FindingCollector findings) {
     Comparison comparison = Comparison.of(binary);
     Range operand = findings.context().ranges().of(comparison.operand());
-    Expr bare = ExprTrees.stripParens(comparison.operand());
+    Expr bare = comparison.operand().withoutParens();
     if (operand.basis() == Range.Basis.TOP_BUCKET) {
       return "use a threshold below the top bucket or add buckets; if yours differ from the"
           + " default, declare them in the profile, or audit the running server";
@@ -188,7 +188,7 @@ final class RangeCheck implements RuleLint.Check {
 
   /** The right operand of {@code and} is a guard, which may well ask for a healthy service. */
   private static void checkDirection(Expr condition, FindingCollector findings) {
-    if (!(ExprTrees.stripParens(condition) instanceof Binary binary)) {
+    if (!(condition.withoutParens() instanceof Binary binary)) {
       return;
     }
     if (binary.operator().isSet()) {
@@ -212,15 +212,7 @@ final class RangeCheck implements RuleLint.Check {
           Effect.MISSES,
           binary,
           "is true while all requests succeed, and false when all of them fail",
-          findings.replacing(
-              binary,
-              new Binary(
-                  Comparison.mirrored(binary.operator()),
-                  binary.left(),
-                  binary.right(),
-                  false,
-                  binary.matching(),
-                  binary.span())));
+          findings.replacing(binary, binary.withOperator(Comparison.mirrored(binary.operator()))));
     }
   }
 }

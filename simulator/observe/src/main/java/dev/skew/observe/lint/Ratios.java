@@ -54,7 +54,7 @@ record Ratios(LintContext context, RangeAnalysis ranges, Health health) {
   private Range quotient(Expr dividend, Expr divisor) {
     Optional<Part> part = part(dividend, withoutGuard(divisor), 0);
     Optional<Part> inverse = part(divisor, dividend, 0);
-    if (ExprTrees.stripParens(dividend).equals(ExprTrees.stripParens(divisor))) {
+    if (dividend.withoutParens().equals(divisor.withoutParens())) {
       return Range.of(1, 1, "both operands are the same");
     }
     if (part(dividend, divisor, 0).or(() -> inverse).filter(Part::isWhole).isPresent()) {
@@ -80,7 +80,7 @@ record Ratios(LintContext context, RangeAnalysis ranges, Health health) {
 
   /** Divides each term of {@code 100 * a} or {@code a - b}. */
   private Optional<Range> distribute(Expr dividend, Expr divisor) {
-    if (!(ExprTrees.stripParens(dividend) instanceof Binary terms)) {
+    if (!(dividend.withoutParens() instanceof Binary terms)) {
       return Optional.empty();
     }
     Expr left = terms.left();
@@ -135,12 +135,11 @@ record Ratios(LintContext context, RangeAnalysis ranges, Health health) {
 
   /** The dividend under the coarser grouping of the divisor, with which it is matched. */
   private static Optional<Expr> regrouped(Binary division) {
-    return ExprTrees.stripParens(division.left()) instanceof Aggregate part
-            && ExprTrees.stripParens(division.right()) instanceof Aggregate whole
+    return division.left().withoutParens() instanceof Aggregate part
+            && division.right().withoutParens() instanceof Aggregate whole
             && !whole.grouping().isWithout()
             && whole.grouping().labels().stream()
-                .allMatch(
-                    name -> ExprTrees.keeps(part, name) && ExprTrees.matchesOn(division, name))
+                .allMatch(name -> ExprTrees.keeps(part, name) && division.matching().compares(name))
         ? Optional.of(
             new Aggregate(part.operator(), part.operand(), null, whole.grouping(), part.span()))
         : Optional.empty();
@@ -150,13 +149,13 @@ record Ratios(LintContext context, RangeAnalysis ranges, Health health) {
   private static Expr withoutGuard(Expr divisor) {
     Expr bare = Comparison.unfiltered(divisor);
     return ExprTrees.isCall(bare, List.of("clamp_min"))
-        ? ExprTrees.stripParens(bare.children().get(0))
+        ? bare.children().get(0).withoutParens()
         : bare;
   }
 
   private Optional<Part> part(Expr smaller, Expr larger, int rulesDeep) {
-    Expr part = ExprTrees.stripParens(smaller);
-    Expr whole = ExprTrees.stripParens(larger);
+    Expr part = smaller.withoutParens();
+    Expr whole = larger.withoutParens();
     if (part instanceof Binary binary && isFilterOrDefault(binary)) {
       return part(Comparison.of(binary).operand(), whole, rulesDeep).map(Part::smaller);
     }

@@ -48,11 +48,7 @@ public final class RecordingRules {
         }
       }
       return candidates.stream()
-          .filter(
-              rule ->
-                  matchers.stream()
-                      .allMatch(
-                          each -> !rule.labels().has(each.name()) || each.matches(rule.labels())))
+          .filter(rule -> LabelMatcher.allow(matchers, rule.labels()))
           .map(Rule.class::cast)
           .toList();
     }

@@ -6,6 +6,7 @@ import dev.skew.observe.lint.Trait.Removal;
 import dev.skew.observe.lint.Trait.Successor;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.ArrayList;
 import java.util.List;

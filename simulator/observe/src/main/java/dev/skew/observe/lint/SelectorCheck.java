@@ -180,13 +180,10 @@ final class SelectorCheck implements RuleLint.Check {
               matcher.name(),
               matcher.value());
       return Optional.of(
-          new VectorSelector(
-              selector.metric(),
+          selector.withMatchers(
               selector.matchers().stream()
                   .map(each -> each.equals(matcher) ? regex : each)
-                  .toList(),
-              selector.shift(),
-              selector.span()));
+                  .toList()));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

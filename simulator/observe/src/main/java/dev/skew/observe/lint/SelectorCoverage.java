@@ -1,6 +1,5 @@
 package dev.skew.observe.lint;
 
-import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.PossibleSeries.State;
@@ -37,8 +36,6 @@ import java.util.stream.Stream;
  * evaluated. Not thread-safe.
  */
 public final class SelectorCoverage {
-
-  private static final List<String> ALERT_METRICS = List.of("ALERTS", "ALERTS_FOR_STATE");
 
   /** Nesting of expressions and rules beyond which series are assumed to exist. */
   private static final int MAX_DEPTH = 400;
@@ -102,7 +99,7 @@ public final class SelectorCoverage {
   }
 
   public static List<String> metricsWrittenBy(Rule rule) {
-    return rule instanceof Rule.Alerting ? ALERT_METRICS : List.of(rule.name());
+    return rule.metrics();
   }
 
   public RuleCoverage of(Rule rule) {
@@ -162,7 +159,7 @@ public final class SelectorCoverage {
       pending.addAll(next.children());
       if (next instanceof VectorSelector selector) {
         for (Rule writer : named(writersByMetric, selector)) {
-          if (mayWrite(writer, selector) && found.add(writer)) {
+          if (writer.mayFeed(selector.matchers()) && found.add(writer)) {
             pending.add(writer.expression());
           }
         }
@@ -209,7 +206,7 @@ public final class SelectorCoverage {
     }
     // A Prometheus 2 range includes its start, where an evaluation or a subquery step can fall.
     long edgeMillis = mode == Mode.V2 ? 1 : 0;
-    Expr range = ExprTrees.stripParens(call.arguments().get(0));
+    Expr range = call.arguments().get(0).withoutParens();
     if (range instanceof Expr.Subquery subquery) {
       return shortRange(
           call, subquery.rangeMillis() + edgeMillis, subquery.stepMillis(), "subquery step");
@@ -248,7 +245,7 @@ public final class SelectorCoverage {
         matching(new PossibleSeries(State.MEASURED, family, List.of()), selector);
     PossibleSeries written = PossibleSeries.empty();
     for (Rule writer : named(writersByMetric, selector)) {
-      if (mayWrite(writer, selector)) {
+      if (writer.mayFeed(selector.matchers())) {
         PossibleSeries output = output(writer);
         family.addAll(Objects.requireNonNullElse(output.labels(), Set.of()));
         written = written.union(matching(output, selector));
@@ -320,21 +317,7 @@ public final class SelectorCoverage {
 
   /** The labels that all series of a rule have. */
   public static Labels staticLabels(Rule rule) {
-    if (rule instanceof Rule.Recording recording) {
-      return recording.labels().with(Labels.NAME, rule.name());
-    }
-    Map<String, String> labels = new TreeMap<>();
-    ((Rule.Alerting) rule)
-        .labels()
-        .forEach((name, text) -> labels.put(name, text.isConstant() ? text.text() : ""));
-    labels.put(AlertTransition.ALERT_NAME, rule.name());
-    return Labels.of(labels);
-  }
-
-  private static boolean mayWrite(Rule writer, VectorSelector selector) {
-    Labels known = staticLabels(writer);
-    return selector.matchers().stream()
-        .allMatch(matcher -> !known.has(matcher.name()) || matcher.matches(known));
+    return rule.staticLabels();
   }
 
   private static <T> List<T> named(

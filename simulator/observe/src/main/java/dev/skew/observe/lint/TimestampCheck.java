@@ -7,6 +7,7 @@ import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.NumberLiteral;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
 
@@ -75,7 +76,7 @@ final class TimestampCheck implements RuleLint.Check {
   private static void checkOrder(Binary binary, Comparison comparison, FindingCollector findings) {
     if (!(comparison.isBelow()
         && isDuration(comparison, 1, findings)
-        && ExprTrees.stripParens(comparison.operand()) instanceof Binary age
+        && comparison.operand().withoutParens() instanceof Binary age
         && age.operator() == BinaryOperator.SUBTRACT
         && ExprTrees.isCall(age.left(), List.of("time")))) {
       return;

@@ -32,14 +32,14 @@ final class Timestamps {
   }
 
   private static boolean isOfComputed(Expr expression) {
-    Expr bare = ExprTrees.stripParens(expression);
+    Expr bare = expression.withoutParens();
     return ExprTrees.isCall(bare, List.of("timestamp"))
-        && !(ExprTrees.stripParens(bare.children().get(0)) instanceof VectorSelector);
+        && !(bare.children().get(0).withoutParens() instanceof VectorSelector);
   }
 
   /** NaN if it is not known. */
   private static double fromNow(Expr expression, RangeAnalysis ranges) {
-    Expr bare = ExprTrees.stripParens(expression);
+    Expr bare = expression.withoutParens();
     if (bare instanceof Binary binary
         && binary.operator() == BinaryOperator.SUBTRACT
         && ranges.of(binary.right()).isExact()) {

@@ -42,7 +42,7 @@ record UnixTime(String name, Expr unscaled, double perSecond, boolean isFuture, 
   }
 
   private static Optional<UnixTime> of(Expr expression, LintContext context, int rulesLeft) {
-    Expr bare = ExprTrees.stripParens(expression);
+    Expr bare = expression.withoutParens();
     if (bare instanceof Expr.Call call && ExprTrees.isCall(call, List.of("time", "timestamp"))) {
       String name = call.function().name() + "()";
       return Optional.of(new UnixTime(name, call, 1, /* isFuture= */ false, /* isProved= */ true));

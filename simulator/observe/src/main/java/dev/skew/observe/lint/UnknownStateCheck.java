@@ -43,14 +43,11 @@ final class UnknownStateCheck implements RuleLint.Check {
   }
 
   private static Expr withUnknown(VectorSelector read, String label) {
-    return new VectorSelector(
-        read.metric(),
+    return read.withMatchers(
         Stream.concat(
                 read.matchers().stream().filter(each -> !each.name().equals(label)),
                 Stream.of(LabelMatcher.of(LabelMatcher.Kind.MATCH, label, "false|unknown")))
-            .toList(),
-        read.shift(),
-        read.span());
+            .toList());
   }
 
   private static Stream<VectorSelector> selectors(Expr expression) {

@@ -9,6 +9,7 @@ import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.Call;
 import dev.skew.observe.promql.Expr.MatrixSelector;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import java.util.List;
 
 /** Finds ranges that hold too few samples, and offsets that miss new series. */

@@ -4,6 +4,7 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A PromQL expression. Equality is structural and ignores source positions. */
@@ -19,6 +20,11 @@ public sealed interface Expr {
   /** Whether it contains a selector. A heartbeat such as {@code vector(1)} does not. */
   default boolean readsSeries() {
     return this instanceof VectorSelector || children().stream().anyMatch(Expr::readsSeries);
+  }
+
+  /** The expression without the parentheses around it. */
+  default Expr withoutParens() {
+    return this instanceof Parens parens ? parens.inner().withoutParens() : this;
   }
 
   /** A number, or a duration as seconds. */
@@ -56,6 +62,23 @@ public sealed interface Expr {
     @Override
     public List<Expr> children() {
       return List.of(left, right);
+    }
+
+    public Binary withOperands(Expr otherLeft, Expr otherRight) {
+      return new Binary(operator, otherLeft, otherRight, isBool, matching, span);
+    }
+
+    /** The same operands under another operator, without {@code bool}. */
+    public Binary withOperator(BinaryOperator other) {
+      return new Binary(other, left, right, false, matching, span);
+    }
+
+    public Binary withBool(boolean hasModifier) {
+      return new Binary(operator, left, right, hasModifier, matching, span);
+    }
+
+    public Binary withMatching(Matching other) {
+      return new Binary(operator, left, right, isBool, other, span);
     }
   }
 
@@ -113,8 +136,17 @@ public sealed interface Expr {
       return all;
     }
 
-    VectorSelector with(Shift other) {
+    public VectorSelector with(Shift other) {
       return new VectorSelector(metric, matchers, other, span);
+    }
+
+    public VectorSelector withMatchers(List<LabelMatcher> others) {
+      return new VectorSelector(metric, others, shift, span);
+    }
+
+    /** A copy with one more matcher, after the others. */
+    public VectorSelector narrowedBy(LabelMatcher matcher) {
+      return withMatchers(Stream.concat(matchers.stream(), Stream.of(matcher)).toList());
     }
   }
 
@@ -153,6 +185,11 @@ public sealed interface Expr {
     public Grouping {
       labels = List.copyOf(labels);
     }
+
+    /** Whether series that differ in a label fall into different groups. */
+    public boolean keeps(String label) {
+      return labels.contains(label) != isWithout;
+    }
   }
 
   /**
@@ -178,6 +215,11 @@ public sealed interface Expr {
       RIGHT
     }
 
+    /** Whether two series must agree in a label to be paired. */
+    public boolean compares(String label) {
+      return labels.contains(label) == isOn;
+    }
+
     boolean isDefault() {
       return !isOn && labels.isEmpty() && many == Many.NONE;
     }
@@ -191,7 +233,7 @@ public sealed interface Expr {
    */
   record Shift(long offsetMillis, @Nullable At at) {
 
-    static final Shift NONE = new Shift(0, null);
+    public static final Shift NONE = new Shift(0, null);
 
     boolean isNone() {
       return offsetMillis == 0 && at == null;

@@ -53,7 +53,7 @@ final class PresenceFunctions {
       }
     }
     ColumnBuilder result = evaluator.newColumns();
-    result.add(labelsOf(SelectorEvaluator.unwrapped(argument)), values, false);
+    result.add(labelsOf(argument.withoutParens()), values, false);
     return result.build();
   }
 
@@ -80,7 +80,7 @@ final class PresenceFunctions {
   /** Returns the sample timestamps for a selector, and the evaluation time for anything else. */
   private static Value timestamp(Expr argument, Steps steps, Evaluator evaluator) {
     ColumnBuilder columns = evaluator.newColumns();
-    if (SelectorEvaluator.unwrapped(argument) instanceof VectorSelector selector) {
+    if (argument.withoutParens() instanceof VectorSelector selector) {
       for (Column each : evaluator.selectors().timestamps(selector, steps).columns()) {
         columns.addDroppingName(each, each.values());
       }

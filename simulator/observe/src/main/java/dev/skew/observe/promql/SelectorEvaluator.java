@@ -1,7 +1,6 @@
 package dev.skew.observe.promql;
 
 import dev.skew.observe.promql.Expr.MatrixSelector;
-import dev.skew.observe.promql.Expr.Parens;
 import dev.skew.observe.promql.Expr.Shift;
 import dev.skew.observe.promql.Expr.Subquery;
 import dev.skew.observe.promql.Expr.VectorSelector;
@@ -106,7 +105,7 @@ final class SelectorEvaluator {
 
   /** Applies a function to the windows of a range selector or a subquery, step by step. */
   List<Column> overWindows(Expr expression, Steps steps, RangeFunction function) {
-    Expr range = unwrapped(expression);
+    Expr range = expression.withoutParens();
     Shift shift = shiftOf(range);
     long rangeMillis = rangeOf(range);
     List<SeriesSamples> series = samples(range, steps);
@@ -127,10 +126,6 @@ final class SelectorEvaluator {
       columns.add(new Column(each.labels(), values, each.dropsName()));
     }
     return columns;
-  }
-
-  static Expr unwrapped(Expr expression) {
-    return expression instanceof Parens parens ? unwrapped(parens.inner()) : expression;
   }
 
   private static Shift shiftOf(Expr range) {

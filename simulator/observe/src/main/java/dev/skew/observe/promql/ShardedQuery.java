@@ -88,12 +88,10 @@ public record ShardedQuery(
   }
 
   private static boolean keeps(Expr node, String label) {
-    if (node instanceof Expr.Aggregate aggregate
-        && aggregate.grouping().labels().contains(label) == aggregate.grouping().isWithout()) {
+    if (node instanceof Expr.Aggregate aggregate && !aggregate.grouping().keeps(label)) {
       return false;
     }
-    if (node instanceof Expr.Binary binary
-        && binary.matching().labels().contains(label) != binary.matching().isOn()) {
+    if (node instanceof Expr.Binary binary && !binary.matching().compares(label)) {
       return false;
     }
     return node.children().stream().allMatch(child -> keeps(child, label));

@@ -110,6 +110,11 @@ public final class LabelMatcher {
     return matches(labels.get(name));
   }
 
+  /** Whether matchers may select a series of which only some labels are known. */
+  public static boolean allow(List<LabelMatcher> matchers, Labels known) {
+    return matchers.stream().allMatch(each -> !known.has(each.name) || each.matches(known));
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof LabelMatcher that

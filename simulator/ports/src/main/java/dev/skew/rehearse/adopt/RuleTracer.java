@@ -162,8 +162,7 @@ final class RuleTracer {
 
   private boolean aggregate(Expr.Aggregate aggregate, Context context, Trace trace) {
     Expr.Grouping by = aggregate.grouping();
-    Predicate<String> isKept = label -> by.labels().contains(label) != by.isWithout();
-    Context inner = context.keeping(isKept).grouped(by.isWithout() ? List.of() : by.labels());
+    Context inner = context.keeping(by::keeps).grouped(by.isWithout() ? List.of() : by.labels());
     boolean isPossible = walk(aggregate.operand(), inner, trace);
     Expr parameter = aggregate.parameter();
     if (parameter != null) {
@@ -171,7 +170,7 @@ final class RuleTracer {
       return isPossible; // topk keeps other labels, and count_values adds one
     }
     return isPossible
-        && context.matchers.stream().allMatch(each -> isKept.test(each.name()) || each.matches(""));
+        && context.matchers.stream().allMatch(each -> by.keeps(each.name()) || each.matches(""));
   }
 
   private boolean binary(Expr.Binary binary, Context outer, Trace trace) {
@@ -182,7 +181,7 @@ final class RuleTracer {
         binary.children().stream()
             .anyMatch(each -> each instanceof Expr.Call call && call.arguments().isEmpty());
     Context context = (hasTime ? outer.called("time") : outer).grouped(on);
-    Context one = context.keeping(label -> matching.labels().contains(label) == matching.isOn());
+    Context one = context.keeping(matching::compares);
     boolean isOr = binary.operator() == BinaryOperator.OR;
     Context many = isOr ? one : context.keeping(label -> !matching.included().contains(label));
     boolean isRight = matching.many() == Expr.Matching.Many.RIGHT;

@@ -1,7 +1,6 @@
 package dev.skew.rehearse.scene;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -45,14 +44,14 @@ public record AlertChart(Expr measured, Optional<Threshold> threshold) {
 
   /** The operand whose values an {@code and} or {@code unless} returns. */
   private static Expr unguarded(Expr expression) {
-    Expr bare = ExprTrees.stripParens(expression);
+    Expr bare = expression.withoutParens();
     return bare instanceof Expr.Binary binary && binary.operator().isSet()
         ? unguarded(binary.left())
         : bare;
   }
 
   private static Stream<Expr> alternatives(Expr expression) {
-    Expr bare = ExprTrees.stripParens(expression);
+    Expr bare = expression.withoutParens();
     if (bare instanceof Expr.Binary binary && binary.operator() == BinaryOperator.OR) {
       return Stream.concat(alternatives(binary.left()), alternatives(binary.right()));
     }

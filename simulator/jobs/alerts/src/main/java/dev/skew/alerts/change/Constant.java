@@ -2,11 +2,12 @@ package dev.skew.alerts.change;
 
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.rehearse.tune.rule.Threshold;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalDouble;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -25,9 +26,9 @@ record Constant(double value, String role, String operation, List<Double> litera
   static List<Constant> allIn(Expr expression) {
     List<Constant> all = new ArrayList<>();
     for (Expr child : expression.children()) {
-      OptionalDouble value = valueOf(child);
+      Optional<Double> value = Threshold.number(child);
       if (value.isPresent()) {
-        all.add(of(expression, child, value.getAsDouble()));
+        all.add(of(expression, child, value.get()));
       } else {
         all.addAll(allIn(child));
       }
@@ -39,7 +40,7 @@ record Constant(double value, String role, String operation, List<Double> litera
     if (!(parent instanceof Expr.Binary binary)) {
       return new Constant(value, "", "", literalsIn(child));
     }
-    boolean isRight = valueOf(binary.right()).isPresent();
+    boolean isRight = Threshold.number(binary.right()).isPresent();
     String symbol = binary.operator().symbol();
     String operation = isRight ? symbol + " _" : "_ " + symbol;
     String operand = PromqlEngine.format(isRight ? binary.left() : binary.right());
@@ -53,43 +54,12 @@ record Constant(double value, String role, String operation, List<Double> litera
         : expression.children().stream().flatMap(each -> literalsIn(each).stream()).toList();
   }
 
-  private static OptionalDouble valueOf(Expr expression) {
-    if (expression instanceof Expr.NumberLiteral number) {
-      return OptionalDouble.of(number.value());
-    }
-    if (expression instanceof Expr.Parens parens) {
-      return valueOf(parens.inner());
-    }
-    if (expression instanceof Expr.Unary unary) {
-      return valueOf(unary.operand()).stream()
-          .map(value -> unary.isNegative() ? -value : value)
-          .findFirst();
-    }
-    return expression instanceof Expr.Binary binary ? valueOf(binary) : OptionalDouble.empty();
-  }
-
-  private static OptionalDouble valueOf(Expr.Binary binary) {
-    OptionalDouble left = valueOf(binary.left());
-    OptionalDouble right = left.isEmpty() ? left : valueOf(binary.right());
-    if (right.isEmpty()) {
-      return right;
-    }
-    return switch (binary.operator()) {
-      case ADD -> OptionalDouble.of(left.getAsDouble() + right.getAsDouble());
-      case SUBTRACT -> OptionalDouble.of(left.getAsDouble() - right.getAsDouble());
-      case MULTIPLY -> OptionalDouble.of(left.getAsDouble() * right.getAsDouble());
-      case DIVIDE -> OptionalDouble.of(left.getAsDouble() / right.getAsDouble());
-      case POWER -> OptionalDouble.of(Math.pow(left.getAsDouble(), right.getAsDouble()));
-      default -> OptionalDouble.empty();
-    };
-  }
-
   /** Whether two expressions differ at most in how they write their numbers. */
   static boolean areEquivalent(Expr one, Expr other) {
-    OptionalDouble first = valueOf(one);
-    OptionalDouble second = valueOf(other);
+    Optional<Double> first = Threshold.number(one);
+    Optional<Double> second = Threshold.number(other);
     if (first.isPresent() && second.isPresent()) {
-      return areEqual(first.getAsDouble(), second.getAsDouble());
+      return areEqual(first.get(), second.get());
     }
     if (one instanceof Expr.Parens left && other instanceof Expr.Parens right) {
       return areEquivalent(left.inner(), right.inner());

@@ -113,7 +113,7 @@ final class SilentAlerts {
   }
 
   private SilentAlert unmet(Rule.Alerting alert, long stepMillis) {
-    Expr condition = stripParentheses(alert.expression());
+    Expr condition = alert.expression().withoutParens();
     if (condition instanceof Expr.Binary binary
         && (binary.operator() == BinaryOperator.UNLESS || binary.operator() == BinaryOperator.AND)
         && nearest(binary.left(), BinaryOperator.GREATER, stepMillis).isPresent()) {
@@ -157,9 +157,5 @@ final class SilentAlerts {
             .flatMapToDouble(Samples::values)
             .filter(value -> !Double.isNaN(value));
     return isUpwards(operator) ? values.max() : values.min();
-  }
-
-  private static Expr stripParentheses(Expr expression) {
-    return expression instanceof Expr.Parens parens ? stripParentheses(parens.inner()) : expression;
   }
 }

@@ -3,12 +3,11 @@ package dev.skew.audit.trace;
 import dev.skew.monitoring.evidence.PartialLabels;
 import dev.skew.monitoring.routing.Branch;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.LabelFlow;
 import dev.skew.observe.lint.RecordingRules;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.promql.PromqlEngine;
-import dev.skew.observe.promql.ValueType;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.template.AlertTemplate;
 import java.util.IdentityHashMap;
@@ -131,14 +130,14 @@ final class ExpressionLabels {
         aggregate.grouping().isWithout() ? operand.without(names) : operand.keeping(names);
     return switch (aggregate.operator()) {
       case TOPK, BOTTOMK -> operand;
-      case COUNT_VALUES -> grouped.withUnknown(firstText(aggregate));
+      case COUNT_VALUES -> grouped.withUnknown(LabelFlow.firstText(aggregate));
       default -> grouped;
     };
   }
 
   private List<PartialLabels> ofBinary(Expr.Binary binary) {
-    if (isScalar(binary.left()) || isScalar(binary.right())) {
-      return of(isScalar(binary.left()) ? binary.right() : binary.left());
+    if (LabelFlow.isScalar(binary.left()) || LabelFlow.isScalar(binary.right())) {
+      return of(LabelFlow.isScalar(binary.left()) ? binary.right() : binary.left());
     }
     List<PartialLabels> left = of(binary.left());
     if (binary.operator().isSet()) {
@@ -172,13 +171,13 @@ final class ExpressionLabels {
     }
     List<PartialLabels> operand =
         call.arguments().stream()
-            .filter(each -> !isScalar(each))
+            .filter(each -> !LabelFlow.isScalar(each))
             .findFirst()
             .map(this::of)
             .orElse(NONE);
     return switch (call.function().name()) {
       case "label_replace", "label_join" ->
-          LabelVariants.map(operand, each -> each.withUnknown(firstText(call)));
+          LabelVariants.map(operand, each -> each.withUnknown(LabelFlow.firstText(call)));
       case "info" -> LabelVariants.map(operand, PartialLabels::opened);
       default -> operand;
     };
@@ -198,18 +197,5 @@ final class ExpressionLabels {
       }
     }
     return labels;
-  }
-
-  /** The first string argument, which names the label that is written. */
-  static List<String> firstText(Expr expression) {
-    return expression.children().stream()
-        .filter(Expr.StringLiteral.class::isInstance)
-        .map(each -> ((Expr.StringLiteral) each).value())
-        .limit(1)
-        .toList();
-  }
-
-  static boolean isScalar(Expr expression) {
-    return PromqlEngine.typeOf(expression) == ValueType.SCALAR;
   }
 }

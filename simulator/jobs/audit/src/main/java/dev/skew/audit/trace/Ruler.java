@@ -7,6 +7,7 @@ import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.rules.RuleUnit;
 import dev.skew.monitoring.source.DefaultBuckets;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.LabelFlow;
 import dev.skew.observe.lint.RecordingRules;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -95,10 +96,7 @@ public final class Ruler {
     if (expression instanceof VectorSelector selector) {
       List<LabelMatcher> all =
           Stream.concat(selector.matchers().stream(), wanted.stream()).distinct().toList();
-      return presenceOf(
-          wanted.isEmpty()
-              ? selector
-              : new VectorSelector(selector.metric(), all, selector.shift(), selector.span()));
+      return presenceOf(wanted.isEmpty() ? selector : selector.withMatchers(all));
     }
     if (expression instanceof Expr.Binary binary && binary.operator() == BinaryOperator.OR) {
       return presenceOfEither(binary, wanted);

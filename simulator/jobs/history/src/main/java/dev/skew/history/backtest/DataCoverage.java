@@ -157,7 +157,7 @@ final class DataCoverage {
         new Inputs(
             stored, List.of(), List.of(), history.missing().partialTimesOf(matchers), refusals);
     for (Rule rule : rules) {
-      if (RuleOutputs.feeds(rule, matchers) && !usesStoredOutput(rule)) {
+      if (rule.mayFeed(matchers) && !usesStoredOutput(rule)) {
         Inputs source = of(rule);
         List<String> missing =
             source.missing.stream()

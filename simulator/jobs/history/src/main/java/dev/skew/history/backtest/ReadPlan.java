@@ -146,17 +146,14 @@ public final class ReadPlan {
 
   private void addRead(Expr.VectorSelector selector, TimeRange times, boolean needsStaleness) {
     List<LabelMatcher> matchers = selector.allMatchers();
-    String text =
-        PromqlEngine.format(
-            new Expr.VectorSelector(
-                selector.metric(), selector.matchers(), new Expr.Shift(0, null), selector.span()));
+    String text = PromqlEngine.format(selector.with(Expr.Shift.NONE));
     reads.add(
         new Read(
             text, matchers, new TimeRange(times.fromMillis(), range.toMillis()), needsStaleness));
     for (RuleGroup group : groups) {
       for (Rule rule : group.rules()) {
         boolean isEvaluated = rule instanceof Rule.Alerting || settings.evaluatesRecordingRules();
-        if (isEvaluated && RuleOutputs.feeds(rule, matchers)) {
+        if (isEvaluated && rule.mayFeed(matchers)) {
           addRule(group, rule, times.fromMillis());
         }
       }

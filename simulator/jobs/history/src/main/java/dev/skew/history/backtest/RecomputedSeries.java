@@ -21,7 +21,7 @@ public final class RecomputedSeries implements SeriesSource {
     this.stored = stored;
     this.written = written;
     for (Rule rule : rules) {
-      for (String metric : RuleOutputs.metrics(rule)) {
+      for (String metric : rule.metrics()) {
         replaced.computeIfAbsent(metric, key -> new ArrayList<>()).add(RuleOutputs.matchers(rule));
       }
     }

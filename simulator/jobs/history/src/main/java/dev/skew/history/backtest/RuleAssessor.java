@@ -133,14 +133,7 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
     }
     if (first.isEmpty() && binary.operator().isComparison() && !binary.isBool()) {
       // With the bool modifier, a comparison is empty only if its operands do not match.
-      Expr matched =
-          new Expr.Binary(
-              binary.operator(),
-              binary.left(),
-              binary.right(),
-              true,
-              binary.matching(),
-              binary.span());
+      Expr matched = binary.withBool(true);
       boolean isUnconditional =
           !filters(matched) && !readsFilteredOutput(matched, inputs.sources());
       return Optional.of(expression).filter(each -> isUnconditional && isEmpty.test(matched));
@@ -159,7 +152,7 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
   private static boolean readsFilteredOutput(Expr expression, List<Rule> sources) {
     if (expression instanceof Expr.VectorSelector selector) {
       return sources.stream()
-          .filter(rule -> RuleOutputs.feeds(rule, selector.allMatchers()))
+          .filter(rule -> rule.mayFeed(selector.allMatchers()))
           .anyMatch(rule -> rule instanceof Rule.Alerting || filters(rule.expression()));
     }
     return expression.children().stream().anyMatch(each -> readsFilteredOutput(each, sources));

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Identifies the series that a rule writes. */
-public final class RuleOutputs {
+final class RuleOutputs {
   private RuleOutputs() {}
 
   /** Matches the series that a server stored when it evaluated the rule. */
@@ -24,31 +24,11 @@ public final class RuleOutputs {
     return matchers;
   }
 
-  static List<String> metrics(Rule rule) {
-    return rule instanceof Rule.Recording
-        ? List.of(rule.name())
-        : List.of("ALERTS", "ALERTS_FOR_STATE");
-  }
-
   static List<Series> stored(Rule rule, History history) {
     List<LabelMatcher> matchers = matchers(rule);
-    matchers.add(LabelMatcher.equal(Labels.NAME, metrics(rule).get(0)));
+    matchers.add(LabelMatcher.equal(Labels.NAME, rule.metrics().get(0)));
     return history
         .series()
         .select(matchers, history.range().fromMillis(), history.range().toMillis());
-  }
-
-  /** Whether the selector may match output of the rule. */
-  public static boolean feeds(Rule rule, List<LabelMatcher> selector) {
-    return metrics(rule).stream().anyMatch(metric -> allows(selector, Labels.NAME, metric))
-        && matchers(rule).stream().allMatch(each -> allows(selector, each.name(), each.value()))
-        && (!(rule instanceof Rule.Alerting alert)
-            || alert.labels().entrySet().stream()
-                .filter(label -> label.getValue().isConstant())
-                .allMatch(label -> allows(selector, label.getKey(), label.getValue().text())));
-  }
-
-  private static boolean allows(List<LabelMatcher> selector, String name, String value) {
-    return selector.stream().allMatch(each -> !each.name().equals(name) || each.matches(value));
   }
 }

@@ -1,9 +1,8 @@
 package dev.skew.history.edit;
 
-import dev.skew.observe.lint.ExprEdits;
 import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.telemetry.LabelMatcher;
-import java.util.stream.Stream;
 
 /** Changes the selectors of an expression. */
 public final class SelectorEdits {
@@ -14,22 +13,10 @@ public final class SelectorEdits {
   public static Expr earlier(Expr expression, long millis) {
     return ExprEdits.replaceSelectors(
         expression,
-        each ->
-            new Expr.VectorSelector(
-                each.metric(),
-                each.matchers(),
-                new Expr.Shift(each.shift().offsetMillis() + millis, each.shift().at()),
-                each.span()));
+        each -> each.with(new Expr.Shift(each.shift().offsetMillis() + millis, each.shift().at())));
   }
 
   public static Expr narrowed(Expr expression, LabelMatcher matcher) {
-    return ExprEdits.replaceSelectors(
-        expression,
-        each ->
-            new Expr.VectorSelector(
-                each.metric(),
-                Stream.concat(each.matchers().stream(), Stream.of(matcher)).toList(),
-                each.shift(),
-                each.span()));
+    return ExprEdits.replaceSelectors(expression, each -> each.narrowedBy(matcher));
   }
 }

@@ -7,6 +7,7 @@ import dev.skew.judge.evidence.Episodes;
 import dev.skew.judge.evidence.RuleEpisodes;
 import dev.skew.judge.evidence.ScopeLabels;
 import dev.skew.observe.alert.Firing;
+import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.time.TimeRange;
 import dev.skew.observe.time.TimeRanges;
@@ -148,8 +149,7 @@ public final class RuleMarks {
   /** A silent rule has no series to compare, so only the labels that it fixes can rule it out. */
   private boolean mayConcern(Episode incident) {
     Labels known = scope.complete(Labels.EMPTY);
-    return incident.scope().stream()
-        .allMatch(each -> !known.has(each.name()) || each.matches(known));
+    return LabelMatcher.allow(incident.scope(), known);
   }
 
   /** What to score a version of the rule by, if it should also catch some other incidents. */

@@ -10,6 +10,7 @@ import dev.skew.observe.pager.Dispatch;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Route;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.template.AlertTemplate;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
@@ -67,8 +68,7 @@ final class OverlayRouting {
   }
 
   private boolean mayPage(Route route, Labels known) {
-    return route.matchers().stream()
-            .allMatch(each -> !known.has(each.name()) || each.matches(known))
+    return LabelMatcher.allow(route.matchers(), known)
         && (PagingPolicy.isPaging(rules.routing(), route.receiver(), known)
             || route.routes().stream().anyMatch(child -> mayPage(child, known)));
   }

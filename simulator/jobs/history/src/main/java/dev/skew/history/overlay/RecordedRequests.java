@@ -119,7 +119,7 @@ final class RecordedRequests {
 
   /** A label that the series lacks comes from a recording rule, or from an error counter. */
   private static boolean isAccepted(Labels series, List<LabelMatcher> matchers) {
-    return matchers.stream().allMatch(each -> !series.has(each.name()) || each.matches(series));
+    return LabelMatcher.allow(matchers, series);
   }
 
   private boolean isRefused(RequestRead read) {

@@ -183,15 +183,6 @@ final class RequestRule {
   private RuleGroup alone(Expr expression, long forMillis) {
     return recorded
         .group()
-        .with(
-            List.of(
-                new Rule.Alerting(
-                    rule.name(),
-                    expression,
-                    forMillis,
-                    rule.keepFiringForMillis(),
-                    rule.labels(),
-                    Map.of(),
-                    rule.source())));
+        .with(List.of(rule.withCondition(expression, forMillis).withAnnotations(Map.of())));
   }
 }

@@ -34,7 +34,7 @@ record Suitability(WatchedTraffic traffic, Effect effect, List<Long> probes) {
     if (limitsIn(condition) < 2) {
       return false;
     }
-    if (ExprTrees.stripParens(condition) instanceof Expr.Binary set && set.operator().isSet()) {
+    if (condition.withoutParens() instanceof Expr.Binary set && set.operator().isSet()) {
       return mayBeBand(set.left()) || mayBeBand(set.right()) || !suits(set);
     }
     return true;
@@ -110,14 +110,7 @@ record Suitability(WatchedTraffic traffic, Effect effect, List<Long> probes) {
     if (!(condition instanceof Expr.Binary test) || directionOf(test) == 0) {
       return false;
     }
-    Expr margin =
-        new Expr.Binary(
-            BinaryOperator.SUBTRACT,
-            test.left(),
-            test.right(),
-            false,
-            test.matching(),
-            test.span());
+    Expr margin = test.withOperator(BinaryOperator.SUBTRACT);
     OverlaidFault fault = traffic.fault(effect, effect.largest(), startMillis);
     Map<Labels, Double> after =
         traffic.rule().replayWith(fault).values(margin, fault.range().toMillis());

@@ -79,7 +79,7 @@ final class WindowReplay implements SeriesSource {
   public List<Series> select(List<LabelMatcher> matchers, long fromMillis, long toMillis) {
     List<RuleGroup> writers =
         recordings.stream()
-            .map(group -> group.only(rule -> writes(rule, matchers)))
+            .map(group -> group.only(rule -> rule.mayFeed(matchers)))
             .filter(group -> !group.rules().isEmpty())
             .toList();
     if (writers.isEmpty()) {
@@ -88,11 +88,6 @@ final class WindowReplay implements SeriesSource {
     TimeSeriesStore written = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
     writers.forEach(group -> run(group, new TimeRange(fromMillis, toMillis), written::offer));
     return written.select(matchers, fromMillis, toMillis);
-  }
-
-  private static boolean writes(Rule rule, List<LabelMatcher> matchers) {
-    Labels known = ((Rule.Recording) rule).labels().with(Labels.NAME, rule.name());
-    return matchers.stream().allMatch(each -> !known.has(each.name()) || each.matches(known));
   }
 
   private List<AlertTransition> run(RuleGroup group, TimeRange range, SampleAppender output) {

@@ -1,7 +1,6 @@
 package dev.skew.history.ruletest;
 
 import dev.skew.history.backtest.RecomputedSeries;
-import dev.skew.history.backtest.RuleOutputs;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr;
@@ -99,7 +98,7 @@ final class AlertInputs {
     reads.add(read);
     for (RuleGroup group : all) {
       for (Rule rule : group.rules()) {
-        if (isEvaluated.test(rule) && RuleOutputs.feeds(rule, read.matchers())) {
+        if (isEvaluated.test(rule) && rule.mayFeed(read.matchers())) {
           addRule(group, rule, read.range());
         }
       }

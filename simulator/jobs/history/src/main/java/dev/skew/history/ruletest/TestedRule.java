@@ -52,14 +52,7 @@ public record TestedRule(Rule.Alerting alert, RuleGroup group, List<RuleGroup> g
   /** The labels that tell its alert for a series from other alerts of the same name. */
   Labels identity(Labels series) {
     Map<String, String> labels = inherited(series).toMap();
-    alert
-        .labels()
-        .forEach(
-            (name, template) -> {
-              if (template.isConstant()) {
-                labels.put(name, template.text());
-              }
-            });
+    labels.putAll(alert.constantLabels());
     return Labels.of(labels);
   }
 

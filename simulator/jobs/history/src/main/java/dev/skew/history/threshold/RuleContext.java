@@ -61,13 +61,6 @@ record RuleContext(
 
   Rule.Alerting variant(Expr expression, long forMillis) {
     Rule.Alerting rule = rule();
-    return new Rule.Alerting(
-        rule.name(),
-        expression,
-        forMillis,
-        rule.keepFiringForMillis(),
-        rule.labels(),
-        rule.annotations(),
-        rule.source());
+    return rule.withCondition(expression, forMillis);
   }
 }

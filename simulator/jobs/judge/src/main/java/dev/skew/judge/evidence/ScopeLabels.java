@@ -25,17 +25,8 @@ public record ScopeLabels(Labels implied, Labels stated) {
         .forEach(matcher -> fixed.putIfAbsent(matcher.name(), matcher.listedValues().get(0)));
     externalLabels.forEach(fixed::putIfAbsent);
 
-    Map<String, String> stated = new TreeMap<>();
-    if (rule instanceof Rule.Alerting alert) {
-      alert
-          .labels()
-          .forEach(
-              (name, template) -> {
-                if (template.isConstant()) {
-                  stated.put(name, template.text());
-                }
-              });
-    }
+    Map<String, String> stated =
+        new TreeMap<>(rule instanceof Rule.Alerting alert ? alert.constantLabels() : Map.of());
     stated.put(AlertTransition.ALERT_NAME, rule.name());
     return new ScopeLabels(Labels.of(fixed), Labels.of(stated));
   }

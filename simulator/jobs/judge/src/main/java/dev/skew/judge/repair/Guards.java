@@ -1,7 +1,6 @@
 package dev.skew.judge.repair;
 
 import dev.skew.judge.rule.EventCount;
-import dev.skew.observe.lint.ExprEdits;
 import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -9,6 +8,7 @@ import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.Matching;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
@@ -46,8 +46,7 @@ final class Guards {
         ExprEdits.replaceSelectors(
             ENGINE.parse(guard.condition()), selector -> inClusterOf(alert, selector));
     Binary joined = ExprEdits.binary(alert, BinaryOperator.UNLESS, condition);
-    return new Binary(
-        joined.operator(), joined.left(), joined.right(), false, onLabels, joined.span());
+    return joined.withBool(false).withMatching(onLabels);
   }
 
   private static VectorSelector inClusterOf(Expr alert, VectorSelector selector) {
@@ -58,7 +57,7 @@ final class Guards {
             .findFirst();
     List<LabelMatcher> matchers =
         Stream.concat(cluster.stream(), selector.matchers().stream()).toList();
-    return new VectorSelector(selector.metric(), matchers, selector.shift(), selector.span());
+    return selector.withMatchers(matchers);
   }
 
   private static boolean dropsCluster(Expr node) {
@@ -68,7 +67,7 @@ final class Guards {
     return node instanceof Binary match
         && !match.operator().isSet()
         && match.matching().many() == Matching.Many.NONE
-        && !ExprTrees.matchesOn(match, CLUSTER);
+        && !match.matching().compares(CLUSTER);
   }
 
   /**

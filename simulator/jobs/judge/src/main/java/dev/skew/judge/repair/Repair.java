@@ -3,11 +3,11 @@ package dev.skew.judge.repair;
 import static dev.skew.kernel.Checks.check;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.lint.ExprEdits;
 import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Call;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
@@ -85,14 +85,7 @@ public record Repair(Expr expression, long forMillis, List<String> reasons) {
   }
 
   public Rule.Alerting applyTo(Rule.Alerting alert, String name) {
-    return new Rule.Alerting(
-        name,
-        expression,
-        forMillis,
-        alert.keepFiringForMillis(),
-        alert.labels(),
-        alert.annotations(),
-        alert.source());
+    return alert.named(name).withCondition(expression, forMillis);
   }
 
   /** Rewrites with the same reason are alternatives, so a version has at most one of them. */

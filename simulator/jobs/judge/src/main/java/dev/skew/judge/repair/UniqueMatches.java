@@ -1,6 +1,5 @@
 package dev.skew.judge.repair;
 
-import dev.skew.observe.lint.ExprEdits;
 import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
@@ -8,6 +7,7 @@ import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.Matching;
 import dev.skew.observe.promql.Expr.Parens;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import java.util.List;
@@ -38,13 +38,11 @@ final class UniqueMatches {
     Expr left = in(match.left());
     Expr right = in(match.right());
     return Optional.of(
-        new Binary(
-            match.operator(),
-            on.many() == Matching.Many.LEFT ? left : unique(left, labels),
-            on.many() == Matching.Many.RIGHT ? right : unique(right, labels),
-            match.isBool(),
-            on,
-            match.span()));
+        match
+            .withOperands(
+                on.many() == Matching.Many.LEFT ? left : unique(left, labels),
+                on.many() == Matching.Many.RIGHT ? right : unique(right, labels))
+            .withMatching(on));
   }
 
   private static Expr unique(Expr side, List<String> labels) {

@@ -1,6 +1,5 @@
 package dev.skew.judge.rule;
 
-import dev.skew.observe.lint.ExprEdits;
 import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -8,7 +7,7 @@ import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.Call;
 import dev.skew.observe.promql.Expr.NumberLiteral;
-import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +39,7 @@ public record EventCount(Expr events) {
   public static Optional<EventCount> ofQuantile(Expr expression) {
     return ExprTrees.walk(expression, Call.class)
         .filter(each -> each.function().name().equals("histogram_quantile"))
-        .map(each -> ExprTrees.stripParens(each.arguments().get(1)))
+        .map(each -> each.arguments().get(1).withoutParens())
         .flatMap(each -> each instanceof Aggregate sum ? Stream.of(sum) : Stream.empty())
         .filter(sum -> !sum.grouping().isWithout() && sum.grouping().labels().contains(BUCKET))
         .filter(sum -> rangeMillis(sum) > 0)
@@ -53,15 +52,7 @@ public record EventCount(Expr events) {
         sum.grouping().labels().stream().filter(each -> !each.equals(BUCKET)).toList();
     Expr operand =
         ExprEdits.replaceSelectors(
-            sum.operand(),
-            each ->
-                new VectorSelector(
-                    each.metric(),
-                    Stream.concat(
-                            each.matchers().stream(), Stream.of(LabelMatcher.equal(BUCKET, "+Inf")))
-                        .toList(),
-                    each.shift(),
-                    each.span()));
+            sum.operand(), each -> each.narrowedBy(LabelMatcher.equal(BUCKET, "+Inf")));
     return new Aggregate(
         sum.operator(), operand, null, new Expr.Grouping(labels, false), sum.span());
   }

@@ -1,11 +1,10 @@
 package dev.skew.judge.rule;
 
-import dev.skew.observe.lint.ExprEdits;
-import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.NumberLiteral;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.tune.rule.Threshold;
 import java.util.Optional;
@@ -21,7 +20,7 @@ public final class RuleLimit {
   private record Multiple(Binary comparison, Binary product, boolean isFactorFirst) {
 
     static Optional<Multiple> in(Expr expression) {
-      if (!(ExprTrees.stripParens(expression) instanceof Binary binary)) {
+      if (!(expression.withoutParens() instanceof Binary binary)) {
         return Optional.empty();
       }
       if (binary.operator().isSet()) {
@@ -29,7 +28,7 @@ public final class RuleLimit {
       }
       if (!binary.operator().isComparison()
           || !binary.left().readsSeries()
-          || !(ExprTrees.stripParens(binary.right()) instanceof Binary product)
+          || !(binary.right().withoutParens() instanceof Binary product)
           || product.operator() != BinaryOperator.MULTIPLY) {
         return Optional.empty();
       }
@@ -49,26 +48,13 @@ public final class RuleLimit {
 
     Expr asRatio() {
       Binary plain = ExprEdits.binary(comparison.left(), BinaryOperator.DIVIDE, base());
-      Binary ratio =
-          new Binary(
-              plain.operator(),
-              plain.left(),
-              plain.right(),
-              false,
-              comparison.matching(),
-              plain.span());
+      Binary ratio = plain.withBool(false).withMatching(comparison.matching());
       return ExprEdits.binary(ratio, comparison.operator(), factor());
     }
 
     Expr productWith(double value) {
       Expr number = new NumberLiteral(value, factor().span());
-      return new Binary(
-          product.operator(),
-          isFactorFirst ? number : base(),
-          isFactorFirst ? base() : number,
-          false,
-          product.matching(),
-          product.span());
+      return product.withOperands(isFactorFirst ? number : base(), isFactorFirst ? base() : number);
     }
   }
 
@@ -142,7 +128,7 @@ public final class RuleLimit {
 
   /** Whether the expression is nothing but this comparison. */
   public boolean isUnguarded() {
-    return ExprTrees.stripParens(comparable).equals(threshold.comparison());
+    return comparable.withoutParens().equals(threshold.comparison());
   }
 
   /** Whether the result follows from the measured value and any guards. */
@@ -154,11 +140,11 @@ public final class RuleLimit {
   public double unit() {
     Binary comparison = threshold.comparison();
     Expr constant = threshold.isOnRight() ? comparison.right() : comparison.left();
-    while (ExprTrees.stripParens(constant) instanceof Binary product
+    while (constant.withoutParens() instanceof Binary product
         && product.operator() == BinaryOperator.MULTIPLY) {
       constant = product.left();
     }
-    return ExprTrees.stripParens(constant) instanceof NumberLiteral first && first.value() != 0
+    return constant.withoutParens() instanceof NumberLiteral first && first.value() != 0
         ? Math.abs(value() / first.value())
         : 1;
   }

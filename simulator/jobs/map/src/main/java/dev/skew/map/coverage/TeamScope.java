@@ -1,8 +1,8 @@
 package dev.skew.map.coverage;
 
-import dev.skew.observe.lint.ExprEdits;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.SystemSeries;
@@ -77,11 +77,8 @@ final class TeamScope {
   }
 
   private static VectorSelector with(VectorSelector selector, List<LabelMatcher> scope) {
-    return new VectorSelector(
-        selector.metric(),
-        Stream.concat(scope.stream(), selector.matchers().stream()).toList(),
-        selector.shift(),
-        selector.span());
+    return selector.withMatchers(
+        Stream.concat(scope.stream(), selector.matchers().stream()).toList());
   }
 
   private List<LabelMatcher> matchersFor(String metric) {

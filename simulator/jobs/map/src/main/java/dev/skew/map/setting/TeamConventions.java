@@ -2,12 +2,12 @@ package dev.skew.map.setting;
 
 import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.lint.ExprEdits;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.template.AlertTemplate;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
@@ -84,15 +84,13 @@ final class TeamConventions {
     return routingLabels(mayPage, Severity.of(alert))
         .map(
             routed ->
-                new Rule.Alerting(
-                    alert.name(),
-                    ExprEdits.replaceSelectors(
-                        alert.expression(), each -> scoped(each, scope(each, raw))),
-                    alert.forMillis(),
-                    alert.keepFiringForMillis(),
-                    routed,
-                    annotations(alert),
-                    alert.source()));
+                alert
+                    .withCondition(
+                        ExprEdits.replaceSelectors(
+                            alert.expression(), each -> scoped(each, scope(each, raw))),
+                        alert.forMillis())
+                    .withLabels(routed)
+                    .withAnnotations(annotations(alert)));
   }
 
   /** Whether all its metrics only say what someone has asked for, which cannot show a failure. */
@@ -166,7 +164,7 @@ final class TeamConventions {
         .filter(each -> !each.name().equals("instance"))
         .filter(each -> scope.stream().noneMatch(own -> own.name().equals(each.name())))
         .forEach(matchers::add);
-    return new VectorSelector(selector.metric(), matchers, selector.shift(), selector.span());
+    return selector.withMatchers(matchers);
   }
 
   /**

@@ -1,8 +1,8 @@
 package dev.skew.monitoring.operator;
 
 import dev.skew.monitoring.repository.ConfigFile;
-import dev.skew.observe.lint.ExprEdits;
 import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +46,7 @@ record EnforcedLabel(String name, String value) {
           List<LabelMatcher> matchers = new ArrayList<>(selector.matchers());
           matchers.removeIf(each -> each.name().equals(name));
           matchers.add(LabelMatcher.equal(name, value));
-          return new Expr.VectorSelector(
-              selector.metric(), matchers, selector.shift(), selector.span());
+          return selector.withMatchers(matchers);
         });
   }
 }

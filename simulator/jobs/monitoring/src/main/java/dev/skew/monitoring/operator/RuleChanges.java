@@ -30,14 +30,11 @@ record RuleChanges(Optional<EnforcedLabel> enforced, boolean dropsGroupLabels) {
     Expr expression =
         enforced.map(label -> label.restrict(rule.expression())).orElse(rule.expression());
     if (rule instanceof Rule.Alerting alert) {
-      return new Rule.Alerting(
-          alert.name(),
-          expression,
-          alert.forMillis(),
-          alert.keepFiringForMillis(),
-          changeLabels(rule, alert.labels(), value -> AlertTemplate.literal(alert.name(), value)),
-          alert.annotations(),
-          alert.source());
+      return alert
+          .withCondition(expression, alert.forMillis())
+          .withLabels(
+              changeLabels(
+                  rule, alert.labels(), value -> AlertTemplate.literal(alert.name(), value)));
     }
     Map<String, String> labels =
         changeLabels(rule, ((Rule.Recording) rule).labels().toMap(), value -> value);

@@ -41,13 +41,6 @@ public final class AddedLabel {
   private static Rule labeled(Rule.Alerting alert, String name, String value) {
     Map<String, AlertTemplate> labels = new TreeMap<>(alert.labels());
     labels.put(name, AlertTemplate.literal(alert.name(), value));
-    return new Rule.Alerting(
-        alert.name(),
-        alert.expression(),
-        alert.forMillis(),
-        alert.keepFiringForMillis(),
-        labels,
-        alert.annotations(),
-        alert.source());
+    return alert.withLabels(labels);
   }
 }

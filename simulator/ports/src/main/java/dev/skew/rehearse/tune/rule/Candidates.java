@@ -119,14 +119,7 @@ public record Candidates(
         forDurations.headSet(setting.forMillis).size()
             - forDurations.headSet(rule.forMillis()).size();
     return new RuleVariant(
-        new Rule.Alerting(
-            rule.name(),
-            expressions.get(setting.expression),
-            setting.forMillis,
-            rule.keepFiringForMillis(),
-            rule.labels(),
-            rule.annotations(),
-            rule.source()),
+        rule.withCondition(expressions.get(setting.expression), setting.forMillis),
         Math.abs(setting.expression - own) + Math.abs(forSteps));
   }
 

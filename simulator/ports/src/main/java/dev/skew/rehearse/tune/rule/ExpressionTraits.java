@@ -3,7 +3,6 @@ package dev.skew.rehearse.tune.rule;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.AggregateOperator;
-import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
@@ -101,7 +100,7 @@ public final class ExpressionTraits {
         || (expression instanceof Binary binary && binary.isBool())) {
       return false;
     }
-    return isDivision(expression)
+    return ExprTrees.isDivision(expression)
         || expression.children().stream().anyMatch(ExpressionTraits::isFractional);
   }
 
@@ -116,7 +115,7 @@ public final class ExpressionTraits {
     boolean isMean = names.matches(".*_sum\\b.*");
     boolean isRatio =
         names.matches(".*([_:]ratio|utili[sz]ation|availability|seconds_total|\\bup\\b).*")
-            || (!isMean && ExprTrees.walk(expression).anyMatch(ExpressionTraits::isDivision));
+            || (!isMean && ExprTrees.walk(expression).anyMatch(ExprTrees::isDivision));
     return isRatio ? 1 : Double.POSITIVE_INFINITY;
   }
 
@@ -124,13 +123,9 @@ public final class ExpressionTraits {
     return ExprTrees.walk(expression)
         .anyMatch(
             each ->
-                isDivision(each)
+                ExprTrees.isDivision(each)
                     || (each instanceof Call call && call.function().name().contains("quantile"))
                     || (each instanceof VectorSelector selector
                         && selector.metric().matches(".*[_:]ratio.*")));
-  }
-
-  private static boolean isDivision(Expr expression) {
-    return expression instanceof Binary binary && binary.operator() == BinaryOperator.DIVIDE;
   }
 }

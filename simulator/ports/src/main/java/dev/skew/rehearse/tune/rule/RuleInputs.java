@@ -2,16 +2,14 @@ package dev.skew.rehearse.tune.rule;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.RecordingRules;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.Scenario;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -48,19 +46,13 @@ public record RuleInputs(
     private static final int MAX_DEPTH = 400;
     private static final RuleInputs NONE = new RuleInputs(List.of(), 0, 0, 0);
 
-    private final Map<String, List<Rule.Recording>> recordings = new HashMap<>();
+    private final RecordingRules recordings;
     private final IdentityHashMap<Rule, RuleGroup> groupOf = new IdentityHashMap<>();
     private final IdentityHashMap<Rule, RuleInputs> resolved = new IdentityHashMap<>();
 
     public Resolver(List<RuleGroup> groups) {
-      for (RuleGroup group : groups) {
-        for (Rule rule : group.rules()) {
-          groupOf.put(rule, group);
-          if (rule instanceof Rule.Recording recording) {
-            recordings.computeIfAbsent(rule.name(), name -> new ArrayList<>()).add(recording);
-          }
-        }
-      }
+      recordings = RecordingRules.of(groups);
+      groups.forEach(group -> group.rules().forEach(rule -> groupOf.put(rule, group)));
     }
 
     public RuleInputs of(Rule rule) {
@@ -95,13 +87,7 @@ public record RuleInputs(
       }
       if (expression instanceof VectorSelector selector) {
         parts.add(new RuleInputs(List.of(selector), 0, 0, 0));
-        for (Rule.Recording writer : recordings.getOrDefault(selector.metric(), List.of())) {
-          Labels labels = writer.labels();
-          if (selector.matchers().stream()
-              .allMatch(each -> !labels.has(each.name()) || each.matches(labels))) {
-            parts.add(of(writer, depth + 1));
-          }
-        }
+        recordings.writersOf(selector).forEach(writer -> parts.add(of(writer, depth + 1)));
       }
       long own =
           ExpressionTraits.windowMillis(expression)

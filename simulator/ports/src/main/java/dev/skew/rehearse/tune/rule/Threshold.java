@@ -93,7 +93,8 @@ public record Threshold(Binary comparison, boolean isOnRight, double value) {
     };
   }
 
-  static Optional<Double> number(Expr expression) {
+  /** The value of arithmetic on numbers alone, such as {@code 24 * 3600}. */
+  public static Optional<Double> number(Expr expression) {
     if (expression instanceof Parens parens) {
       return number(parens.inner());
     }
@@ -208,8 +209,7 @@ public record Threshold(Binary comparison, boolean isOnRight, double value) {
       left = isOnRight ? left : constant(left, other);
       right = isOnRight ? constant(right, other) : right;
     }
-    return new Binary(
-        binary.operator(), left, right, binary.isBool(), binary.matching(), binary.span());
+    return binary.withOperands(left, right);
   }
 
   /** The windows of a multiwindow alert share one threshold, and change together. */
@@ -234,13 +234,7 @@ public record Threshold(Binary comparison, boolean isOnRight, double value) {
       double factor = rounded(value / number(product.right()).orElseThrow());
       if (Double.isFinite(factor)
           && BigDecimal.valueOf(factor).stripTrailingZeros().precision() <= 6) {
-        return new Binary(
-            product.operator(),
-            constant(product.left(), factor),
-            product.right(),
-            false,
-            product.matching(),
-            product.span());
+        return product.withOperands(constant(product.left(), factor), product.right());
       }
     }
     return new NumberLiteral(value, written.span());

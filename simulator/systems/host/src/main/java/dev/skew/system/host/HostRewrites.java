@@ -1,12 +1,12 @@
 package dev.skew.system.host;
 
-import dev.skew.observe.lint.ExprEdits;
 import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Call;
 import dev.skew.observe.promql.Expr.MatrixSelector;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.tune.Rewrite;
 import java.util.ArrayList;
@@ -63,7 +63,6 @@ final class HostRewrites {
     }
     List<LabelMatcher> matchers = new ArrayList<>(selector.matchers());
     matchers.set(index, LabelMatcher.of(corrected, MODE, "idle|iowait"));
-    return Optional.of(
-        new VectorSelector(selector.metric(), matchers, selector.shift(), selector.span()));
+    return Optional.of(selector.withMatchers(matchers));
   }
 }

@@ -1,6 +1,5 @@
 package dev.skew.system.kubernetes;
 
-import dev.skew.observe.lint.ExprEdits;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
@@ -9,6 +8,7 @@ import dev.skew.observe.promql.Expr.MatrixSelector;
 import dev.skew.observe.promql.Expr.NumberLiteral;
 import dev.skew.observe.promql.Expr.Parens;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.ExprEdits;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.tune.Rewrite;

@@ -71,7 +71,7 @@ final class AboveMaximumCheck implements ServerCheck {
 
   private static Optional<AuditFinding> examineComparison(
       Comparison comparison, Trace trace, LiveAlerts alerts) {
-    if (!(ExprTrees.stripParens(comparison.threshold()) instanceof Expr.NumberLiteral number)) {
+    if (!(comparison.threshold().withoutParens() instanceof Expr.NumberLiteral number)) {
       return Optional.empty();
     }
     Scaled scaled = Scaled.of(withoutSummaries(comparison.operand()));

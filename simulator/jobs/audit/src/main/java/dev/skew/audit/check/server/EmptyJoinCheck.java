@@ -111,7 +111,7 @@ final class EmptyJoinCheck implements ServerCheck {
         .map(
             first ->
                 first.withoutName().names().stream()
-                    .filter(name -> ExprTrees.matchesOn(join, name))
+                    .filter(name -> join.matching().compares(name))
                     .toList());
   }
 

@@ -1,21 +1,24 @@
-package dev.skew.audit.trace;
+package dev.skew.observe.lint;
 
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.promql.ValueType;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.List;
 
 /** Tells which labels an operation copies unchanged from an operand to its result. */
-final class LabelFlow {
+public final class LabelFlow {
   private LabelFlow() {}
 
   /** Of the matchers on the result, those that the series of an operand must satisfy too. */
-  static List<LabelMatcher> inherited(Expr result, Expr operand, List<LabelMatcher> matchers) {
+  public static List<LabelMatcher> inherited(
+      Expr result, Expr operand, List<LabelMatcher> matchers) {
     return matchers.stream().filter(each -> copies(result, operand, each.name())).toList();
   }
 
-  private static boolean copies(Expr result, Expr operand, String label) {
-    if (ExpressionLabels.isScalar(operand)) {
+  static boolean copies(Expr result, Expr operand, String label) {
+    if (isScalar(operand)) {
       return false;
     }
     if (result instanceof Expr.Aggregate aggregate) {
@@ -28,18 +31,17 @@ final class LabelFlow {
   }
 
   private static boolean copiedBy(Expr.Aggregate aggregate, String label) {
-    boolean isGrouped =
-        aggregate.grouping().labels().contains(label) != aggregate.grouping().isWithout();
+    boolean isGrouped = aggregate.grouping().keeps(label);
     return switch (aggregate.operator()) {
       case TOPK, BOTTOMK -> true;
-      case COUNT_VALUES -> isGrouped && !ExpressionLabels.firstText(aggregate).contains(label);
+      case COUNT_VALUES -> isGrouped && !firstText(aggregate).contains(label);
       default -> isGrouped;
     };
   }
 
   private static boolean copiedBy(Expr.Binary binary, Expr operand, String label) {
     if (binary.operator() == BinaryOperator.OR
-        || binary.children().stream().anyMatch(ExpressionLabels::isScalar)) {
+        || binary.children().stream().anyMatch(LabelFlow::isScalar)) {
       return true;
     }
     boolean isLeft = operand.equals(binary.left());
@@ -50,16 +52,29 @@ final class LabelFlow {
     return switch (matching.many()) {
       case LEFT -> isLeft && !matching.included().contains(label);
       case RIGHT -> !isLeft && !matching.included().contains(label);
-      case NONE -> matching.labels().contains(label) == matching.isOn();
+      case NONE -> matching.compares(label);
     };
   }
 
   private static boolean copiedBy(Expr.Call call, String label) {
     return switch (call.function().name()) {
-      case "label_replace", "label_join" -> !ExpressionLabels.firstText(call).contains(label);
+      case "label_replace", "label_join" -> !firstText(call).contains(label);
       case "histogram_quantile", "histogram_fraction" -> !label.equals("le");
       case "info" -> false;
       default -> true;
     };
+  }
+
+  /** The first string argument, which names the label that is written. */
+  public static List<String> firstText(Expr expression) {
+    return expression.children().stream()
+        .filter(Expr.StringLiteral.class::isInstance)
+        .map(each -> ((Expr.StringLiteral) each).value())
+        .limit(1)
+        .toList();
+  }
+
+  public static boolean isScalar(Expr expression) {
+    return PromqlEngine.typeOf(expression) == ValueType.SCALAR;
   }
 }

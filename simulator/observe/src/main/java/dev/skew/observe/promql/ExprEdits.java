@@ -1,8 +1,5 @@
-package dev.skew.observe.lint;
+package dev.skew.observe.promql;
 
-import dev.skew.observe.promql.AggregateOperator;
-import dev.skew.observe.promql.BinaryOperator;
-import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.Call;
@@ -12,7 +9,6 @@ import dev.skew.observe.promql.Expr.Parens;
 import dev.skew.observe.promql.Expr.Subquery;
 import dev.skew.observe.promql.Expr.Unary;
 import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,18 +16,15 @@ import java.util.function.Function;
 /** Builds and changes syntax trees, with the parentheses that their text needs. */
 public final class ExprEdits {
 
-  private static final Matching ALL_LABELS =
-      new Matching(false, List.of(), Matching.Many.NONE, List.of());
-
   private ExprEdits() {}
 
   public static Call call(String function, Expr argument) {
     return new Call(PromqlEngine.function(function), List.of(argument), argument.span());
   }
 
-  static Aggregate sum(Expr operand, Expr.Grouping grouping) {
+  public static Aggregate sum(Expr operand, Expr.Grouping grouping) {
     return new Aggregate(
-        AggregateOperator.SUM, ExprTrees.stripParens(operand), null, grouping, operand.span());
+        AggregateOperator.SUM, operand.withoutParens(), null, grouping, operand.span());
   }
 
   public static Binary binary(Expr left, BinaryOperator operator, Expr right) {
@@ -40,19 +33,13 @@ public final class ExprEdits {
         operand(left, operator, true),
         operand(right, operator, false),
         false,
-        ALL_LABELS,
+        Matching.DEFAULT,
         left.span());
-  }
-
-  /** Whether a node is in a tree. Equal nodes at other positions do not count. */
-  @SuppressWarnings("ReferenceEquality")
-  static boolean contains(Expr tree, Expr node) {
-    return ExprTrees.walk(tree).anyMatch(each -> each == node);
   }
 
   /** Replaces one node. Equal nodes at other positions remain. */
   @SuppressWarnings("ReferenceEquality")
-  static Expr replace(Expr tree, Expr node, Expr replacement) {
+  public static Expr replace(Expr tree, Expr node, Expr replacement) {
     return rewrite(tree, each -> each == node ? Optional.of(replacement) : Optional.empty());
   }
 
@@ -73,13 +60,9 @@ public final class ExprEdits {
     }
     List<Expr> parts = tree.children().stream().map(each -> rewrite(each, change)).toList();
     if (tree instanceof Binary old) {
-      return new Binary(
-          old.operator(),
+      return old.withOperands(
           operand(parts.get(0), old.operator(), true),
-          operand(parts.get(1), old.operator(), false),
-          old.isBool(),
-          old.matching(),
-          old.span());
+          operand(parts.get(1), old.operator(), false));
     }
     if (tree instanceof Aggregate old) {
       Expr parameter = old.parameter() == null ? null : parts.get(0);
