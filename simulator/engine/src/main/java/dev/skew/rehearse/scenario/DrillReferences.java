@@ -1,15 +1,12 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.kernel.text.YamlData;
 import dev.skew.rehearse.scenario.DrillPart.Diagnosis;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.nemesis.PlannedEntry;
 import java.util.List;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
  * Checks that the stakeholders and diagnoses of a drill refer to its timeline.
@@ -57,19 +54,6 @@ record DrillReferences(List<TimelineEntry> timeline, Node node, Place place) {
   }
 
   private void reject(String list, int index, String message) {
-    place.child(list).item(index).problem(itemNode(list, index), message);
-  }
-
-  private Node itemNode(String list, int index) {
-    if (node instanceof MappingNode mapping) {
-      for (NodeTuple each : mapping.getValue()) {
-        if (each.getKeyNode() instanceof ScalarNode key
-            && key.getValue().equals(list)
-            && each.getValueNode() instanceof SequenceNode items) {
-          return items.getValue().get(index);
-        }
-      }
-    }
-    return node;
+    place.child(list).item(index).problem(YamlData.locate(node, List.of(list, index)), message);
   }
 }

@@ -1,8 +1,6 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.Problem;
-import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.NodeSelector;
@@ -10,14 +8,11 @@ import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.nemesis.Feasibility;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says which system a selector such as {@code leader} means, if several have a leader. */
 public final class LeaderWarnings {
-
-  private static final YamlTree.Kind KIND = new YamlTree.Kind("a scenario", "a key");
 
   private final Names names;
 
@@ -66,7 +61,7 @@ public final class LeaderWarnings {
       return List.of();
     }
     LeaderWarnings warnings = new LeaderWarnings(scenario);
-    YamlValue root = Objects.requireNonNull(YamlValue.read(text, KIND, new Problems(file)));
+    YamlValue root = YamlValue.ofValid(file, text);
     List<YamlValue> entries =
         root.itemsAt("timeline").stream()
             .filter(entry -> entry.at("fault") != null || entry.at("command") != null)

@@ -26,9 +26,14 @@ public final class YamlCopy {
 
   private YamlCopy() {}
 
-  /** Sets a scalar, or a list of scalars. */
+  /** Sets a scalar, or a list or map of data and of values of the document. */
   public YamlCopy put(String key, Object value) {
     entries.put(key, value);
+    return this;
+  }
+
+  public YamlCopy remove(String... keys) {
+    entries.keySet().removeAll(List.of(keys));
     return this;
   }
 

@@ -79,6 +79,9 @@ public final class YamlText {
   }
 
   private static String compact(Object collection, int width) {
+    if (collection instanceof YamlValue value) {
+      return compact(value.isMap() ? value.entries() : value.items(), width);
+    }
     StringBuilder out = new StringBuilder();
     if (collection instanceof Map<?, ?> map) {
       map.forEach(
@@ -119,8 +122,11 @@ public final class YamlText {
   }
 
   private static boolean fits(Object value, int width) {
-    return !(value instanceof Map || value instanceof List)
-        || flow(value).length() <= Math.max(2, width);
+    boolean isScalar =
+        value instanceof YamlValue node
+            ? node.isScalar()
+            : !(value instanceof Map || value instanceof List);
+    return isScalar || flow(value).length() <= Math.max(2, width);
   }
 
   /** Data, or a value of another document, on one line. */

@@ -6,8 +6,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -23,6 +26,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  */
 public final class YamlValue {
 
+  private static final YamlTree.Kind VALID = new YamlTree.Kind("a document", "one value");
   private static final Set<String> NULLS = Set.of("~", "Null", "NULL");
 
   final YamlSource origin;
@@ -50,6 +54,25 @@ public final class YamlValue {
     return root == null
         ? null
         : new YamlValue(new YamlSource(text, problems, null), null, "", root, root);
+  }
+
+  /**
+   * Reads a file and converts its root value.
+   *
+   * @throws BadFileException with the syntax errors, or with all that the reader rejects
+   */
+  public static <T> T parse(
+      String file, String text, YamlTree.Kind kind, Function<YamlValue, T> reader)
+      throws BadFileException {
+    Problems problems = new Problems(file);
+    Optional<T> result = Optional.ofNullable(read(text, kind, problems)).map(reader);
+    problems.throwIfAny();
+    return result.orElseThrow();
+  }
+
+  /** The root value of a text that Skew has written, or has read before. */
+  public static YamlValue ofValid(String file, String text) {
+    return Objects.requireNonNull(read(text, VALID, new Problems(file)), text);
   }
 
   /** A node whose text is not at hand. It has no source, and its problems go unreported. */

@@ -1,5 +1,7 @@
 package dev.skew.observe.alert;
 
+import static dev.skew.kernel.text.YamlFields.entries;
+
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.promql.Expr;
@@ -161,11 +163,6 @@ final class GrafanaReader {
       return "$labels";
     }
     return pipeline.isCompared(match.group(1), condition) ? "$value" : "$values";
-  }
-
-  private static Map<String, YamlValue> entries(Map<String, YamlValue> fields, String key) {
-    YamlValue map = fields.get(key);
-    return map == null ? Map.of() : map.entries();
   }
 
   private Expr parse(String translation) {

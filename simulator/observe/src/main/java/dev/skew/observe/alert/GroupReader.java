@@ -1,5 +1,8 @@
 package dev.skew.observe.alert;
 
+import static dev.skew.kernel.text.YamlFields.reject;
+import static dev.skew.kernel.text.YamlFields.text;
+
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
@@ -320,18 +323,6 @@ final class GroupReader {
     } catch (IllegalArgumentException e) {
       reject(fields, key, "must be a duration such as 30s or 1h30m, got " + text);
       return 0;
-    }
-  }
-
-  private static String text(Map<String, YamlValue> fields, String key) {
-    YamlValue value = fields.get(key);
-    return value == null ? "" : value.text();
-  }
-
-  private static void reject(Map<String, YamlValue> fields, String key, String message) {
-    YamlValue value = fields.get(key);
-    if (value != null) {
-      value.reject(message);
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.observe.dashboard;
 
+import static dev.skew.kernel.text.YamlFields.text;
+
 import dev.skew.kernel.text.BundledText;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
@@ -93,10 +95,6 @@ final class DashboardFile {
         text(fields, "formerly"),
         constant(text(fields, "input"), PanelDefinition.Input.NONE),
         Scope.parse(text(fields, "systems")));
-  }
-
-  private static String text(Map<String, YamlValue> fields, String key) {
-    return fields.containsKey(key) ? fields.get(key).text() : "";
   }
 
   private static <E extends Enum<E>> E constant(String word, E fallback) {

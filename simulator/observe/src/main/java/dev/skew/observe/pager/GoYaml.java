@@ -51,9 +51,4 @@ final class GoYaml {
             });
     return fields;
   }
-
-  static List<YamlValue> items(Map<String, YamlValue> fields, String key) {
-    YamlValue value = fields.get(key);
-    return value == null ? List.of() : value.items();
-  }
 }

@@ -1,5 +1,6 @@
 package dev.skew.observe.pager;
 
+import dev.skew.kernel.text.YamlFields;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.LabelMatcher.Kind;
@@ -25,7 +26,7 @@ final class Matchers {
    */
   static List<LabelMatcher> read(Map<String, YamlValue> fields, String prefix) {
     List<LabelMatcher> matchers = new ArrayList<>();
-    for (YamlValue each : GoYaml.items(fields, prefix + "matchers")) {
+    for (YamlValue each : YamlFields.items(fields, prefix + "matchers")) {
       try {
         matchers.addAll(MatcherParser.parse(each.text()));
       } catch (IllegalArgumentException e) {

@@ -2,6 +2,7 @@ package dev.skew.observe.pager;
 
 import dev.skew.kernel.text.Problem;
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.kernel.text.YamlFields;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.pager.Receiver.Integration;
 import dev.skew.observe.telemetry.Labels;
@@ -32,7 +33,8 @@ record ReceiverReader(Map<String, YamlValue> global, List<Problem> notes) {
       Map<String, YamlValue> fields = GoYaml.fields(item, KEYS);
       List<Integration> integrations = new ArrayList<>();
       for (IntegrationType type : IntegrationType.values()) {
-        GoYaml.items(fields, type.key()).forEach(each -> integrations.add(integration(type, each)));
+        YamlFields.items(fields, type.key())
+            .forEach(each -> integrations.add(integration(type, each)));
       }
       String name = GoYaml.text(fields.get("name"));
       if (name.isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.skew.observe.pager;
 
-import static dev.skew.observe.pager.GoYaml.items;
+import static dev.skew.kernel.text.YamlFields.items;
 
 import dev.skew.kernel.text.Problem;
 import dev.skew.kernel.text.Suggestions;

@@ -1,5 +1,10 @@
 package dev.skew.observe.ruletest;
 
+import static dev.skew.kernel.text.YamlFields.entries;
+import static dev.skew.kernel.text.YamlFields.items;
+import static dev.skew.kernel.text.YamlFields.text;
+import static dev.skew.kernel.text.YamlFields.texts;
+
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
@@ -165,27 +170,10 @@ final class RuleTestReader {
     }
   }
 
-  private static List<YamlValue> items(Map<String, YamlValue> fields, String key) {
-    YamlValue value = fields.get(key);
-    return value == null ? List.of() : value.items();
-  }
-
-  private static List<String> texts(Map<String, YamlValue> fields, String key) {
-    return items(fields, key).stream().map(YamlValue::text).toList();
-  }
-
   private static Map<String, String> map(Map<String, YamlValue> fields, String key) {
     Map<String, String> texts = new TreeMap<>();
-    YamlValue value = fields.get(key);
-    if (value != null) {
-      value.entries().forEach((name, each) -> texts.put(name, each.text()));
-    }
+    entries(fields, key).forEach((name, each) -> texts.put(name, each.text()));
     return texts;
-  }
-
-  private static String text(Map<String, YamlValue> fields, String key) {
-    YamlValue value = fields.get(key);
-    return value == null ? "" : value.text();
   }
 
   private static long duration(Map<String, YamlValue> fields, String key, long defaultValue) {

@@ -1,8 +1,6 @@
 package dev.skew.rehearse.assume;
 
-import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlValue;
-import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
@@ -38,8 +36,7 @@ final class ServiceEntries {
 
   /** Takes a valid text with the {@code services} of the scenario. */
   ServiceEntries(String text, Scenario scenario) {
-    this.root =
-        Objects.requireNonNull(YamlValue.read(text, ScenarioSections.KIND, new Problems("")));
+    this.root = YamlValue.ofValid("", text);
     this.scenario = scenario;
     root.itemsAt("services", "graph")
         .forEach(each -> entries.put(List.of(each.textAt("name"), ""), each));

@@ -16,7 +16,6 @@ import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -51,12 +50,9 @@ public final class ScenarioSections {
 
   /** Splits the text from which a scenario was read. */
   public ScenarioSections(String file, String text, Scenario scenario) throws BadFileException {
-    Problems problems = new Problems(file);
-    YamlValue document = YamlValue.read(text, KIND, problems);
-    problems.throwIfAny();
     this.file = file;
     this.scenario = scenario;
-    this.root = Objects.requireNonNull(document);
+    this.root = YamlValue.parse(file, text, KIND, document -> document);
     this.uncommented = keepAllBut(Set.of("model"), ScenarioSections::stripComments);
   }
 

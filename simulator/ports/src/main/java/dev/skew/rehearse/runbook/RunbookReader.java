@@ -1,15 +1,16 @@
 package dev.skew.rehearse.runbook;
 
+import static dev.skew.kernel.text.YamlFields.texts;
+
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.kernel.text.YamlFields;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -24,7 +25,7 @@ final class RunbookReader {
 
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,62}");
 
-  private final Problems problems;
+  private final String fileName;
   private final boolean isStrict;
   private final Function<String, Optional<String>> commandValidator;
   private final ConditionReader conditions = new ConditionReader();
@@ -33,15 +34,12 @@ final class RunbookReader {
   RunbookReader(
       String file, Function<String, Optional<String>> commandValidator, boolean isStrict) {
     this.isStrict = isStrict;
-    this.problems = new Problems(file);
+    this.fileName = file;
     this.commandValidator = commandValidator;
   }
 
   Runbook read(String text) throws BadFileException {
-    YamlValue file = YamlValue.read(text, KIND, problems);
-    Runbook runbook = file == null ? null : runbook(file);
-    problems.throwIfAny();
-    return Objects.requireNonNull(runbook);
+    return YamlValue.parse(fileName, text, KIND, this::runbook);
   }
 
   private Runbook runbook(YamlValue file) {
@@ -58,7 +56,7 @@ final class RunbookReader {
     return new Runbook(
         name,
         required(file, fields, "symptom", "a short description of the problem"),
-        texts(fields.get("alerts")),
+        texts(fields, "alerts"),
         text(fields, "contact"),
         text(fields, "escalation"),
         steps(file, fields.get("steps")),
@@ -75,12 +73,7 @@ final class RunbookReader {
   }
 
   private static String text(Map<String, YamlValue> fields, String key) {
-    YamlValue value = fields.get(key);
-    return value == null ? "" : value.text().strip();
-  }
-
-  private static List<String> texts(@Nullable YamlValue list) {
-    return list == null ? List.of() : list.items().stream().map(YamlValue::text).toList();
+    return YamlFields.text(fields, key).strip();
   }
 
   private List<Step> steps(YamlValue file, @Nullable YamlValue list) {
@@ -106,7 +99,7 @@ final class RunbookReader {
 
   private Step step(YamlValue step) {
     Map<String, YamlValue> fields = step.fields("do", "why", "run", "done", "choose", "if");
-    List<String> choices = texts(fields.get("choose"));
+    List<String> choices = texts(fields, "choose");
     YamlValue choose = fields.get("choose");
     boolean isNew = choices.stream().filter(answers::add).count() == choices.size();
     if (choose != null && (choices.size() < 2 || !isNew)) {

@@ -1,7 +1,7 @@
 package dev.skew.alerts.ledger;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlFields;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.world.fault.Quantities;
@@ -11,7 +11,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +25,7 @@ final class DecisionReader {
   private DecisionReader() {}
 
   static Decision read(String name, String text) throws BadFileException {
-    Problems problems = new Problems(name);
-    YamlValue file = YamlValue.read(text, KIND, problems);
-    Decision decision = file == null ? null : decision(file);
-    problems.throwIfAny();
-    return Objects.requireNonNull(decision);
+    return YamlValue.parse(name, text, KIND, DecisionReader::decision);
   }
 
   private static Decision decision(YamlValue file) {
@@ -93,10 +88,7 @@ final class DecisionReader {
     try {
       return LocalDate.parse(text);
     } catch (DateTimeException e) {
-      YamlValue value = fields.get("since");
-      if (value != null) {
-        value.reject("must be a date such as 2026-11-01, got " + text);
-      }
+      YamlFields.reject(fields, "since", "must be a date such as 2026-11-01, got " + text);
       return LocalDate.EPOCH;
     }
   }
@@ -128,10 +120,7 @@ final class DecisionReader {
     if (AMOUNT.matcher(text).matches()) {
       return Double.parseDouble(text);
     }
-    YamlValue value = fields.get(key);
-    if (value != null) {
-      value.reject("must be an amount such as 12.50, got " + text);
-    }
+    YamlFields.reject(fields, key, "must be an amount such as 12.50, got " + text);
     return 0;
   }
 }

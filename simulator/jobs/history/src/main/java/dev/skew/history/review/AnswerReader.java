@@ -4,7 +4,6 @@ import dev.skew.history.episode.Answer;
 import dev.skew.history.episode.DailyWindow;
 import dev.skew.history.episode.Mark;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.promql.Durations;
@@ -57,15 +56,11 @@ public final class AnswerReader {
     if (text.isBlank()) {
       return List.of();
     }
-    Problems problems = new Problems(name);
-    YamlValue root = YamlValue.read(text, KIND, problems);
-    List<Answer> answers = root == null ? List.of() : answersIn(root);
     try {
-      problems.throwIfAny();
+      return YamlValue.parse(name, text, KIND, AnswerReader::answersIn);
     } catch (BadFileException e) {
       throw new BadInputException(e.problems());
     }
-    return answers;
   }
 
   private static List<Answer> answersIn(YamlValue root) {

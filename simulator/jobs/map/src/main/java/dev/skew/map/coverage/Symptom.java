@@ -1,11 +1,9 @@
 package dev.skew.map.coverage;
 
-import dev.skew.kernel.Checks;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.BundledText;
-import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.BundledYaml;
 import dev.skew.kernel.text.YamlFlow;
-import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
@@ -29,8 +27,6 @@ import java.util.TreeMap;
  */
 record Symptom(String alert, String forDuration, String summary, Condition condition) {
   private static final String RESOURCE = "symptoms.yaml";
-  private static final YamlTree.Kind KIND =
-      new YamlTree.Kind("a built-in file", "a list of symptoms");
 
   sealed interface Condition permits Expression, SignalCondition {}
 
@@ -46,12 +42,7 @@ record Symptom(String alert, String forDuration, String summary, Condition condi
   }
 
   private static List<Symptom> readAll(String text) {
-    Problems problems = new Problems(RESOURCE);
-    YamlValue root = YamlValue.read(text, KIND, problems);
-    List<Symptom> symptoms =
-        root == null ? List.of() : root.items().stream().map(Symptom::read).toList();
-    Checks.check(problems.count() == 0, "invalid symptoms: %s", problems.inOrder());
-    return symptoms;
+    return new BundledYaml(RESOURCE, text).readItems(Symptom::read);
   }
 
   private static Symptom read(YamlValue entry) {

@@ -1,10 +1,8 @@
 package dev.skew.map.plan;
 
-import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
-import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.QueueProduct;
@@ -75,9 +73,7 @@ public record QueueProducts(Map<String, QueueProduct> byQueue) {
   }
 
   private static YamlValue settingsOf(String queue, String sections) {
-    YamlValue root =
-        Objects.requireNonNull(
-            YamlValue.read(sections, ScenarioSections.KIND, new Problems(queue)));
+    YamlValue root = YamlValue.ofValid(queue, sections);
     YamlValue component =
         root.itemsAt("services", "graph").stream()
             .filter(each -> each.textAt("name").equals(queue))

@@ -1,8 +1,6 @@
 package dev.skew.monitoring.schema;
 
-import dev.skew.kernel.text.BundledText;
-import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.BundledYaml;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.evidence.Version;
@@ -45,11 +43,7 @@ public final class Schema {
 
   /** Reads a resource in the package of a class. */
   public static Schema read(Class<?> owner, String file) {
-    Problems problems = new Problems(file);
-    YamlValue source =
-        YamlValue.read(
-            BundledText.read(owner, file), new YamlTree.Kind(file, "sections"), problems);
-    return new Schema(Objects.requireNonNull(source, () -> problems.inOrder().toString()));
+    return BundledYaml.beside(owner, file).read(Schema::new);
   }
 
   /** Checks a value as a section. Null and placeholders fit every type. */

@@ -1,8 +1,6 @@
 package dev.skew.monitoring.scrape;
 
-import dev.skew.kernel.text.BundledText;
-import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.BundledYaml;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.monitoring.repository.Container;
 import java.util.List;
@@ -22,15 +20,7 @@ public record KnownExporter(
     String upMetric) {
   private static final String FILE = "exporters.yaml";
   private static final List<KnownExporter> ALL =
-      YamlValue.readAll(
-              BundledText.read(KnownExporter.class, FILE),
-              new YamlTree.Kind(FILE, "a list"),
-              new Problems(FILE))
-          .get(0)
-          .items()
-          .stream()
-          .map(KnownExporter::read)
-          .toList();
+      BundledYaml.beside(KnownExporter.class, FILE).readItems(KnownExporter::read);
 
   private static KnownExporter read(YamlValue entry) {
     return new KnownExporter(

@@ -1,8 +1,6 @@
 package dev.skew.monitoring.scrape;
 
-import dev.skew.kernel.text.BundledText;
-import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.BundledYaml;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.monitoring.evidence.Spellings;
 import java.util.List;
@@ -23,7 +21,8 @@ public record MetricFamily(String prefix, Author author, List<String> aliases) {
 
   private static final Pattern SEPARATOR = Pattern.compile("[^a-z0-9]+");
   private static final String FILE = "metric-families.yaml";
-  private static final Map<String, MetricFamily> KNOWN = readAll();
+  private static final Map<String, MetricFamily> KNOWN =
+      BundledYaml.beside(MetricFamily.class, FILE).read(MetricFamily::readAll);
 
   /** Who defines the metrics. */
   public enum Author {
@@ -33,13 +32,7 @@ public record MetricFamily(String prefix, Author author, List<String> aliases) {
     OTHER
   }
 
-  private static Map<String, MetricFamily> readAll() {
-    YamlValue file =
-        YamlValue.readAll(
-                BundledText.read(MetricFamily.class, FILE),
-                new YamlTree.Kind(FILE, "a map"),
-                new Problems(FILE))
-            .get(0);
+  private static Map<String, MetricFamily> readAll(YamlValue file) {
     Map<String, MetricFamily> all = new TreeMap<>();
     file.itemsAt("libraries")
         .forEach(

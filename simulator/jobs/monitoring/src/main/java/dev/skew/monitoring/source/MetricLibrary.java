@@ -1,8 +1,6 @@
 package dev.skew.monitoring.source;
 
-import dev.skew.kernel.text.BundledText;
-import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.BundledYaml;
 import dev.skew.kernel.text.YamlValue;
 import java.util.List;
 import java.util.Optional;
@@ -12,15 +10,7 @@ import java.util.regex.Pattern;
 public record MetricLibrary(Pattern metrics, String needs, List<String> signs) {
   private static final String FILE = "libraries.yaml";
   static final List<MetricLibrary> ALL =
-      YamlValue.readAll(
-              BundledText.read(MetricLibrary.class, FILE),
-              new YamlTree.Kind(FILE, "a list"),
-              new Problems(FILE))
-          .get(0)
-          .items()
-          .stream()
-          .map(MetricLibrary::read)
-          .toList();
+      BundledYaml.beside(MetricLibrary.class, FILE).readItems(MetricLibrary::read);
 
   private static MetricLibrary read(YamlValue entry) {
     return new MetricLibrary(

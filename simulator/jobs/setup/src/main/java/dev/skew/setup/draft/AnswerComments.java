@@ -1,7 +1,5 @@
 package dev.skew.setup.draft;
 
-import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.assume.SettingEdits;
@@ -9,13 +7,11 @@ import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.assume.SettingValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Cites the source of each answer in a comment above the edge or the service that it is about. */
 public final class AnswerComments {
-  private static final YamlTree.Kind KIND = new YamlTree.Kind("a scenario", "a map");
 
   private AnswerComments() {}
 
@@ -35,7 +31,7 @@ public final class AnswerComments {
   }
 
   private static String insert(String text, SettingName name, String comment) {
-    YamlValue root = Objects.requireNonNull(YamlValue.read(text, KIND, new Problems("")));
+    YamlValue root = YamlValue.ofValid("", text);
     Optional<YamlValue> entry =
         name.aspect() == Aspect.PATIENCE
             ? root.itemsAt("workloads").stream().findFirst()

@@ -1,9 +1,8 @@
 package dev.skew.training.course;
 
 import dev.skew.kernel.text.BundledText;
-import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.BundledYaml;
 import dev.skew.kernel.text.Suggestions;
-import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.training.course.Skill.Variant;
@@ -57,17 +56,8 @@ public final class SkillReader {
     if (SkillReader.class.getResource(path) == null) {
       return List.of();
     }
-    Problems problems = new Problems(FILE);
-    YamlValue file =
-        YamlValue.read(
-            BundledText.read(SkillReader.class, path),
-            new YamlTree.Kind("a list of skills", "skills"),
-            problems);
-    List<Skill> skills = file == null ? List.of() : read(file, drills, Set.of());
-    if (problems.count() > 0) {
-      throw new IllegalStateException("invalid built-in skills: " + problems.inOrder());
-    }
-    return skills;
+    return new BundledYaml(FILE, BundledText.read(SkillReader.class, path))
+        .read(file -> read(file, drills, Set.of()));
   }
 
   private Optional<Skill> skill(YamlValue entry) {

@@ -221,7 +221,7 @@ public record CourseLayout(
 
   /** YAML with an entry for the level of a drill that has none. */
   static String withFirstLevel(String text) {
-    YamlValue root = Objects.requireNonNull(YamlValue.read(text, KIND, new Problems("")));
+    YamlValue root = YamlValue.ofValid("", text);
     return Objects.requireNonNull(root.at("drill")).withEntry("level: 1");
   }
 

@@ -1,7 +1,6 @@
 package dev.skew.training.lesson;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.simulation.TimedCommand;
@@ -11,7 +10,6 @@ import dev.skew.world.fault.grammar.FaultGrammar;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 
 /** Parses a lesson file and reports all its errors at once. */
 final class LessonReader {
@@ -28,11 +26,7 @@ final class LessonReader {
   private LessonReader() {}
 
   static Lesson read(String file, String text) throws BadFileException {
-    Problems problems = new Problems(file);
-    YamlValue root = YamlValue.read(text, KIND, problems);
-    Lesson lesson = root == null ? null : lesson(root);
-    problems.throwIfAny();
-    return Objects.requireNonNull(lesson);
+    return YamlValue.parse(file, text, KIND, LessonReader::lesson);
   }
 
   private static Lesson lesson(YamlValue root) {

@@ -1,7 +1,6 @@
 package dev.skew.training.maturity;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import java.util.Collections;
@@ -46,20 +45,19 @@ public record Answers(Map<Item, Integer> points) {
    * @throws BadFileException with every problem
    */
   public static Answers read(String file, String text) throws BadFileException {
-    Problems problems = new Problems(file);
-    YamlValue root = YamlValue.read(text, KIND, problems);
+    return YamlValue.parse(file, text, KIND, Answers::of);
+  }
+
+  private static Answers of(YamlValue root) {
+    Map<String, YamlValue> given =
+        root.fields(Stream.of(Item.values()).map(Item::label).toArray(String[]::new));
     Map<Item, Integer> points = new EnumMap<>(Item.class);
-    if (root != null) {
-      Map<String, YamlValue> given =
-          root.fields(Stream.of(Item.values()).map(Item::label).toArray(String[]::new));
-      for (Item item : Item.values()) {
-        YamlValue value = given.get(item.label());
-        if (value != null) {
-          points.put(item, points(value));
-        }
+    for (Item item : Item.values()) {
+      YamlValue value = given.get(item.label());
+      if (value != null) {
+        points.put(item, points(value));
       }
     }
-    problems.throwIfAny();
     return new Answers(points);
   }
 

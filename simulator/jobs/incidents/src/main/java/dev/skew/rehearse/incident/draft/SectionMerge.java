@@ -1,15 +1,12 @@
 package dev.skew.rehearse.incident.draft;
 
-import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlData;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlValue;
-import dev.skew.rehearse.compose.ScenarioSections;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
@@ -25,13 +22,7 @@ final class SectionMerge {
   private SectionMerge() {}
 
   static String of(List<String> documents) {
-    List<YamlValue> roots =
-        documents.stream()
-            .map(
-                text ->
-                    Objects.requireNonNull(
-                        YamlValue.read(text, ScenarioSections.KIND, new Problems("")), text))
-            .toList();
+    List<YamlValue> roots = documents.stream().map(text -> YamlValue.ofValid("", text)).toList();
     return YamlText.compact(mergedMap(roots));
   }
 

@@ -1,9 +1,7 @@
 package dev.skew.rehearse.incident.draft;
 
-import dev.skew.kernel.Checks;
-import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.BundledYaml;
 import dev.skew.kernel.text.YamlText;
-import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.tune.CauseSource;
 import dev.skew.world.fault.Quantities;
@@ -45,9 +43,6 @@ record SystemPart(
     Optional<String> withoutRecovery,
     String scenario) {
 
-  private static final YamlTree.Kind KIND =
-      new YamlTree.Kind("the parts of drafts", "a list of parts");
-
   /** A share that is this much above the exposure is still within the tolerance of a replay. */
   private static final double EXPOSURE_SLACK = 1.1;
 
@@ -55,12 +50,8 @@ record SystemPart(
       Plugins.of(CauseSource.class).stream().flatMap(each -> readAll(each).stream()).toList();
 
   private static List<SystemPart> readAll(CauseSource source) {
-    Problems problems = new Problems(source.name() + "/draft-parts.yaml");
-    YamlValue root = YamlValue.read(source.draftParts(), KIND, problems);
-    List<SystemPart> parts =
-        root == null ? List.of() : root.items().stream().map(SystemPart::read).toList();
-    Checks.check(problems.count() == 0, "invalid parts: %s", problems.inOrder());
-    return parts;
+    return new BundledYaml(source.name() + "/draft-parts.yaml", source.draftParts())
+        .readItems(SystemPart::read);
   }
 
   private static SystemPart read(YamlValue item) {
