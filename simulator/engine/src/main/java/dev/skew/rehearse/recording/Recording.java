@@ -59,39 +59,6 @@ public record Recording(
     ignoredAlerts = List.copyOf(ignoredAlerts);
   }
 
-  /** A recording of a run that is not a drill, and has the history of its scenario file. */
-  public Recording(
-      String version,
-      String scenarioFile,
-      String scenarioText,
-      long seed,
-      List<TimedCommand> commands,
-      OptionalLong untilNanos,
-      List<Checkpoint> checkpoints,
-      Optional<String> damage,
-      Model model,
-      Optional<SourceText> profile,
-      List<SourceText> rules,
-      Optional<SourceText> routing,
-      List<String> ignoredAlerts) {
-    this(
-        version,
-        scenarioFile,
-        scenarioText,
-        seed,
-        commands,
-        untilNanos,
-        checkpoints,
-        damage,
-        model,
-        profile,
-        rules,
-        routing,
-        ignoredAlerts,
-        false,
-        Optional.empty());
-  }
-
   /** The request that replays it. A truncated recording ends at its last checkpoint. */
   public RunRequest request(Scenario scenario) {
     Scenario monitored =

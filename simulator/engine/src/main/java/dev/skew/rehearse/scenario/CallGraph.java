@@ -38,6 +38,11 @@ public record CallGraph(
     return services.stream().map(Service::name).toList();
   }
 
+  /** The services and data stores that a service calls. */
+  public List<String> calleesOf(String service) {
+    return edges.stream().filter(edge -> edge.from().equals(service)).map(Call::to).toList();
+  }
+
   public List<String> edgeNames() {
     return edges.stream().map(edge -> edge.from() + ":" + edge.to()).toList();
   }

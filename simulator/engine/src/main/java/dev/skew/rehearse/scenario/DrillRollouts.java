@@ -79,14 +79,6 @@ final class DrillRollouts {
                 new FaultCommand(each, command.nodes(), command.require(), command.lasting())));
       }
     }
-    return new TimelineEntry(
-        entry.id(),
-        entry.window(),
-        entry.repeat(),
-        new FaultScript(steps),
-        entry.comment(),
-        entry.benign(),
-        entry.perWeek(),
-        entry.cause());
+    return entry.running(new FaultScript(steps), entry.repeat());
   }
 }

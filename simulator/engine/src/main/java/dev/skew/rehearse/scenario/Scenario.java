@@ -91,49 +91,6 @@ public record Scenario(
     }
   }
 
-  /** A scenario whose timeline only has timed commands. */
-  public Scenario(
-      String name,
-      String description,
-      String teaches,
-      Instant start,
-      Duration duration,
-      Topology topology,
-      Machinery machinery,
-      List<Workload> workloads,
-      List<TimelineEntry> timeline,
-      List<Remedy> remedies,
-      List<Expectation> expect,
-      Optional<DrillPart> drill,
-      Model model,
-      MonitoringProfile monitoring,
-      Map<String, Double> baseline,
-      Duration history,
-      List<String> assumptions,
-      Optional<Replayed> replay) {
-    this(
-        name,
-        description,
-        teaches,
-        start,
-        duration,
-        topology,
-        machinery,
-        workloads,
-        timeline,
-        remedies,
-        expect,
-        drill,
-        model,
-        monitoring,
-        baseline,
-        history,
-        assumptions,
-        replay,
-        Story.NONE,
-        List.of());
-  }
-
   /** A scenario that is not the replay of an incident. */
   public Scenario(
       String name,
@@ -171,7 +128,9 @@ public record Scenario(
         baseline,
         history,
         assumptions,
-        Optional.empty());
+        Optional.empty(),
+        Story.NONE,
+        List.of());
   }
 
   /** A scenario without assumptions. */

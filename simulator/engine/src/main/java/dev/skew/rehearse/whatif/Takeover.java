@@ -102,21 +102,10 @@ public final class Takeover {
               .map(at.get().plus(part.after())::plus)
               .filter(ends::contains)
               .isPresent();
-      FaultCommand open =
-          new FaultCommand(command.fault(), command.nodes(), command.require(), null);
+      FaultCommand open = command.withDuration(null);
       parts.add(isEnded ? new FaultScript.Step(part.after(), open) : part);
     }
-    return step.withCommand(
-        Optional.of(
-            new TimelineEntry(
-                entry.id(),
-                entry.window(),
-                null,
-                new FaultScript(parts),
-                entry.comment(),
-                entry.benign(),
-                entry.perWeek(),
-                entry.cause())));
+    return step.withCommand(Optional.of(entry.running(new FaultScript(parts), null)));
   }
 
   private static StoryStep onlyText(StoryStep step) {

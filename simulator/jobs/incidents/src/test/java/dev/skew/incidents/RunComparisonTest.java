@@ -80,7 +80,9 @@ class RunComparisonTest {
             Optional.empty(),
             List.of(),
             Optional.empty(),
-            List.of());
+            List.of(),
+            false,
+            Optional.empty());
     Subject subject =
         new Subject.OnRun(
             TestIncidents.read(new TimelineFile("a.csv", TIMELINE)),

@@ -27,6 +27,11 @@ public record RuleSetup(
     this(engine, source, sink, phases, server, Downtime.NONE);
   }
 
+  /** A copy that reads and writes other series. */
+  public RuleSetup with(SeriesSource otherSource, SampleAppender otherSink) {
+    return new RuleSetup(engine, otherSource, otherSink, phases, server, downtime);
+  }
+
   /** Creates a setup without group offsets or server details. */
   public static RuleSetup of(PromqlEngine engine, SeriesSource source, SampleAppender sink) {
     return new RuleSetup(engine, source, sink, Phases.NONE, Server.NAMELESS);

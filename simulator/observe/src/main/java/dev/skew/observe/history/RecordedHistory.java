@@ -96,13 +96,7 @@ public final class RecordedHistory {
 
   /** A setup whose rules read this history, and continue it. */
   public RuleSetup precede(RuleSetup setup) {
-    return new RuleSetup(
-        setup.engine(),
-        ofRules,
-        continuedIn(setup.sink()),
-        setup.phases(),
-        setup.server(),
-        setup.downtime());
+    return setup.with(ofRules, continuedIn(setup.sink()));
   }
 
   /** A sink for the rules that also ends the past series that they no longer return. */

@@ -2,7 +2,6 @@ package dev.skew.observe.promql;
 
 import dev.skew.observe.telemetry.FloatText;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.regex.Pattern;
@@ -88,20 +87,13 @@ public final class Numbers {
 
   /** Formats as Go's {@code %v} does, with an exponent for very large or small values. */
   static String formatShort(double value) {
-    if (Double.isNaN(value) || Double.isInfinite(value) || value == 0) {
-      return format(value);
-    }
-    BigDecimal digits = FloatText.digits(value);
-    int exponent = FloatText.exponent(digits);
-    return exponent >= -4 && exponent < 21
-        ? digits.toPlainString()
-        : FloatText.scientific(digits, exponent);
+    return FloatText.write(value, -4, 21);
   }
 
   /** Formats with six decimals, as {@code %f} does. */
   static String formatFixed(double value) {
     return Double.isNaN(value) || Double.isInfinite(value)
         ? format(value)
-        : new BigDecimal(value).setScale(6, RoundingMode.HALF_EVEN).toPlainString();
+        : FloatText.fixed(new BigDecimal(value), 6);
   }
 }

@@ -2,6 +2,9 @@ package dev.skew.observe.telemetry;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.Locale;
 
 /** Formats numbers as Go's {@code strconv} does for Prometheus and its exporters. */
 public final class FloatText {
@@ -26,9 +29,8 @@ public final class FloatText {
     if (Double.isNaN(value) || Double.isInfinite(value)) {
       return general(value);
     }
-    return value == 0
-        ? general(value) + "e+00"
-        : scientific(digits(value), exponent(digits(value)));
+    BigDecimal digits = digits(value);
+    return value == 0 ? general(value) + "e+00" : scientific(digits, digits.precision() - 1);
   }
 
   /**
@@ -37,7 +39,7 @@ public final class FloatText {
    * @param minExponent the start of the plain range, inclusive
    * @param maxExponent the end of the plain range, exclusive
    */
-  private static String write(double value, int minExponent, int maxExponent) {
+  public static String write(double value, int minExponent, int maxExponent) {
     if (value == (long) value && value != 0 && Math.abs(value) < PLAIN_BELOW) {
       return Long.toString((long) value);
     }
@@ -50,11 +52,7 @@ public final class FloatText {
     if (value == 0) {
       return 1 / value < 0 ? "-0" : "0";
     }
-    BigDecimal digits = digits(value);
-    int exponent = exponent(digits);
-    return exponent < minExponent || exponent >= maxExponent
-        ? scientific(digits, exponent)
-        : digits.toPlainString();
+    return plainWithin(digits(value), minExponent, maxExponent);
   }
 
   /** Formats a bucket bound as OpenMetrics and Prometheus 3 do: {@code 1.0}, {@code 1e+06}. */
@@ -72,16 +70,36 @@ public final class FloatText {
   }
 
   /** The power of ten of the first digit. */
-  public static int exponent(BigDecimal digits) {
+  private static int exponent(BigDecimal digits) {
     return digits.precision() - digits.scale() - 1;
   }
 
-  /** Formats in scientific notation, with an exponent of at least two digits. */
-  public static String scientific(BigDecimal digits, int exponent) {
-    return "%s%s%02d"
-        .formatted(
-            digits.movePointLeft(exponent).toPlainString(),
-            exponent < 0 ? "e-" : "e+",
-            Math.abs(exponent));
+  /** Formats as {@code %f} does in C and Go, which round ties to even. */
+  public static String fixed(BigDecimal value, int decimals) {
+    return value.setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
+  }
+
+  /** Formats as {@code %e} does, with an exponent of at least two digits. */
+  public static String scientific(BigDecimal value, int decimals) {
+    BigDecimal rounded = rounded(value, decimals + 1);
+    int exponent = exponent(rounded);
+    String mantissa = fixed(rounded.movePointLeft(exponent), decimals);
+    return String.format(Locale.ROOT, "%se%+03d", mantissa, exponent);
+  }
+
+  /** Formats as {@code %g} does: with an exponent if that is below -4, or at least the digits. */
+  public static String significant(BigDecimal value, int digits) {
+    return plainWithin(rounded(value, digits), -4, digits);
+  }
+
+  private static String plainWithin(BigDecimal digits, int minExponent, int maxExponent) {
+    int exponent = exponent(digits);
+    return exponent < minExponent || exponent >= maxExponent
+        ? scientific(digits, digits.precision() - 1)
+        : digits.toPlainString();
+  }
+
+  private static BigDecimal rounded(BigDecimal value, int digits) {
+    return value.round(new MathContext(digits, RoundingMode.HALF_EVEN)).stripTrailingZeros();
   }
 }

@@ -1,8 +1,11 @@
 package dev.skew.observe.telemetry;
 
+import dev.skew.kernel.Fnv;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -128,6 +131,18 @@ public final class Labels implements Comparable<Labels> {
     }
     Labels others = has(name) ? without(Set.of(name)) : this;
     return value.isEmpty() ? others : others.adding(name, value);
+  }
+
+  /** The fingerprint of an alert in Alertmanager: FNV-1a, as 16 hexadecimal digits. */
+  public String fingerprint() {
+    long hash = Fnv.OFFSET_BASIS;
+    for (String text : pairs) {
+      for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
+        hash = (hash ^ (each & 0xff)) * Fnv.PRIME;
+      }
+      hash = (hash ^ 0xff) * Fnv.PRIME; // a separator
+    }
+    return HexFormat.of().toHexDigits(hash);
   }
 
   private Labels adding(String name, String value) {

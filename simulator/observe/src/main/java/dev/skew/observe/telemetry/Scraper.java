@@ -1,5 +1,6 @@
 package dev.skew.observe.telemetry;
 
+import dev.skew.kernel.Fnv;
 import dev.skew.kernel.SimTime;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -243,11 +244,6 @@ public final class Scraper {
 
   /** FNV-1a over names and values, which spreads similar labels. */
   private static long hash(Labels labels) {
-    long hash = 0xcbf29ce484222325L;
-    String text = labels.toString();
-    for (int i = 0; i < text.length(); i++) {
-      hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
-    }
-    return hash;
+    return Fnv.of(labels.toString());
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.observe.telemetry;
 
+import dev.skew.kernel.Searches;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -85,17 +86,8 @@ final class StoredSeries implements Series {
 
   /** Returns the index of the last full chunk that starts at or before a time, or 0. */
   private int indexAt(long atMillis) {
-    int low = 0;
-    int high = full.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (full.get(middle).firstMillis() <= atMillis) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return Math.max(0, low - 1);
+    int started = Searches.partitionPoint(full.size(), i -> full.get(i).firstMillis() <= atMillis);
+    return Math.max(0, started - 1);
   }
 
   /** Drops the chunks that end before a time. */

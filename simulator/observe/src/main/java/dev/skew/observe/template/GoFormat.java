@@ -1,10 +1,9 @@
 package dev.skew.observe.template;
 
 import dev.skew.observe.promql.Numbers;
+import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.Labels;
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -133,53 +132,21 @@ final class GoFormat {
    *     round-trip
    */
   static String number(double value, char style, int precision) {
-    if (Double.isNaN(value) || Double.isInfinite(value)) {
-      return Numbers.format(value);
+    if (precision < 0 || !Double.isFinite(value)) {
+      return switch (style) {
+        case 'f' -> Numbers.format(value);
+        case 'e' -> FloatText.exponential(value);
+        default -> FloatText.general(value);
+      };
     }
     String sign = Double.doubleToRawLongBits(value) < 0 ? "-" : "";
-    double size = Math.abs(value);
-    BigDecimal exact = precision < 0 ? new BigDecimal(Numbers.format(size)) : new BigDecimal(size);
+    BigDecimal size = new BigDecimal(Math.abs(value));
     return sign
         + switch (style) {
-          case 'f' -> fixed(exact, precision);
-          case 'e' -> scientific(exact, precision);
-          default -> general(exact, precision);
+          case 'f' -> FloatText.fixed(size, precision);
+          case 'e' -> FloatText.scientific(size, precision);
+          default -> FloatText.significant(size, Math.max(1, precision));
         };
-  }
-
-  private static String fixed(BigDecimal size, int precision) {
-    return precision < 0
-        ? size.toPlainString()
-        : size.setScale(precision, RoundingMode.HALF_EVEN).toPlainString();
-  }
-
-  private static String scientific(BigDecimal size, int precision) {
-    BigDecimal rounded =
-        precision < 0
-            ? size.stripTrailingZeros()
-            : size.round(new MathContext(precision + 1, RoundingMode.HALF_EVEN));
-    int exponent = exponentOf(rounded);
-    BigDecimal digits = rounded.movePointLeft(exponent);
-    String mantissa =
-        precision < 0
-            ? digits.toPlainString()
-            : digits.setScale(precision, RoundingMode.HALF_EVEN).toPlainString();
-    return "%se%s%02d".formatted(mantissa, exponent < 0 ? "-" : "+", Math.abs(exponent));
-  }
-
-  /** Uses an exponent if that is below -4 or at least the precision, which defaults to 6. */
-  private static String general(BigDecimal size, int precision) {
-    int digits = precision == 0 ? 1 : precision;
-    BigDecimal rounded =
-        (digits < 0 ? size : size.round(new MathContext(digits, RoundingMode.HALF_EVEN)))
-            .stripTrailingZeros();
-    int exponent = exponentOf(rounded);
-    boolean isPlain = exponent >= -4 && exponent < (digits < 0 ? 6 : digits);
-    return isPlain ? rounded.toPlainString() : scientific(rounded, -1);
-  }
-
-  private static int exponentOf(BigDecimal size) {
-    return size.signum() == 0 ? 0 : size.precision() - size.scale() - 1;
   }
 
   /** As Go's {@code print}: adds a space between two values if neither is a string. */

@@ -1,5 +1,6 @@
 package dev.skew.observe.time;
 
+import dev.skew.kernel.Searches;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -92,17 +93,7 @@ public record TimeRanges(List<TimeRange> list) {
   }
 
   private int firstEndingAtOrAfter(long atMillis) {
-    int low = 0;
-    int high = list.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (list.get(middle).toMillis() < atMillis) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return Searches.partitionPoint(list.size(), i -> list.get(i).toMillis() < atMillis);
   }
 
   public boolean isEmpty() {

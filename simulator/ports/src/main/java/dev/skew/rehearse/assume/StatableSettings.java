@@ -1,7 +1,6 @@
 package dev.skew.rehearse.assume;
 
 import dev.skew.kernel.text.Listing;
-import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.world.application.Kind;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -40,7 +39,7 @@ final class StatableSettings {
   boolean holdsAnyway(SettingValue value) {
     SettingName name = value.name();
     boolean hasCall =
-        calleesOf(name.component()).stream()
+        services.graph.calleesOf(name.component()).stream()
             .anyMatch(each -> name.callee().isEmpty() || each.equals(name.callee()));
     return hasCall
         && meantBy(name).isEmpty()
@@ -68,7 +67,7 @@ final class StatableSettings {
     if (!isComponent(component) || !(name.callee().isEmpty() || isComponent(name.callee()))) {
       return Optional.empty();
     }
-    List<String> callees = calleesOf(component);
+    List<String> callees = services.graph.calleesOf(component);
     boolean lacksCall =
         name.isOfCalls()
             && (name.callee().isEmpty() ? callees.isEmpty() : !callees.contains(name.callee()));
@@ -136,12 +135,5 @@ final class StatableSettings {
             .map(SettingName::text)
             .toList();
     return alike.isEmpty() ? "remove it" : "it has " + Listing.of(alike, MAX_LISTED);
-  }
-
-  private List<String> calleesOf(String component) {
-    return services.graph.edges().stream()
-        .filter(each -> each.from().equals(component))
-        .map(CallGraph.Call::to)
-        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.lever;
 
+import dev.skew.kernel.Searches;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand;
@@ -7,12 +8,9 @@ import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.host.HostFault;
 import dev.skew.world.plugin.Plugins;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -89,18 +87,15 @@ public final class Levers {
 
   /** Searches breadth first. A wrong clock is not passed on by calls. */
   private static List<FaultHit> withDependents(List<FaultHit> origins, Scenario scenario) {
-    Set<FaultHit> reached = new LinkedHashSet<>();
-    Deque<FaultHit> open = new ArrayDeque<>(origins);
-    while (!open.isEmpty()) {
-      FaultHit hit = open.remove();
-      if (reached.add(hit) && hit.strain() != Strain.SKEWED) {
-        sources()
+    return List.copyOf(Searches.reachable(origins, hit -> passedOn(hit, scenario)));
+  }
+
+  private static Stream<FaultHit> passedOn(FaultHit hit, Scenario scenario) {
+    return hit.strain() == Strain.SKEWED
+        ? Stream.empty()
+        : sources()
             .flatMap(source -> source.dependentsOf(hit.component(), scenario).stream())
-            .map(hit::passedTo)
-            .forEach(open::add);
-      }
-    }
-    return List.copyOf(reached);
+            .map(hit::passedTo);
   }
 
   /** Keeps all links, and the first distinct choices. */

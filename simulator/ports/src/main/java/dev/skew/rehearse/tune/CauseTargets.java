@@ -42,11 +42,7 @@ final class CauseTargets {
     if (graph.services().stream().anyMatch(each -> each.name().equals(name) && each.stateful())) {
       all.add(new IncidentTarget("stateful", name, Map.of()));
     }
-    List<String> callees =
-        graph.edges().stream()
-            .filter(edge -> edge.from().equals(name))
-            .map(CallGraph.Call::to)
-            .toList();
+    List<String> callees = graph.calleesOf(name);
     for (String callee : callees) {
       if (!graph.serviceNames().contains(callee)) {
         all.add(

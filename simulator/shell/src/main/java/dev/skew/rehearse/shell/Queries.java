@@ -28,6 +28,7 @@ import dev.skew.rehearse.monitor.AlertSummary;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.PresentSystems;
 import dev.skew.rehearse.monitor.SiteRecorder;
+import dev.skew.rehearse.shell.BoxTable.Alignment;
 import dev.skew.rehearse.simulation.AlertHistory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -367,37 +368,21 @@ public final class Queries {
 
   /** Numbers are right-aligned and other values left-aligned. */
   private static String table(SqlAnswer answer) {
-    List<Integer> widths = new ArrayList<>();
-    StringBuilder rule = new StringBuilder("+");
-    for (int i = 0; i < answer.columns().size(); i++) {
-      int column = i;
-      int width =
-          answer.rows().stream()
-              .mapToInt(row -> shown(row.get(column)).length())
-              .reduce(answer.columns().get(i).name().length(), Math::max);
-      widths.add(width);
-      rule.append("-".repeat(width + 2)).append('+');
+    List<String> titles = answer.columns().stream().map(SqlAnswer.Column::name).toList();
+    List<List<String>> rows =
+        answer.rows().stream().map(row -> row.stream().map(Queries::shown).toList()).toList();
+    BoxTable box = new BoxTable(titles, rows);
+    String border = box.border();
+    requirePrintable((long) border.length() * rows.size());
+    StringBuilder out = new StringBuilder(border + box.line(titles, i -> Alignment.LEFT) + border);
+    for (int index = 0; index < rows.size(); index++) {
+      List<@Nullable Object> values = answer.rows().get(index);
+      out.append(
+          box.line(
+              rows.get(index),
+              i -> values.get(i) instanceof Number ? Alignment.RIGHT : Alignment.LEFT));
     }
-    requirePrintable((long) rule.length() * answer.rows().size());
-    StringBuilder out = new StringBuilder();
-    out.append(rule).append("\n|");
-    for (int i = 0; i < widths.size(); i++) {
-      cell(out, answer.columns().get(i).name(), widths.get(i), false);
-    }
-    out.append('\n').append(rule).append('\n');
-    for (List<@Nullable Object> row : answer.rows()) {
-      out.append('|');
-      for (int i = 0; i < widths.size(); i++) {
-        cell(out, shown(row.get(i)), widths.get(i), row.get(i) instanceof Number);
-      }
-      out.append('\n');
-    }
-    return out.append(rule).append('\n').toString();
-  }
-
-  private static void cell(StringBuilder out, String text, int width, boolean isRight) {
-    String space = " ".repeat(width - text.length());
-    out.append(' ').append(isRight ? space + text : text + space).append(" |");
+    return out.append(border).toString();
   }
 
   /** Formats a value on one line, replacing control characters. */

@@ -2,6 +2,7 @@ package dev.skew.world.application;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What one service does.
@@ -24,6 +25,11 @@ public record Component(
     calls = List.copyOf(calls);
     endpoints = List.copyOf(endpoints);
     jobs = List.copyOf(jobs);
+  }
+
+  /** Its own calls, and the calls of its endpoints. */
+  public Stream<Step> requestCalls() {
+    return Stream.concat(calls.stream(), endpoints.stream().flatMap(each -> each.calls().stream()));
   }
 
   /** A service that only calls others, one after the other. */

@@ -10,11 +10,6 @@ import java.util.stream.Stream;
  *
  * @param startMillis the true time at the start of the run, since the epoch
  * @param sampled whether some simulated requests stand for several real ones
- * @param detailed whether failed requests name their exception, sampled traffic keeps within a pool
- *     and recovers at once from a stall, and an ingress pauses after a health check has timed out
- * @param logsPoolWait whether a pool that has timed out logs its state during the wait
- * @param checksEndpoints whether the health check of an ingress calls the endpoint at its path
- * @param smoothsCpuLoad whether the CPU load of sampled traffic is averaged over several samples
  * @param defects in the order of their rollout
  * @param lookupFailures by the name of the service or data store that cannot be resolved
  * @param certificateExpiries by ingress: the virtual time at which a replaced certificate expires
@@ -23,16 +18,26 @@ import java.util.stream.Stream;
 public record Conditions(
     long startMillis,
     boolean sampled,
-    boolean detailed,
-    boolean logsPoolWait,
-    boolean checksEndpoints,
-    boolean smoothsCpuLoad,
+    Features features,
     List<Defect> defects,
     Map<String, NameResolution.Failure> lookupFailures,
     Map<String, Long> certificateExpiries,
     Map<String, Double> rateLimits) {
 
-  public static final Conditions NONE = of(0, false, false, false, false, false);
+  public static final Conditions NONE = of(0, false, new Features(false, false, false, false));
+
+  /**
+   * The behavior that older models lack.
+   *
+   * @param detailed whether failed requests name their exception, sampled traffic keeps within a
+   *     pool and recovers at once from a stall, and an ingress pauses after a health check has
+   *     timed out
+   * @param logsPoolWait whether a pool that has timed out logs its state during the wait
+   * @param checksEndpoints whether the health check of an ingress calls the endpoint at its path
+   * @param smoothsCpuLoad whether the CPU load of sampled traffic is averaged over several samples
+   */
+  public record Features(
+      boolean detailed, boolean logsPoolWait, boolean checksEndpoints, boolean smoothsCpuLoad) {}
 
   public Conditions {
     defects = List.copyOf(defects);
@@ -42,84 +47,32 @@ public record Conditions(
   }
 
   /** The conditions without faults. */
-  public static Conditions of(
-      long startMillis,
-      boolean sampled,
-      boolean detailed,
-      boolean logsPoolWait,
-      boolean checksEndpoints,
-      boolean smoothsCpuLoad) {
-    return new Conditions(
-        startMillis,
-        sampled,
-        detailed,
-        logsPoolWait,
-        checksEndpoints,
-        smoothsCpuLoad,
-        List.of(),
-        Map.of(),
-        Map.of(),
-        Map.of());
+  public static Conditions of(long startMillis, boolean sampled, Features features) {
+    return new Conditions(startMillis, sampled, features, List.of(), Map.of(), Map.of(), Map.of());
   }
 
   public Conditions withDefect(Defect defect) {
     List<Defect> more = Stream.concat(defects.stream(), Stream.of(defect)).toList();
     return new Conditions(
-        startMillis,
-        sampled,
-        detailed,
-        logsPoolWait,
-        checksEndpoints,
-        smoothsCpuLoad,
-        more,
-        lookupFailures,
-        certificateExpiries,
-        rateLimits);
+        startMillis, sampled, features, more, lookupFailures, certificateExpiries, rateLimits);
   }
 
   public Conditions withLookupFailure(String name, NameResolution.Failure failure) {
     Map<String, NameResolution.Failure> more = with(lookupFailures, name, failure);
     return new Conditions(
-        startMillis,
-        sampled,
-        detailed,
-        logsPoolWait,
-        checksEndpoints,
-        smoothsCpuLoad,
-        defects,
-        more,
-        certificateExpiries,
-        rateLimits);
+        startMillis, sampled, features, defects, more, certificateExpiries, rateLimits);
   }
 
   public Conditions withCertificateExpiry(String ingress, long atNanos) {
     Map<String, Long> more = with(certificateExpiries, ingress, atNanos);
     return new Conditions(
-        startMillis,
-        sampled,
-        detailed,
-        logsPoolWait,
-        checksEndpoints,
-        smoothsCpuLoad,
-        defects,
-        lookupFailures,
-        more,
-        rateLimits);
+        startMillis, sampled, features, defects, lookupFailures, more, rateLimits);
   }
 
   public Conditions withRateLimit(String service, double perSecond) {
     Map<String, Double> more = with(rateLimits, service, perSecond);
     return new Conditions(
-        startMillis,
-        sampled,
-        detailed,
-        logsPoolWait,
-        checksEndpoints,
-        smoothsCpuLoad,
-        defects,
-        lookupFailures,
-        certificateExpiries,
-        more);
+        startMillis, sampled, features, defects, lookupFailures, certificateExpiries, more);
   }
 
   private static <V> Map<String, V> with(Map<String, V> map, String key, V value) {

@@ -1,5 +1,6 @@
 package dev.skew.world.check;
 
+import dev.skew.kernel.Fnv;
 import dev.skew.kernel.SequenceMap;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
@@ -340,15 +341,7 @@ final class WriteLog implements HistoryObserver {
 
   /** FNV-1a over UTF-16 units, with an end mark between key and value. */
   private static long digest(String key, String value) {
-    return fold(fold(0xcbf29ce484222325L, key) * 0x100000001b3L, value);
-  }
-
-  private static long fold(long start, String text) {
-    long hash = start;
-    for (int i = 0; i < text.length(); i++) {
-      hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
-    }
-    return hash;
+    return Fnv.fold(Fnv.fold(0xcbf29ce484222325L, key) * 0x100000001b3L, value);
   }
 
   /** Estimated heap of keys, writes and digests. */

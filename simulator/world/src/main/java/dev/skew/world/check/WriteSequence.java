@@ -1,5 +1,6 @@
 package dev.skew.world.check;
 
+import dev.skew.kernel.Searches;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -103,17 +104,7 @@ final class WriteSequence<T> {
   }
 
   private int countAcknowledgedBy(long nanos) {
-    int low = 0;
-    int high = entries.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (writeAt(middle).acknowledgedNanos() <= nanos) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return Searches.partitionPoint(entries.size(), i -> writeAt(i).acknowledgedNanos() <= nanos);
   }
 
   private void findLatestStart() {

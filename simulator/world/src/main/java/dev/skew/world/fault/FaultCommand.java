@@ -49,7 +49,7 @@ public record FaultCommand(
     return Optional.ofNullable(lasting);
   }
 
-  public FaultCommand withDuration(Duration duration) {
+  public FaultCommand withDuration(@Nullable Duration duration) {
     return new FaultCommand(fault, nodes, require, duration);
   }
 

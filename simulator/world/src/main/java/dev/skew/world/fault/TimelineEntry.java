@@ -58,6 +58,11 @@ public record TimelineEntry(
     return new TimelineEntry(id, moved, repeat, script, comment, benign, perWeek, cause);
   }
 
+  /** A copy that runs other commands, or repeats them otherwise. */
+  public TimelineEntry running(FaultScript otherScript, @Nullable Repeat otherRepeat) {
+    return new TimelineEntry(id, window, otherRepeat, otherScript, comment, benign, perWeek, cause);
+  }
+
   /** An inclusive range of times, measured from the start of the run. */
   public record Window(Duration from, Duration to) {
 

@@ -160,7 +160,7 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
   private static long firing(SandboxRun run, String fingerprint) {
     boolean isKnown =
         run.monitoring().alerts(run.routing(), run.nowNanos()).episodes().stream()
-            .anyMatch(each -> AlertJson.fingerprint(each.labels()).equals(fingerprint));
+            .anyMatch(each -> each.labels().fingerprint().equals(fingerprint));
     if (!isKnown) {
       throw new SandboxException(
           SandboxException.Kind.UNKNOWN, "no alert has the fingerprint " + fingerprint);

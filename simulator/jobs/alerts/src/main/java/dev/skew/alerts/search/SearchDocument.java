@@ -14,7 +14,7 @@ import dev.skew.runs.document.Section;
 import dev.skew.runs.document.Table;
 import dev.skew.runs.document.Table.Row;
 import dev.skew.runs.document.Text;
-import dev.skew.runs.document.Tone;
+import dev.skew.runs.report.RunSections;
 import dev.skew.runs.result.DisplayText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ public record SearchDocument(int requestedRuns, Replay replay) {
         Table.of(
             List.of(),
             TIMELINE.shown(entries),
-            each -> Row.of(Text.of(DisplayText.clock(each.atNanos())), marked(each)));
+            each -> Row.of(Text.of(DisplayText.clock(each.atNanos())), RunSections.marked(each)));
     return Section.of("Timeline", table.unwrapped().alignedRight(0))
         .then(TIMELINE.remainder(entries, hidden -> "... and " + hidden + " more"))
         .untitledInTerminal();
@@ -156,15 +156,6 @@ public record SearchDocument(int requestedRuns, Replay replay) {
     lines.add("END");
     lines.add(replay.command(file, finding.seed()));
     return new Code("sh", lines);
-  }
-
-  private static Text marked(TimelineEntry entry) {
-    return switch (entry.level()) {
-      case NOTE -> Text.of("  " + entry.text());
-      case FAULT -> Text.of(Tone.BAD, "! " + entry.text());
-      case HEAL -> Text.of(Tone.GOOD, "+ " + entry.text());
-      case VIOLATION -> Text.of(Tone.WORST, "X " + entry.text());
-    };
   }
 
   private static List<Paragraph> reasons(List<SilentAlert> alerts) {

@@ -23,7 +23,6 @@ import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.pager.Notification;
 import dev.skew.observe.pager.Reach;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.observe.time.TimeRange;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.Threshold;
@@ -80,14 +79,8 @@ final class HistoryEvidence {
   }
 
   private static int seriesOf(Rule rule, History history) {
-    TimeRange range = history.range();
     return ExpressionTraits.selectors(rule.expression())
-        .mapToInt(
-            each ->
-                history
-                    .series()
-                    .select(each.allMatchers(), range.fromMillis(), range.toMillis())
-                    .size())
+        .mapToInt(each -> history.select(each).size())
         .sum();
   }
 

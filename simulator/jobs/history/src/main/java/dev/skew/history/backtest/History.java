@@ -6,6 +6,8 @@ import dev.skew.judge.evidence.RuleEpisodes;
 import dev.skew.judge.evidence.ScopeLabels;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.observe.time.TimeRange;
@@ -77,6 +79,11 @@ public record History(
         incidents,
         all,
         memory);
+  }
+
+  /** The series that a selector finds in the range. */
+  public List<Series> select(Expr.VectorSelector selector) {
+    return series.select(selector.allMatchers(), range.fromMillis(), range.toMillis());
   }
 
   /** The range without its gaps. */

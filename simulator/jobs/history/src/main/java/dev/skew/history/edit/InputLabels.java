@@ -4,7 +4,6 @@ import dev.skew.history.backtest.History;
 import dev.skew.history.backtest.RuleResult;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.observe.time.TimeRange;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import java.util.List;
 import java.util.SortedMap;
@@ -28,16 +27,10 @@ final class InputLabels {
       return List.of();
     }
     Labels kept = result.firings().get(0).labels();
-    TimeRange range = history.range();
     SortedMap<String, SortedSet<String>> values = new TreeMap<>();
     ExpressionTraits.selectors(result.rule().expression())
         .limit(1)
-        .flatMap(
-            each ->
-                history
-                    .series()
-                    .select(each.allMatchers(), range.fromMillis(), range.toMillis())
-                    .stream())
+        .flatMap(each -> history.select(each).stream())
         .forEach(
             each ->
                 each.labels()

@@ -11,7 +11,6 @@ import dev.skew.observe.alert.Firing;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.observe.time.TimeRange;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import java.util.Comparator;
 import java.util.List;
@@ -118,15 +117,9 @@ public final class Marking {
   /** A test for a state returns only the series that are in that state, so its input is read. */
   private Set<Labels> seriesSelectedBy(Rule.Alerting rule, SeriesKeys keys) {
     History history = backtest.history();
-    TimeRange range = history.range();
     return ExpressionTraits.selectors(rule.expression())
         .limit(1)
-        .flatMap(
-            each ->
-                history
-                    .series()
-                    .select(each.allMatchers(), range.fromMillis(), range.toMillis())
-                    .stream())
+        .flatMap(each -> history.select(each).stream())
         .map(each -> keys.of(each.labels()))
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -192,11 +192,7 @@ final class Shorthands {
   /** The data stores of a service, or if it has none, all that it calls. */
   private static List<String> dependencies(String service, ScenarioEdit edit) {
     CallGraph graph = edit.replay().machinery().services();
-    List<String> all =
-        graph.edges().stream()
-            .filter(edge -> edge.from().equals(service))
-            .map(CallGraph.Call::to)
-            .toList();
+    List<String> all = graph.calleesOf(service);
     List<String> stores = all.stream().filter(to -> !graph.serviceNames().contains(to)).toList();
     return stores.isEmpty() ? all : stores;
   }

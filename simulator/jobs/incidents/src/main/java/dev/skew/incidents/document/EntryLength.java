@@ -43,11 +43,10 @@ final class EntryLength {
   static TimelineEntry lasting(TimelineEntry entry, Duration duration) {
     TimelineEntry.Repeat repeat = entry.repeat();
     return repeat == null
-        ? copy(entry, null, withEnd(entry, duration))
-        : copy(
-            entry,
-            new TimelineEntry.Repeat(repeat.every(), entry.window().from().plus(duration)),
-            entry.script());
+        ? entry.running(withEnd(entry, duration), null)
+        : entry.running(
+            entry.script(),
+            new TimelineEntry.Repeat(repeat.every(), entry.window().from().plus(duration)));
   }
 
   /** Gives the commands that end last another end, or none. No other command then ends later. */
@@ -59,12 +58,7 @@ final class EntryLength {
       if (endOf(step)
           .filter(own -> own.equals(former) || (end != null && own.compareTo(end) > 0))
           .isPresent()) {
-        command =
-            new FaultCommand(
-                command.fault(),
-                command.nodes(),
-                command.require(),
-                end == null ? null : end.minus(step.after()));
+        command = command.withDuration(end == null ? null : end.minus(step.after()));
       }
       steps.add(new FaultScript.Step(step.after(), command));
     }
@@ -76,22 +70,8 @@ final class EntryLength {
     TimelineEntry.Repeat repeat = entry.repeat();
     return repeat == null
         ? entry
-        : copy(
-            entry,
-            new TimelineEntry.Repeat(repeat.every(), repeat.until().plusNanos(nanos)),
-            entry.script());
-  }
-
-  private static TimelineEntry copy(
-      TimelineEntry entry, TimelineEntry.@Nullable Repeat repeat, FaultScript script) {
-    return new TimelineEntry(
-        entry.id(),
-        entry.window(),
-        repeat,
-        script,
-        entry.comment(),
-        entry.benign(),
-        entry.perWeek(),
-        entry.cause());
+        : entry.running(
+            entry.script(),
+            new TimelineEntry.Repeat(repeat.every(), repeat.until().plusNanos(nanos)));
   }
 }

@@ -7,6 +7,7 @@ import dev.skew.rehearse.assume.Alternative;
 import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.assume.SettingName;
 import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.world.application.Component;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -71,11 +72,7 @@ record FaultPath(CallGraph graph, Strains strains, Optional<String> unresolved) 
 
   private boolean hasStrainedOrigin(String caller, String cache) {
     return Stream.ofNullable(graph.application().components().get(caller))
-        .flatMap(
-            each ->
-                Stream.concat(
-                    each.calls().stream(),
-                    each.endpoints().stream().flatMap(endpoint -> endpoint.calls().stream())))
+        .flatMap(Component::requestCalls)
         .anyMatch(step -> step.cachedIn().equals(cache) && isStrained(caller, step.to()));
   }
 

@@ -22,14 +22,7 @@ record RunSeries(
 
   /** Discards the output of rules, so that evaluating one cannot affect another. */
   RunSeries readOnly() {
-    RuleSetup discarding =
-        new RuleSetup(
-            setup.engine(),
-            setup.source(),
-            (labels, at, value) -> {},
-            setup.phases(),
-            setup.server(),
-            setup.downtime());
+    RuleSetup discarding = setup.with(setup.source(), (labels, at, value) -> {});
     return new RunSeries(discarding, series, scrapeMillisByJob, evidence, routedUntilMillis);
   }
 

@@ -62,7 +62,8 @@ public final class RunSections {
   }
 
   /** The text of an entry, after the mark of its level. */
-  private static Text marked(TimelineEntry entry) {
+  /** The text of a line of the timeline, with the sign and the tone of its level. */
+  public static Text marked(TimelineEntry entry) {
     return switch (entry.level()) {
       case NOTE -> Text.of("  " + entry.text());
       case FAULT -> Text.of(Tone.BAD, "! " + entry.text());

@@ -3,22 +3,14 @@ package dev.skew.runs.result;
 import dev.skew.kernel.text.JsonNumbers;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.pager.Page;
-import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.simulation.AlertHistory;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.util.Locale;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes alerts and pages as JSON. */
 public final class AlertJson {
-
-  private static final long FNV_OFFSET = 0xcbf29ce484222325L;
-  private static final long FNV_PRIME = 0x100000001b3L;
-  private static final char SEPARATOR = 0xff;
 
   private AlertJson() {}
 
@@ -31,7 +23,7 @@ public final class AlertJson {
         "alerts",
         alerts.episodes(),
         (out, each) ->
-            out.put("fingerprint", fingerprint(each.labels()))
+            out.put("fingerprint", each.labels().fingerprint())
                 .put("alertname", each.alertName())
                 .put("labels", each.labels().toMap())
                 .put("state", each.state().label())
@@ -66,7 +58,7 @@ public final class AlertJson {
         run.undelivered(),
         (out, each) ->
             out.put("alert", each.episode().alertName())
-                .put("fingerprint", fingerprint(each.episode().labels()))
+                .put("fingerprint", each.episode().labels().fingerprint())
                 .put("firedAt", time(run.alerts(), each.episode().firedAtMillis()))
                 .put("reason", each.problem()));
   }
@@ -74,19 +66,5 @@ public final class AlertJson {
   /** Seconds since the start of the run, or null if there is no time. */
   private static @Nullable BigDecimal time(AlertHistory alerts, OptionalLong millis) {
     return millis.isPresent() ? JsonNumbers.seconds(alerts.nanosAt(millis.getAsLong())) : null;
-  }
-
-  /** The Alertmanager fingerprint: FNV-1a of the labels, as 16 hexadecimal digits. */
-  public static String fingerprint(Labels labels) {
-    long hash = FNV_OFFSET;
-    for (Map.Entry<String, String> label : labels.toMap().entrySet()) {
-      for (String text : new String[] {label.getKey(), label.getValue()}) {
-        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
-          hash = (hash ^ (each & 0xff)) * FNV_PRIME;
-        }
-        hash = (hash ^ SEPARATOR) * FNV_PRIME;
-      }
-    }
-    return String.format(Locale.ROOT, "%016x", hash);
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.setup.draft;
 
+import dev.skew.kernel.Searches;
 import dev.skew.rehearse.assume.Aspect;
 import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.init.Component;
@@ -8,11 +9,9 @@ import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.init.Setting;
 import dev.skew.setup.metrics.RedisUsage;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -368,16 +367,7 @@ final class Node {
 
   /** This node and all that it calls, directly or not. */
   Set<Node> reach() {
-    Set<Node> seen = new LinkedHashSet<>(List.of(this));
-    Deque<Node> open = new ArrayDeque<>(seen);
-    while (!open.isEmpty()) {
-      for (Call call : open.remove().calls) {
-        if (seen.add(call.to)) {
-          open.add(call.to);
-        }
-      }
-    }
-    return seen;
+    return Searches.reachable(List.of(this), node -> node.calls.stream().map(call -> call.to));
   }
 
   /** A call as a correction names it, such as {@code web:stock}. */

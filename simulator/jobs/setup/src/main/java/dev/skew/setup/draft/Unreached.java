@@ -1,15 +1,13 @@
 package dev.skew.setup.draft;
 
+import dev.skew.kernel.Searches;
 import dev.skew.kernel.text.Listing;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.setup.question.Weights;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -54,12 +52,7 @@ final class Unreached {
   }
 
   private static Set<Node> usedBy(Collection<Node> starts) {
-    Set<Node> seen = new LinkedHashSet<>(starts);
-    Deque<Node> open = new ArrayDeque<>(seen);
-    while (!open.isEmpty()) {
-      usedDirectly(open.remove()).filter(seen::add).forEach(open::add);
-    }
-    return seen;
+    return Searches.reachable(starts, Unreached::usedDirectly);
   }
 
   private static Stream<Node> usedDirectly(Node node) {

@@ -12,10 +12,8 @@ import dev.skew.rehearse.shell.Alertmanager;
 import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.simulation.AlertHistory;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
@@ -45,9 +43,6 @@ public final class AlertView {
 
   /** The API's filter parameters for listing alerts. */
   record Selection(boolean active, boolean silenced, boolean inhibited, String receiver) {}
-
-  private static final long FNV_OFFSET = 0xcbf29ce484222325L;
-  private static final long FNV_PRIME = 0x100000001b3L;
 
   /** Prometheus sends a firing alert with an end that lies four resend delays ahead. */
   private static final long VALIDITY_MILLIS = 4 * 60_000;
@@ -119,7 +114,7 @@ public final class AlertView {
             .map(AlertEpisode::labels)
             .filter(source -> routing.inhibits(source, labels))
             .limit(1)
-            .map(AlertView::fingerprint)
+            .map(Labels::fingerprint)
             .toList();
     return new Alert(episode, routing.receiversOf(labels), silences, inhibitors);
   }
@@ -140,20 +135,6 @@ public final class AlertView {
         .toList();
   }
 
-  /** FNV-1a over the labels. */
-  static String fingerprint(Labels labels) {
-    long hash = FNV_OFFSET;
-    for (Map.Entry<String, String> label : labels.toMap().entrySet()) {
-      for (String text : List.of(label.getKey(), label.getValue())) {
-        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
-          hash = (hash ^ (each & 0xff)) * FNV_PRIME;
-        }
-        hash = (hash ^ 0xff) * FNV_PRIME;
-      }
-    }
-    return "%016x".formatted(hash);
-  }
-
   ArrayNode alertsJson(List<Alert> alerts) {
     return alertsJson(alerts, List.of());
   }
@@ -165,7 +146,7 @@ public final class AlertView {
       ObjectNode json = all.addObject();
       new TreeMap<>(alert.episode().annotations()).forEach(json.putObject("annotations")::put);
       json.put("endsAt", date(nowMillis + VALIDITY_MILLIS));
-      json.put("fingerprint", fingerprint(alert.episode().labels()));
+      json.put("fingerprint", alert.episode().labels().fingerprint());
       ArrayNode receivers = json.putArray("receivers");
       alert.receivers().forEach(name -> receivers.addObject().put("name", name));
       json.put("startsAt", Dates.iso(toClient.applyAsLong(alert.startMillis())));

@@ -91,7 +91,7 @@ public final class AlertmanagerPages implements HttpService {
     List<String> receivers = receivers(view, parameters).map(Receiver::name).toList();
     return view.alerts(matchers(parameters, "filter"), selection).stream()
         .filter(each -> each.receivers().stream().anyMatch(receivers::contains))
-        .sorted(Comparator.comparing(each -> AlertView.fingerprint(each.episode().labels())))
+        .sorted(Comparator.comparing(each -> each.episode().labels().fingerprint()))
         .toList();
   }
 

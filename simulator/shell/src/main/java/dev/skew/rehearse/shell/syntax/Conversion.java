@@ -1,8 +1,7 @@
 package dev.skew.rehearse.shell.syntax;
 
+import dev.skew.observe.telemetry.FloatText;
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.Locale;
 
 /**
@@ -60,9 +59,9 @@ public record Conversion(String flags, int width, int precision, char letter) {
     int places = precision < 0 ? 6 : precision;
     String digits =
         switch (Character.toLowerCase(letter)) {
-          case 'f' -> value.abs().setScale(places, RoundingMode.HALF_EVEN).toPlainString();
-          case 'e' -> scientific(rounded(value.abs(), places + 1), places);
-          default -> shortest(value.abs(), Math.max(1, places));
+          case 'f' -> FloatText.fixed(value.abs(), places);
+          case 'e' -> FloatText.scientific(value.abs(), places);
+          default -> FloatText.significant(value.abs(), Math.max(1, places));
         };
     return number(sign(value.signum() < 0), digits, true);
   }
@@ -81,26 +80,5 @@ public record Conversion(String flags, int width, int precision, char letter) {
     return has('0') && allowsZeros
         ? prefix + "0".repeat(missing) + body
         : " ".repeat(missing) + prefix + body;
-  }
-
-  private static String shortest(BigDecimal size, int digits) {
-    BigDecimal value = rounded(size, digits);
-    return exponent(value) < -4 || exponent(value) >= digits
-        ? scientific(value, value.precision() - 1)
-        : value.toPlainString();
-  }
-
-  private static String scientific(BigDecimal value, int places) {
-    BigDecimal mantissa =
-        value.movePointLeft(exponent(value)).setScale(places, RoundingMode.HALF_EVEN);
-    return String.format(Locale.ROOT, "%se%+03d", mantissa.toPlainString(), exponent(value));
-  }
-
-  private static BigDecimal rounded(BigDecimal size, int digits) {
-    return size.round(new MathContext(digits, RoundingMode.HALF_EVEN)).stripTrailingZeros();
-  }
-
-  private static int exponent(BigDecimal size) {
-    return size.precision() - size.scale() - 1;
   }
 }

@@ -75,21 +75,19 @@ final class BackendFaults {
           "",
           "only the writer, " + WRITER + ", or the watchers, " + WATCHER);
 
-  private static final Flag<Long> RATE =
-      new Flag<>(
-          "rate", "SIZE", Quantities::size, Quantities::size, 8L << 20, "bytes written per second");
+  private static final Flag<Long> RATE = Flag.size("rate", 8L << 20, "bytes written per second");
   private static final Flag<Integer> COUNT = Flag.count("count", null, "number of watchers");
   private static final Flag<Integer> READ_RATE =
       Flag.count("read-rate", 0, "events that each watcher reads per second; 0 for no limit");
   private static final Flag<Long> REVISION =
       EtcdCommands.revisions("revision", "oldest revision to keep; 0 for the current one");
   private static final Flag<Optional<Long>> QUOTA_BYTES =
-      EtcdCommands.optional(
-          new Flag<Long>(
-              "quota", "SIZE", Quantities::size, Quantities::size, null, "database size limit"));
+      new Flag<Long>(
+              "quota", "SIZE", Quantities::size, Quantities::size, null, "database size limit")
+          .optional();
   private static final Flag<Optional<Duration>> RETENTION =
-      EtcdCommands.optional(
-          Flag.duration("auto-compaction", null, "history to retain; 0s turns compaction off"));
+      Flag.duration("auto-compaction", null, "history to retain; 0s turns compaction off")
+          .optional();
 
   static final List<FaultType<?>> ALL =
       EtcdCommands.declare(

@@ -123,16 +123,6 @@ final class EtcdCommands {
         help);
   }
 
-  static <T> Flag<Optional<T>> optional(Flag<T> flag) {
-    return new Flag<>(
-        flag.name(),
-        flag.value(),
-        text -> Optional.of(flag.read().apply(text)),
-        value -> value.map(flag.write()).orElse(""),
-        Optional.empty(),
-        flag.help());
-  }
-
   static EtcdDeployment etcd(ActiveFault<?> active) {
     return active.get(EtcdDeployment.class);
   }

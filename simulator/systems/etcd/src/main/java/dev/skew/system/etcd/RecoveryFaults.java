@@ -52,8 +52,8 @@ final class RecoveryFaults {
           "snapshot.db",
           "name of the simulated snapshot file");
   private static final Flag<Optional<NodeSelector>> MEMBERS =
-      EtcdCommands.optional(
-          Flag.nodes("members", null, "all members of the new cluster, if --nodes has only some"));
+      Flag.nodes("members", null, "all members of the new cluster, if --nodes has only some")
+          .optional();
   private static final Flag<Long> BUMP =
       EtcdCommands.revisions(
           "bump-revision", "revisions to skip and mark compacted, which resets watchers");

@@ -43,13 +43,7 @@ final class HostFaults {
           null,
           "growth, such as 10MiB/s or 2GiB/h");
   private static final Flag<Long> BYTE_LIMIT =
-      new Flag<>(
-          "limit",
-          "SIZE",
-          Quantities::size,
-          Quantities::size,
-          0L,
-          "size at which it stops; 0B for no limit");
+      Flag.size("limit", 0L, "size at which it stops; 0B for no limit");
   private static final Flag<Double> COUNT_RATE =
       new Flag<>(
           "rate",

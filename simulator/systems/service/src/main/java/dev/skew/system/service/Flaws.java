@@ -64,13 +64,8 @@ record Flaws(
       ServiceFlags.optionalChoice(
           "wrong", Defect.Mistake.values(), "setting of the calls that is wrong");
   private static final Flag<String> ENDPOINT =
-      new Flag<>(
-          "endpoint",
-          "NAME",
-          ServiceFlags::text,
-          ServiceFlags::quoted,
-          "",
-          "affected endpoint, job or route, such as 'POST /orders' (default: all)");
+      ServiceFlags.endpoint(
+          "", "affected endpoint, job or route, such as 'POST /orders' (default: all)");
 
   Flaws {
     require(slowdown >= 1 && slowdown <= 100_000, "--slow must be in [1, 100000]");

@@ -30,13 +30,7 @@ record ManualRequest(String to, String from, String endpoint, Duration timeout) 
           "",
           "node that sends it (default: that of the instance)");
   private static final Flag<String> ENDPOINT =
-      new Flag<>(
-          "endpoint",
-          "NAME",
-          ServiceFlags::text,
-          ServiceFlags::quoted,
-          null,
-          "method and path, such as 'GET /products'");
+      ServiceFlags.endpoint(null, "method and path, such as 'GET /products'");
   private static final Flag<Duration> TIMEOUT =
       Flag.duration("timeout", Duration.ofMinutes(1), "how long to wait for the response");
 

@@ -6,6 +6,7 @@ import dev.skew.world.fault.spi.Flag;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The kinds of flag that several {@code chaos service} commands share. */
 final class ServiceFlags {
@@ -96,5 +97,10 @@ final class ServiceFlags {
         value -> value.map(Keyword::label).orElse(""),
         Optional.empty(),
         help);
+  }
+
+  /** A flag that names an endpoint, job or route; a null fallback makes it required. */
+  static Flag<String> endpoint(@Nullable String fallback, String help) {
+    return new Flag<>("endpoint", "NAME", ServiceFlags::text, ServiceFlags::quoted, fallback, help);
   }
 }

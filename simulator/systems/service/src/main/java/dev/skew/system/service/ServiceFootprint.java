@@ -48,11 +48,7 @@ final class ServiceFootprint implements Footprint {
     if (component.kind() instanceof Kind.External) {
       return 0;
     }
-    List<String> peers =
-        graph.edges().stream()
-            .filter(edge -> edge.from().equals(service))
-            .map(CallGraph.Call::to)
-            .toList();
+    List<String> peers = graph.calleesOf(service);
     Instance instance =
         new Instance(
             component,

@@ -107,10 +107,11 @@ final class ServicePlan {
     return Conditions.of(
         scenario.start().toEpochMilli(),
         scenario.workloads().stream().anyMatch(Workload::isSampled),
-        ModelFeature.RUNTIME_DETAILS.isIn(scenario.model()),
-        ModelFeature.POOL_STATE_AT_TIMEOUT.isIn(scenario.model()),
-        ModelFeature.CHECKS_CALL_ENDPOINTS.isIn(scenario.model()),
-        ModelFeature.WORK_ON_HOST_CPUS.isIn(scenario.model()));
+        new Conditions.Features(
+            ModelFeature.RUNTIME_DETAILS.isIn(scenario.model()),
+            ModelFeature.POOL_STATE_AT_TIMEOUT.isIn(scenario.model()),
+            ModelFeature.CHECKS_CALL_ENDPOINTS.isIn(scenario.model()),
+            ModelFeature.WORK_ON_HOST_CPUS.isIn(scenario.model())));
   }
 
   /** The service of an instance, such as {@code web} for {@code web-0}. */

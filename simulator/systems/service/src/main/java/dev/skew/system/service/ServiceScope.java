@@ -155,11 +155,7 @@ record ServiceScope(ServiceGraph graph, Model model, boolean knowsAllNames) {
   /** The callees of the requests that try a cache first. */
   List<String> origins(String cache) {
     return graph.application().components().values().stream()
-        .flatMap(
-            each ->
-                Stream.concat(
-                    each.calls().stream(),
-                    each.endpoints().stream().flatMap(endpoint -> endpoint.calls().stream())))
+        .flatMap(Component::requestCalls)
         .filter(step -> step.cachedIn().equals(cache))
         .map(Step::to)
         .distinct()

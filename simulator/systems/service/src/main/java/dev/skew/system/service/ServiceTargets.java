@@ -1,5 +1,6 @@
 package dev.skew.system.service;
 
+import dev.skew.kernel.Searches;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Placed;
@@ -14,9 +15,7 @@ import dev.skew.world.network.Latency;
 import dev.skew.world.plugin.Plugins;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,7 +43,7 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
 
   /** The consumers of queues, and all that they and the scheduled jobs call. */
   private static Set<String> neededInBackground(ServiceScope services) {
-    Deque<String> open = new ArrayDeque<>();
+    List<String> starts = new ArrayList<>();
     services
         .graph()
         .application()
@@ -52,18 +51,11 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
         .forEach(
             (name, component) -> {
               if (component.kind() instanceof Kind.MessageQueue queue) {
-                open.add(queue.consumer());
+                starts.add(queue.consumer());
               }
-              component.jobs().forEach(job -> open.addAll(services.callees(name, job.name())));
+              component.jobs().forEach(job -> starts.addAll(services.callees(name, job.name())));
             });
-    Set<String> found = new TreeSet<>();
-    while (!open.isEmpty()) {
-      String next = open.remove();
-      if (found.add(next)) {
-        open.addAll(services.callees(next, ""));
-      }
-    }
-    return found;
+    return new TreeSet<>(Searches.reachable(starts, each -> services.callees(each, "").stream()));
   }
 
   List<IncidentTarget> all() {

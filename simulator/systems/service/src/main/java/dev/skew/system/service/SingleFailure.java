@@ -26,13 +26,8 @@ import java.util.Optional;
 record SingleFailure(String service, String endpoint) implements Fault {
 
   private static final Flag<String> ENDPOINT =
-      new Flag<>(
-          "endpoint",
-          "NAME",
-          ServiceFlags::text,
-          ServiceFlags::quoted,
-          "",
-          "endpoint or job, such as 'POST /orders' (default: the busiest endpoint)");
+      ServiceFlags.endpoint(
+          "", "endpoint or job, such as 'POST /orders' (default: the busiest endpoint)");
 
   static final FaultType<SingleFailure> TYPE =
       FaultType.of("service", "fail-once", SingleFailure.class)

@@ -107,7 +107,7 @@ final class ApplicationServer implements Behavior {
   private Job.Tally requestTally(Job job, String method, String route) {
     return (count, result, nanos) -> {
       String exception =
-          result.code() == Status.ERROR.code() && context.conditions().detailed()
+          result.code() == Status.ERROR.code() && context.conditions().features().detailed()
               ? job.exception
               : "";
       context

@@ -40,7 +40,7 @@ final class ConnectionPool {
             this::usable,
             () ->
                 context.conditions().sampled()
-                    && context.conditions().detailed()
+                    && context.conditions().features().detailed()
                     && attempts.getAsInt() >= usable());
     context.signals.add(Signal.POOL_TIMEOUTS, 0, peer);
   }
@@ -118,7 +118,7 @@ final class ConnectionPool {
             ? "canceled by its caller"
             : "timed out after " + settings.maxWait().toMillis() + "ms";
     // No connection was free while the call waited, whatever sampled traffic estimates now.
-    boolean wasFull = context.conditions().logsPoolWait();
+    boolean wasFull = context.conditions().features().logsPoolWait();
     int active = wasFull ? Math.max(active(), usable() + leaked) : active();
     int idle = wasFull ? 0 : idle();
     return "request %s (total=%d, active=%d, idle=%d, waiting=%d)"

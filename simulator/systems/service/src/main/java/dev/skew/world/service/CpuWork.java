@@ -84,7 +84,7 @@ final class CpuWork {
    * would look like an overload.
    */
   private void reportLoad(double busyNanos) {
-    int samples = context.conditions().smoothsCpuLoad() ? SMOOTHED_SAMPLES : 1;
+    int samples = context.conditions().features().smoothsCpuLoad() ? SMOOTHED_SAMPLES : 1;
     unreportedNanos += busyNanos;
     double reportedNanos = unreportedNanos / samples;
     unreportedNanos -= reportedNanos;

@@ -1,5 +1,7 @@
 package dev.skew.world.service;
 
+import dev.skew.kernel.Fnv;
+
 /** Hashes names to the unit interval and to shards. */
 final class Digests {
 
@@ -7,10 +9,7 @@ final class Digests {
 
   /** FNV-1a over UTF-16 units, and the finalizer of MurmurHash3 to spread it. */
   private static long digest(String text) {
-    long hash = 0xcbf29ce484222325L;
-    for (int i = 0; i < text.length(); i++) {
-      hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
-    }
+    long hash = Fnv.of(text);
     hash = (hash ^ (hash >>> 33)) * 0xff51afd7ed558ccdL;
     hash = (hash ^ (hash >>> 33)) * 0xc4ceb9fe1a85ec53L;
     return hash ^ (hash >>> 33);

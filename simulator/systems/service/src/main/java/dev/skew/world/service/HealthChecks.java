@@ -44,13 +44,13 @@ final class HealthChecks {
     boolean isIngress = context.application().kindOf(edge.from()) instanceof Kind.Ingress;
     // The heartbeats of a queue are not requests.
     this.check = isIngress ? checkOfIngress(context, edge.to()) : Envelope.healthCheck("");
-    this.pausesBetween = isIngress && context.conditions().detailed();
+    this.pausesBetween = isIngress && context.conditions().features().detailed();
     context.graph().instancesOf(edge.to()).forEach(each -> targets.put(each, new Target()));
   }
 
   private static Envelope checkOfIngress(ServiceContext context, String backend) {
     Server.Health health = context.application().serverOf(backend).health();
-    return context.conditions().checksEndpoints()
+    return context.conditions().features().checksEndpoints()
             && context.application().hasGetEndpoint(backend, health.path())
         ? Envelope.probe("GET " + health.path())
         : Envelope.healthCheck(health.endpoint());

@@ -133,7 +133,7 @@ final class SampledOccupancy implements Occupancy {
     held -= count;
     heldAgeNanos = held == 0 ? 0 : remainingAgeNanos / held;
     fastInARow = RECOVERY_FACTOR * heldNanos < finishedHoldNanos() ? fastInARow + 1 : 0;
-    if (fastInARow >= WINDOW_SAMPLES && held == 0 && context.conditions().detailed()) {
+    if (fastInARow >= WINDOW_SAMPLES && held == 0 && context.conditions().features().detailed()) {
       forgetStall(count, heldNanos);
     }
     completions += count;

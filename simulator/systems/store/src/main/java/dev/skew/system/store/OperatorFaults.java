@@ -16,7 +16,6 @@ import dev.skew.system.store.StorageFaults.ThrottleCompaction;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.NodeFault;
-import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
@@ -34,13 +33,7 @@ final class OperatorFaults {
   static final long UNLIMITED_THROUGHPUT = 1L << 40;
 
   private static final Flag<Long> THROUGHPUT =
-      new Flag<>(
-          "throughput",
-          "SIZE",
-          Quantities::size,
-          Quantities::size,
-          null,
-          "bytes per second, such as 64MiB; 0B for no limit");
+      Flag.size("throughput", null, "bytes per second, such as 64MiB; 0B for no limit");
   private static final Flag<Boolean> OFF = Flag.toggle("off", "stop storing hints");
   private static final Flag<Boolean> WRITE =
       Flag.toggle("write", "set the write timeout instead of the read timeout");

@@ -12,7 +12,6 @@ import dev.skew.system.store.StorageAction.ResumeCompaction;
 import dev.skew.system.store.StorageAction.Wipe;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultScope;
-import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.FaultType;
@@ -45,13 +44,7 @@ final class StorageFaults {
   record DisableCompaction() implements Restriction {}
 
   private static final Flag<Long> THROUGHPUT =
-      new Flag<>(
-          "throughput",
-          "SIZE",
-          Quantities::size,
-          Quantities::size,
-          null,
-          "bytes per second, such as 1KiB");
+      Flag.size("throughput", null, "bytes per second, such as 1KiB");
   private static final Flag<String> KEYSPACE = Flag.name("keyspace", "only this keyspace");
   private static final Flag<Boolean> PRIMARY =
       Flag.toggle("primary-range", "only the ranges of which a node is the first replica");

@@ -6,6 +6,7 @@ import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.SelectorText;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,21 @@ public record Flag<T>(
   /** The same flag with another default; null makes it required. */
   public Flag<T> withDefault(@Nullable T other) {
     return new Flag<>(name, value, read, write, other, help);
+  }
+
+  /** The same flag, which is empty unless it is given. */
+  public Flag<Optional<T>> optional(String otherHelp) {
+    return new Flag<>(
+        name,
+        value,
+        text -> Optional.of(read.apply(text)),
+        given -> given.map(write).orElse(""),
+        Optional.empty(),
+        otherHelp);
+  }
+
+  public Flag<Optional<T>> optional() {
+    return optional(help);
   }
 
   public boolean isSwitch() {
@@ -90,6 +106,10 @@ public record Flag<T>(
       throw new IllegalArgumentException("must be an integer such as 5, got " + text);
     }
     return Integer.parseInt(text);
+  }
+
+  public static Flag<Long> size(String name, @Nullable Long fallback, String help) {
+    return new Flag<>(name, "SIZE", Quantities::size, Quantities::size, fallback, help);
   }
 
   public static Flag<Long> bandwidth(String name, String help) {

@@ -5,6 +5,7 @@ import dev.skew.audit.live.LiveServer;
 import dev.skew.audit.live.RuleKey;
 import dev.skew.audit.trace.Ruler;
 import dev.skew.audit.trace.Trace;
+import dev.skew.kernel.Searches;
 import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.rules.RuleUnit;
@@ -14,12 +15,9 @@ import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** The alerts that go through the running server, and the recording rules that they can read. */
 record LiveAlerts(LiveServer server, List<Trace> traces, RecordingRules records) {
@@ -62,16 +60,10 @@ record LiveAlerts(LiveServer server, List<Trace> traces, RecordingRules records)
    * rules.
    */
   List<Expr> neededBy(Trace trace) {
-    Set<Expr> needed = new LinkedHashSet<>();
-    Deque<Expr> pending = new ArrayDeque<>(List.of(trace.rule().expression()));
-    while (!pending.isEmpty()) {
-      Expr next = pending.remove();
-      if (needed.add(next)) {
-        pending.addAll(neededOperands(next));
-        definitionOf(next).ifPresent(pending::add);
-      }
-    }
-    return List.copyOf(needed);
+    return List.copyOf(
+        Searches.reachable(
+            List.of(trace.rule().expression()),
+            each -> Stream.concat(neededOperands(each).stream(), definitionOf(each).stream())));
   }
 
   private static List<Expr> neededOperands(Expr expression) {

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.incident.impact;
 
+import dev.skew.kernel.Searches;
 import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.kernel.text.WrittenDate;
@@ -74,17 +75,7 @@ record Clock(Timeline timeline) {
 
   /** The first row at or after an offset; the number of rows if there is none. */
   int firstFrom(long offset) {
-    int low = 0;
-    int high = timeline.rows().size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (at(middle) < offset) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return Searches.partitionPoint(timeline.rows().size(), i -> at(i) < offset);
   }
 
   /** The time from an offset to the nearest row. */

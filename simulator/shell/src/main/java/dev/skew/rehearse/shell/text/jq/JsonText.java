@@ -1,6 +1,7 @@
 package dev.skew.rehearse.shell.text.jq;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.observe.telemetry.FloatText;
 import dev.skew.rehearse.shell.text.Budget;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -91,7 +92,6 @@ record JsonText(String indent, boolean sortsKeys, boolean isAscii) {
     if (exponent >= -4 && decimal.scale() >= -15) {
       return decimal.toPlainString();
     }
-    return decimal.movePointLeft(exponent).stripTrailingZeros().toPlainString()
-        + "e%+03d".formatted(exponent);
+    return FloatText.scientific(decimal, decimal.precision() - 1);
   }
 }

@@ -107,18 +107,8 @@ public final class Deployment extends ApiObject<Deployment.Spec> implements Scal
   }
 
   @Override
-  public int replicas() {
-    return spec().pods().replicas();
-  }
-
-  @Override
-  public Selector selector() {
-    return spec().pods().selector();
-  }
-
-  @Override
-  public Template template() {
-    return spec().pods().template();
+  public ReplicaSet.Spec desiredPods() {
+    return spec().pods();
   }
 
   @Override

@@ -76,18 +76,8 @@ public final class ReplicaSet extends ApiObject<ReplicaSet.Spec> implements Scal
   }
 
   @Override
-  public int replicas() {
-    return spec().replicas();
-  }
-
-  @Override
-  public Selector selector() {
-    return spec().selector();
-  }
-
-  @Override
-  public Template template() {
-    return spec().template();
+  public Spec desiredPods() {
+    return spec();
   }
 
   @Override

@@ -6,9 +6,21 @@ import java.util.List;
 public interface Scalable extends Templated {
   int MAX_REPLICAS = 1_000;
 
-  int replicas();
+  /** The part of its specification that all such objects have. */
+  ReplicaSet.Spec desiredPods();
 
-  Selector selector();
+  default int replicas() {
+    return desiredPods().replicas();
+  }
+
+  default Selector selector() {
+    return desiredPods().selector();
+  }
+
+  @Override
+  default Template template() {
+    return desiredPods().template();
+  }
 
   /** Its pods, including those that are terminating or have ended. */
   List<Pod> pods();

@@ -13,7 +13,7 @@ public record Selector(List<Requirement> requirements) {
    * @param values empty to test only whether the label exists
    */
   public record Requirement(String key, boolean isNegated, List<String> values) {
-    boolean matches(Map<String, String> labels) {
+    public boolean matches(Map<String, String> labels) {
       String value = labels.get(key);
       return isNegated != (value != null && (values.isEmpty() || values.contains(value)));
     }

@@ -84,18 +84,8 @@ public final class StatefulSet extends ApiObject<StatefulSet.Spec> implements Sc
   }
 
   @Override
-  public int replicas() {
-    return spec().pods().replicas();
-  }
-
-  @Override
-  public Selector selector() {
-    return spec().pods().selector();
-  }
-
-  @Override
-  public Template template() {
-    return spec().pods().template();
+  public ReplicaSet.Spec desiredPods() {
+    return spec().pods();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.skew.system.kubernetes.kubectl;
 
+import dev.skew.system.kubernetes.api.Selector;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -45,14 +46,10 @@ public final class Selectors {
     boolean isNegated =
         !term.group(1).isEmpty() || "!=".equals(term.group(3)) || "notin".equals(term.group(5));
     String listed = term.group(4) == null ? term.group(6) : term.group(4);
-    return resource -> {
-      String value = resource.labels().get(key);
-      return isNegated
-          != (value != null
-              && (listed == null
-                  || Stream.of(listed.split(",", -1))
-                      .anyMatch(each -> each.strip().equals(value))));
-    };
+    List<String> values =
+        listed == null ? List.of() : Stream.of(listed.split(",", -1)).map(String::strip).toList();
+    Selector.Requirement requirement = new Selector.Requirement(key, isNegated, values);
+    return resource -> requirement.matches(resource.labels());
   }
 
   private static Predicate<Resource> field(String text, Kind kind) {

@@ -136,7 +136,9 @@ class ApplyTest extends ClusterShell {
             Optional.empty(),
             List.of(),
             Optional.empty(),
-            List.of()));
+            List.of(),
+            false,
+            Optional.empty()));
     writer.end();
     Recording read = RecordingReader.read(new StringReader(file.toString()));
     Report replay =

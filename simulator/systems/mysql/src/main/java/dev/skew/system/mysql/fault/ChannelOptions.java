@@ -1,7 +1,6 @@
 package dev.skew.system.mysql.fault;
 
 import static dev.skew.system.mysql.fault.ServerFaults.errorIf;
-import static dev.skew.system.mysql.fault.ServerFaults.optional;
 
 import dev.skew.kernel.Reason;
 import dev.skew.system.mysql.fault.ServerFault.ChangeSource;
@@ -32,7 +31,7 @@ public record ChannelOptions(
   private static final int FIRST_OFFSET = 4; // the first event follows the magic number
 
   private static final Flag<Optional<String>> USER =
-      optional(Flag.name("user", ""), "SOURCE_USER; only repl may replicate");
+      Flag.name("user", "").optional("SOURCE_USER; only repl may replicate");
   private static final Flag<Optional<Boolean>> PASSWORD =
       either("password", "set", "empty", "whether there is a SOURCE_PASSWORD");
   private static final Flag<Optional<Boolean>> AUTO_POSITION =
@@ -41,19 +40,18 @@ public record ChannelOptions(
       either("public-key", "on", "off", "GET_SOURCE_PUBLIC_KEY");
   private static final Flag<Optional<Boolean>> SSL = either("ssl", "on", "off", "SOURCE_SSL");
   private static final Flag<Optional<Duration>> RETRY =
-      optional(Flag.duration("connect-retry", null, ""), "SOURCE_CONNECT_RETRY");
+      Flag.duration("connect-retry", null, "").optional("SOURCE_CONNECT_RETRY");
   private static final Flag<Optional<Integer>> LOG_FILE =
-      optional(
-          new Flag<Integer>(
+      new Flag<Integer>(
               "log-file",
               "NAME",
               ChannelOptions::fileNumber,
               file -> new LogPosition(file, 0).fileName(),
               null,
-              ""),
-          "SOURCE_LOG_FILE, such as binlog.000007");
+              "")
+          .optional("SOURCE_LOG_FILE, such as binlog.000007");
   private static final Flag<Optional<Integer>> LOG_POS =
-      optional(Flag.count("log-pos", null, ""), "SOURCE_LOG_POS");
+      Flag.count("log-pos", null, "").optional("SOURCE_LOG_POS");
 
   public ChannelOptions {
     if (retry.filter(time -> time.compareTo(Duration.ofSeconds(1)) < 0).isPresent()) {
@@ -100,7 +98,7 @@ public record ChannelOptions(
             value -> value ? yes : no,
             null,
             help);
-    return optional(flag, help);
+    return flag.optional(help);
   }
 
   private static int fileNumber(String name) {

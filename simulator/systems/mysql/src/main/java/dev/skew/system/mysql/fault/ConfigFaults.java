@@ -27,7 +27,7 @@ public final class ConfigFaults {
   private static final Flag<ServerVariable> VARIABLE =
       named("variable", List.of(ServerVariable.values()), ServerVariable::label);
   private static final Flag<Optional<ServerVariable>> RESET_VARIABLE =
-      ServerFaults.optional(VARIABLE, "variable to remove (default: all)");
+      VARIABLE.optional("variable to remove (default: all)");
   private static final Flag<Integer> VALUE =
       Flag.count("value", null, "new value in MySQL's unit; 1 for ON and 0 for OFF");
   private static final Flag<Scope> SCOPE =

@@ -181,17 +181,6 @@ public final class ServerFaults {
     return choices.ofRole(ServerConfig.ROLE, selector);
   }
 
-  /** The same flag without a default, so that its absence can be detected. */
-  static <T> Flag<Optional<T>> optional(Flag<T> flag, String help) {
-    return new Flag<>(
-        flag.name(),
-        flag.value(),
-        text -> Optional.of(flag.read().apply(text)),
-        value -> value.map(flag.write()).orElse(""),
-        Optional.empty(),
-        help);
-  }
-
   static Optional<Reason> errorIf(boolean isFailed, String error) {
     return isFailed ? Optional.of(Reason.verbatim(error)) : Optional.empty();
   }

@@ -2,6 +2,7 @@ package dev.skew.system.postgres.engine;
 
 import static dev.skew.kernel.Checks.check;
 
+import dev.skew.kernel.Searches;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -170,16 +171,6 @@ public final class Wal {
   }
 
   private int indexAfter(long lsn) {
-    int low = 0;
-    int high = records.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (records.get(middle).lsn() <= lsn) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return Searches.partitionPoint(records.size(), i -> records.get(i).lsn() <= lsn);
   }
 }

@@ -82,8 +82,7 @@ public final class JobFaults {
   private static final Flag<Duration> LOCK_TIME =
       Flag.duration("takes", Duration.ofMinutes(1), "time for which it holds the lock");
   private static final Flag<Integer> COUNT = Flag.count("count", 1, "concurrent queries");
-  private static final Flag<Long> WAL =
-      new Flag<>("wal", "SIZE", Quantities::size, Quantities::size, 10L << 20, "WAL per second");
+  private static final Flag<Long> WAL = Flag.size("wal", 10L << 20, "WAL per second");
 
   static final List<FaultType<?>> ALL =
       List.of(

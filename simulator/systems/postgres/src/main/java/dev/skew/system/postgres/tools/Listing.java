@@ -1,11 +1,14 @@
 package dev.skew.system.postgres.tools;
 
 import dev.skew.kernel.text.YamlText;
+import dev.skew.rehearse.shell.BoxTable;
+import dev.skew.rehearse.shell.BoxTable.Alignment;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,48 +49,24 @@ record Listing(String title, List<String> columns, List<List<Object>> rows) {
         Stream.of(columns), rows.stream().map(row -> row.stream().map(Object::toString).toList()));
   }
 
-  /** A column of the table, with the width of its longest cell. */
-  private record Column(int index, int width, boolean isRightAligned) {
-
-    String pad(String cell) {
-      String padding = " ".repeat(width - cell.length());
-      return isRightAligned ? padding + cell : cell + padding;
-    }
-  }
-
   /** A title names the cluster, and so replaces the first column. */
   private String table() {
     int firstShown = title.isEmpty() ? 0 : 1;
-    List<Column> shown =
-        IntStream.range(firstShown, columns.size()).mapToObj(this::column).toList();
-    String border =
-        shown.stream()
-            .map(column -> "-".repeat(column.width()))
-            .collect(Collectors.joining("-+-", "+-", "-+"));
-
-    List<String> table = new ArrayList<>();
-    table.add(withTitle(border));
-    table.add(tableRow(shown, columns));
-    table.add(border);
-    rows.forEach(row -> table.add(tableRow(shown, row)));
-    table.add(border);
-    return String.join("\n", table) + "\n";
-  }
-
-  private Column column(int index) {
-    int width = lines().mapToInt(cells -> cells.get(index).length()).max().orElseThrow();
-    return new Column(index, width, RIGHT_ALIGNED.contains(columns.get(index)));
+    List<List<String>> lines = lines().map(row -> row.subList(firstShown, columns.size())).toList();
+    List<String> titles = lines.get(0);
+    BoxTable box = new BoxTable(titles, lines);
+    IntFunction<Alignment> alignment =
+        i -> RIGHT_ALIGNED.contains(titles.get(i)) ? Alignment.RIGHT : Alignment.LEFT;
+    String head = withTitle(box.border()) + box.line(titles, alignment) + box.border();
+    return lines.stream()
+        .skip(1)
+        .map(row -> box.line(row, alignment))
+        .collect(Collectors.joining("", head, box.border()));
   }
 
   /** Writes as much of the title over a border as fits between its corners. */
   private String withTitle(String border) {
-    int length = Math.min(title.length(), border.length() - 2);
+    int length = Math.min(title.length(), border.strip().length() - 2);
     return "+" + title.substring(0, length) + border.substring(length + 1);
-  }
-
-  private static String tableRow(List<Column> shown, List<?> cells) {
-    return shown.stream()
-        .map(column -> column.pad(cells.get(column.index()).toString()))
-        .collect(Collectors.joining(" | ", "| ", " |"));
   }
 }

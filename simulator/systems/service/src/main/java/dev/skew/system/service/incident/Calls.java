@@ -1,13 +1,11 @@
 package dev.skew.system.service.incident;
 
+import dev.skew.kernel.Searches;
 import dev.skew.rehearse.incident.metrics.Curve;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Scenario;
-import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,12 +67,7 @@ final class Calls {
 
   /** A service, and those that it calls, directly or not. */
   Set<String> reachable(String caller) {
-    Set<String> seen = new LinkedHashSet<>(List.of(caller));
-    Deque<String> pending = new ArrayDeque<>(List.of(caller));
-    while (!pending.isEmpty()) {
-      from(pending.remove()).keySet().stream().filter(seen::add).forEach(pending::add);
-    }
-    return seen;
+    return Searches.reachable(List.of(caller), each -> from(each).keySet().stream());
   }
 
   /** Orders services so that each comes before those that it is above. */
