@@ -341,7 +341,7 @@ final class WriteLog implements HistoryObserver {
 
   /** FNV-1a over UTF-16 units, with an end mark between key and value. */
   private static long digest(String key, String value) {
-    return Fnv.fold(Fnv.fold(0xcbf29ce484222325L, key) * 0x100000001b3L, value);
+    return Fnv.fold(Fnv.of(key) * Fnv.PRIME, value);
   }
 
   /** Estimated heap of keys, writes and digests. */
