@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.serve.cluster.ClusterMetrics;
+import dev.skew.serve.history.HistorySources;
 import dev.skew.serve.http.content.DocsPage;
 import dev.skew.serve.http.content.GrafanaDashboardEndpoints;
 import dev.skew.serve.http.content.OperationsEndpoints;
@@ -44,6 +45,7 @@ import dev.skew.serve.http.sandbox.HistoryEndpoints;
 import dev.skew.serve.http.sandbox.LessonEndpoints;
 import dev.skew.serve.http.sandbox.ReadinessEndpoints;
 import dev.skew.serve.http.sandbox.RoomEndpoints;
+import dev.skew.serve.http.sandbox.RoomLinkEndpoints;
 import dev.skew.serve.http.sandbox.RunArchiver;
 import dev.skew.serve.http.sandbox.RunbookEndpoints;
 import dev.skew.serve.http.sandbox.SandboxEndpoints;
@@ -79,6 +81,7 @@ import dev.skew.serve.sandbox.Pacer;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.training.course.Course;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -105,7 +108,10 @@ public final class HttpServer {
   private final ActorSystem<?> system;
   private final HttpSettings settings;
   private final JournalProbe probe;
-  private final List<Endpoint> endpoints;
+  private final Executor blocking;
+  private final ScenarioDirectory scenarios;
+  private final SandboxFactory factory;
+  private final List<Endpoint> endpoints = new ArrayList<>();
   private final RequestRouter router;
   private final Attempts attempts;
   private final Tunings tunings;
@@ -127,138 +133,90 @@ public final class HttpServer {
     this.settings = settings;
     this.probe = probe(system);
     Sandboxes sandboxes = archiver.sandboxes();
+    this.blocking = system.dispatchers().lookup(LONG_WORK);
+    this.scenarios = new ScenarioDirectory(Catalog.served(settings.scenarios()), project);
+    this.factory = new SandboxFactory(sandboxes, settings.limits(), budget);
+    this.attempts = new Attempts(archiver, settings.limits());
     Streams streams = new Streams(settings.limits().streams());
     ServerMetrics metrics = new ServerMetrics(streams::count);
-    Executor blocking = system.dispatchers().lookup(LONG_WORK);
     ClusterPeers peers = new ClusterPeers(system, url);
-    var scenarios = new ScenarioDirectory(Catalog.served(settings.scenarios()), project);
-    SandboxFactory factory = new SandboxFactory(sandboxes, settings.limits(), budget);
-    BudgetedRunner runner = new BudgetedRunner(budget);
     Database database = new Database(journal(system));
     Jobs jobs = new Jobs(system, database);
-    Sweeps sweeps = new Sweeps(system, jobs, Runtime.getRuntime().availableProcessors());
-    FinalScores scores = new FinalScores(archiver);
-    SqlQueue sql = new SqlQueue(blocking);
-    DrillPacer pacer = new DrillPacer(sandboxes, system);
     PersonalData personal = personalData(archiver, database);
     JobResources resources = new JobResources(system, jobs, budget);
-    this.tunings = new Tunings(system, jobs, resources, tuningReader(scenarios, factory));
-    this.attempts = new Attempts(archiver, settings.limits());
-    this.endpoints =
-        Stream.of(
-                serverEndpoints(sandboxes, peers, metrics, budget, jobs).all(version),
-                documents(),
-                new PeopleEndpoints(personal.people(), personal).all(),
-                new ScenarioEndpoints(scenarios).all(),
-                new SandboxEndpoints(sandboxes, archiver, scenarios, factory, course).all(),
-                control(sandboxes, pacer),
-                new ApplicableFaultEndpoints(sandboxes, blocking).all(),
-                training(archiver, factory, personal.people(), course),
-                new SweepEndpoints(sweeps, scenarios, factory).all(),
-                new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all(),
-                new DraftEndpoints(scenarios, factory, settings.historySources(), blocking).all(),
-                computeJobs(jobs, resources, scenarios, factory, course),
-                new EventEndpoints(sandboxes, system.executionContext(), streams).all(),
-                telemetry(sandboxes, settings.limits().queryTime(), sql),
-                clusterView(sandboxes, runner, blocking),
-                new GrafanaDashboardEndpoints(Catalog.bundled()).all(sandboxes),
-                new RunbookEndpoints(sandboxes).all(),
-                new ShellEndpoints(pacer, scores, sql, probe).all(streams),
-                new HistoryEndpoints(sandboxes, factory, runner, version, blocking).all(),
-                new IncidentEndpoints(system, jobs, database, scenarios, factory, blocking).all(),
-                new TeamEndpoints(archiver.team(), scenarios).all(),
-                new ForkEndpoints(sandboxes, factory, runner, blocking).all(),
-                new StoryEndpoints(sandboxes, factory, blocking).all(),
-                drills(pacer, scores, runner, personal.people(), blocking))
-            .flatMap(List::stream)
-            .toList();
+    this.tunings = new Tunings(system, jobs, resources, tuningReader());
+
+    endpoints.addAll(serverEndpoints(sandboxes, peers, metrics, budget, jobs).all(version));
+    endpoints.addAll(DocsPage.endpoints());
+    endpoints.addAll(new OperationsEndpoints(Handbook.read()).all());
+    endpoints.addAll(new PeopleEndpoints(personal.people(), personal).all());
+    endpoints.addAll(new ScenarioEndpoints(scenarios).all());
+    endpoints.addAll(new SandboxEndpoints(archiver, scenarios, factory, course).all());
+    endpoints.addAll(
+        new IncidentEndpoints(system, jobs, database, scenarios, factory, blocking).all());
+    addTraining(archiver, personal.people(), course);
+    addJobs(jobs, resources, course);
+    addSandbox(new FinalScores(archiver), streams, version);
     this.router = router(sandboxes, peers, metrics, personal.people());
   }
 
-  private List<Endpoint> control(Sandboxes sandboxes, DrillPacer pacer) {
-    return Stream.concat(
-            new ClockEndpoints(sandboxes).all().stream(),
-            new CommandEndpoints(sandboxes, rate()).all(pacer).stream())
-        .toList();
+  private void addTraining(RunArchiver archiver, People people, Course course) {
+    endpoints.addAll(new CourseEndpoints(archiver, factory, course).all());
+    endpoints.addAll(
+        new ReadinessEndpoints(archiver.team(), archiver.sandboxes(), people, course).all());
+    endpoints.addAll(new LessonEndpoints(archiver, factory, course).all());
+    endpoints.addAll(new TeamEndpoints(archiver.team(), scenarios).all());
+    endpoints.addAll(new RoomLinkEndpoints(people).all());
+    endpoints.addAll(new RoomEndpoints().all());
   }
 
-  private static List<Endpoint> training(
-      RunArchiver archiver, SandboxFactory factory, People people, Course course) {
-    return Stream.of(
-            new CourseEndpoints(archiver, factory, course).all(),
-            new ReadinessEndpoints(archiver.team(), archiver.sandboxes(), people, course).all(),
-            new LessonEndpoints(archiver, factory, course).all())
-        .flatMap(List::stream)
-        .toList();
-  }
-
-  private static List<Endpoint> drills(
-      DrillPacer pacer,
-      FinalScores scores,
-      BudgetedRunner runner,
-      People people,
-      Executor blocking) {
-    Sandboxes sandboxes = pacer.sandboxes();
-    return Stream.of(
-            new DrillEndpoints(sandboxes, blocking).all(pacer),
-            new RoomEndpoints(sandboxes, people).all(),
-            new DebriefEndpoints(sandboxes, scores, runner, blocking).all())
-        .flatMap(List::stream)
-        .toList();
-  }
-
-  private static List<Endpoint> clusterView(
-      Sandboxes sandboxes, BudgetedRunner runner, Executor blocking) {
-    return Stream.of(
-            new SceneEndpoints(sandboxes, runner, blocking).all(),
-            new WriteEndpoints(sandboxes, runner, blocking).all())
-        .flatMap(List::stream)
-        .toList();
-  }
-
-  private static List<Endpoint> telemetry(Sandboxes sandboxes, Duration queryTime, SqlQueue sql) {
-    return Stream.of(
-            new ObservationEndpoints(sandboxes, queryTime, sql).all(),
-            new TimelineEndpoints(sandboxes).all(),
-            new TraceEndpoints(sandboxes).all(),
-            new JaegerEndpoints(sandboxes).all(),
-            new AlertmanagerEndpoints(sandboxes).all(),
-            new ScrapeEndpoints(sandboxes).all(),
-            new PrometheusEndpoints(sandboxes, queryTime).all())
-        .flatMap(List::stream)
-        .toList();
-  }
-
-  /** The routes of alert validation and scoring, which share one {@link JobResources}. */
-  private List<Endpoint> computeJobs(
-      Jobs jobs,
-      JobResources resources,
-      ScenarioDirectory scenarios,
-      SandboxFactory factory,
-      Course course) {
-    Executor blocking = system.dispatchers().lookup(LONG_WORK);
+  private void addJobs(Jobs jobs, JobResources resources, Course course) {
+    Sweeps sweeps = new Sweeps(system, jobs, Runtime.getRuntime().availableProcessors());
     AuditGuard audits =
         new AuditGuard(system, factory.budget(), settings.limits().auditTime(), clients);
-    return Stream.of(
-            new AuditEndpoints(settings.historySources(), audits, blocking).all(),
-            new RuleFileEndpoints(scenarios, factory, audits, blocking).all(),
-            new TuningEndpoints(jobs, tunings, tuningReader(scenarios, factory), audits, blocking)
-                .all(),
-            new BacktestEndpoints(jobs, resources, settings.historySources(), blocking).all(),
-            new ScoreEndpoints(jobs, resources, course, factory, blocking).all(),
-            new SearchEndpoints(jobs, resources, scenarios, factory).all())
-        .flatMap(List::stream)
-        .toList();
+    HistorySources sources = settings.historySources();
+    endpoints.addAll(new SweepEndpoints(sweeps, scenarios, factory).all());
+    endpoints.addAll(new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all());
+    endpoints.addAll(new DraftEndpoints(scenarios, factory, sources, blocking).all());
+    endpoints.addAll(new AuditEndpoints(sources, audits, blocking).all());
+    endpoints.addAll(new RuleFileEndpoints(scenarios, factory, audits, blocking).all());
+    endpoints.addAll(new TuningEndpoints(jobs, tunings, tuningReader(), audits, blocking).all());
+    endpoints.addAll(new BacktestEndpoints(jobs, resources, sources, blocking).all());
+    endpoints.addAll(new ScoreEndpoints(jobs, resources, course, factory, blocking).all());
+    endpoints.addAll(new SearchEndpoints(jobs, resources, scenarios, factory).all());
   }
 
-  private TuningReader tuningReader(ScenarioDirectory scenarios, SandboxFactory factory) {
+  /** The routes that control and observe the run of one sandbox. */
+  private void addSandbox(FinalScores scores, Streams streams, String version) {
+    BudgetedRunner runner = new BudgetedRunner(factory.budget());
+    SqlQueue sql = new SqlQueue(blocking);
+    DrillPacer pacer = new DrillPacer(system);
+    Duration queryTime = settings.limits().queryTime();
+    endpoints.addAll(new ClockEndpoints().all());
+    endpoints.addAll(new CommandEndpoints(rate()).all(pacer));
+    endpoints.addAll(new ApplicableFaultEndpoints(blocking).all());
+    endpoints.addAll(new EventEndpoints(system.executionContext(), streams).all());
+    endpoints.addAll(new ObservationEndpoints(queryTime, sql).all());
+    endpoints.addAll(new TimelineEndpoints().all());
+    endpoints.addAll(new TraceEndpoints().all());
+    endpoints.addAll(new JaegerEndpoints().all());
+    endpoints.addAll(new AlertmanagerEndpoints().all());
+    endpoints.addAll(new ScrapeEndpoints().all());
+    endpoints.addAll(new PrometheusEndpoints(queryTime).all());
+    endpoints.addAll(new SceneEndpoints(runner, blocking).all());
+    endpoints.addAll(new WriteEndpoints(runner, blocking).all());
+    endpoints.addAll(new GrafanaDashboardEndpoints(Catalog.bundled()).all());
+    endpoints.addAll(new RunbookEndpoints().all());
+    endpoints.addAll(new ShellEndpoints(pacer, scores, sql, probe).all(streams));
+    endpoints.addAll(new HistoryEndpoints(factory, runner, version, blocking).all());
+    endpoints.addAll(new ForkEndpoints(factory, runner, blocking).all());
+    endpoints.addAll(new StoryEndpoints(factory, blocking).all());
+    endpoints.addAll(new DrillEndpoints(blocking).all(pacer));
+    endpoints.addAll(new DebriefEndpoints(scores, runner, blocking).all());
+  }
+
+  private TuningReader tuningReader() {
     return new TuningReader(scenarios, factory, settings.historySources());
-  }
-
-  private static List<Endpoint> documents() {
-    return Stream.of(DocsPage.endpoints(), new OperationsEndpoints(Handbook.read()).all())
-        .flatMap(List::stream)
-        .toList();
   }
 
   private CommandRateLimiter rate() {
@@ -267,9 +225,9 @@ public final class HttpServer {
 
   /** Uses a separate dispatcher, so that long reports do not delay authentication. */
   private PersonalData personalData(RunArchiver archiver, Database database) {
-    Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+    Executor own = system.dispatchers().lookup(DispatcherSelector.blocking());
     return new PersonalData(
-        new People(database, blocking), archiver.sandboxes(), archiver.team(), database, blocking);
+        new People(database, own), archiver.sandboxes(), archiver.team(), database, own);
   }
 
   private ServerEndpoints serverEndpoints(

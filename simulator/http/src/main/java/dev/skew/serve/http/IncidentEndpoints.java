@@ -27,6 +27,7 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
@@ -393,7 +394,7 @@ final class IncidentEndpoints {
     return respond(
         () -> {
           action.run();
-          return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
+          return Responses.noContent();
         });
   }
 

@@ -21,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** Endpoints for the server's version, liveness, readiness, metrics and OpenAPI document. */
 record ServerEndpoints(
@@ -61,8 +60,7 @@ record ServerEndpoints(
   /** Ready means that the journal accepts writes and the list of sandboxes is available. */
   private CompletionStage<HttpResponse> ready(Call call) {
     if (!peers.isMember()) {
-      throw new HttpProblem(
-          StatusCodes.SERVICE_UNAVAILABLE, "this server is not currently a cluster member");
+      throw HttpProblem.unavailable("this server is not currently a cluster member");
     }
     return journal
         .check()
@@ -74,10 +72,7 @@ record ServerEndpoints(
                         new IOException("the journal is not writable")))
         .thenCompose(listed -> text("ready\n"))
         .exceptionally(
-            failure ->
-                Bodies.problem(
-                    new HttpProblem(
-                        StatusCodes.SERVICE_UNAVAILABLE, "the journal is unavailable")));
+            failure -> Bodies.problem(HttpProblem.unavailable("the journal is unavailable")));
   }
 
   private CompletionStage<HttpResponse> metrics(Call call) {

@@ -11,7 +11,6 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,20 +35,18 @@ public final class GrafanaDashboardEndpoints {
             .toList();
   }
 
-  public List<Endpoint> all(Sandboxes sandboxes) {
+  public List<Endpoint> all() {
     String path = "/api/sandboxes/{id}/grafana-dashboards";
     return List.of(
-        Access.ON_CALL.get(path, call -> list(call, sandboxes)),
-        Access.ON_CALL.get(path + "/{name}", this::show));
+        Access.ON_CALL.get(path, this::list), Access.ON_CALL.get(path + "/{name}", this::show));
   }
 
   private static List<SourceText> own(Call call) {
     return call.sandbox().plan().monitoring().dashboards();
   }
 
-  private CompletionStage<HttpResponse> list(Call call, Sandboxes sandboxes) {
-    return sandboxes
-        .query(call.id(), run -> new PresentSystems(run.monitoring().scenario()))
+  private CompletionStage<HttpResponse> list(Call call) {
+    return call.query(run -> new PresentSystems(run.monitoring().scenario()))
         .thenApply(systems -> list(own(call), systems));
   }
 

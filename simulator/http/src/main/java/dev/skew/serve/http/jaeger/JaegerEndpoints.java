@@ -6,15 +6,13 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** Jaeger's query API: the routes of its own UI, and version 3. */
-public record JaegerEndpoints(Sandboxes sandboxes) {
+public final class JaegerEndpoints {
 
   public List<Endpoint> all() {
     return List.of(Access.ON_CALL.get(Endpoint.SANDBOX + "/jaeger/api/{path...}", this::get));
@@ -24,8 +22,7 @@ public record JaegerEndpoints(Sandboxes sandboxes) {
    * Only the snapshot is taken on the sandbox's thread; searching and writing happen outside it.
    */
   private CompletionStage<HttpResponse> get(Call call) {
-    return sandboxes
-        .query(call.id(), TraceSnapshot::of)
+    return call.query(TraceSnapshot::of)
         .thenApplyAsync(
             snapshot -> respond(call, snapshot), call.materializer().executionContext());
   }
@@ -48,7 +45,7 @@ public record JaegerEndpoints(Sandboxes sandboxes) {
   }
 
   private static HttpProblem turnedOff() {
-    return new HttpProblem(StatusCodes.CONFLICT, "the monitoring profile turns traces off");
+    return HttpProblem.conflict("the monitoring profile turns traces off");
   }
 
   private static HttpProblem unknownRoute() {

@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,8 +103,7 @@ public record AuditGuard(
       }
       if (System.nanoTime() - startNanos > deadline.toNanos()) {
         reason =
-            new HttpProblem(
-                StatusCodes.SERVICE_UNAVAILABLE,
+            HttpProblem.unavailable(
                 "the audit did not end within skew.limits.audit-time (%s); send fewer files, run skew audit on your machine, or raise the limit"
                     .formatted(Durations.format(deadline.toMillis())));
       } else if (memory.isFillingHeap(budget.sandboxBytes())) {

@@ -30,7 +30,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** Endpoints that evaluate alert rules over many runs, as {@code skew tune} does. */
 public record TuningEndpoints(
@@ -55,8 +54,7 @@ public record TuningEndpoints(
             status -> {
               JsonNode fields = JsonText.parse(status);
               if (!fields.path("over").asBoolean() && !fields.path("order").hasNonNull("system")) {
-                throw new HttpProblem(
-                    StatusCodes.CONFLICT,
+                throw HttpProblem.conflict(
                     "only a tuning on a system has a partial report; cancel this one with DELETE");
               }
               return status;

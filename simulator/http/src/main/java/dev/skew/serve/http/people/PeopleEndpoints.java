@@ -112,8 +112,7 @@ public record PeopleEndpoints(People people, PersonalData data) {
   }
 
   private static HttpProblem tooManyTokens(String name) {
-    return new HttpProblem(
-        StatusCodes.CONFLICT, name + " already has " + People.MAX_TOKENS + " tokens; revoke one");
+    return HttpProblem.conflict(name + " already has " + People.MAX_TOKENS + " tokens; revoke one");
   }
 
   private CompletionStage<HttpResponse> revoke(Call call) {
@@ -128,7 +127,7 @@ public record PeopleEndpoints(People people, PersonalData data) {
                     name + " has no token with that ID; see the list of people for the IDs");
               }
               log(call, "revoked the token " + id);
-              return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
+              return Responses.noContent();
             });
   }
 

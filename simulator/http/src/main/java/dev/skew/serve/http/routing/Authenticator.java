@@ -140,8 +140,7 @@ public record Authenticator(HttpSettings settings, People people) {
     }
     boolean isLearner = identity.has(PersonRole.TRAINEE) && sandbox.isLessonOf(identity.name());
     if (!identity.has(PersonRole.TRAINER) && !isLearner) {
-      throw new HttpProblem(
-          StatusCodes.FORBIDDEN,
+      throw HttpProblem.forbidden(
           "this is not one of your attempts; ask a trainer for an invitation link");
     }
     return CallerRole.TRAINER;

@@ -1,11 +1,13 @@
 package dev.skew.serve.http.routing;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.SandboxSilences;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.StoredRoom;
 import java.nio.charset.StandardCharsets;
@@ -20,11 +22,15 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.scaladsl.model.EntityStreamException;
 import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
+import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +77,26 @@ public record Call(
     return Objects.requireNonNull(description, "not a sandbox request");
   }
 
+  /** Applies a function to the sandbox's run, on the run's thread. */
+  public <T> CompletionStage<T> query(Function<SandboxRun, T> function) {
+    return context.sandboxes().query(id(), function);
+  }
+
+  /** Responds with the JSON that a function writes on the run's thread. */
+  public CompletionStage<HttpResponse> respondFromRun(BiConsumer<JsonObject, SandboxRun> fields) {
+    return query(run -> Bodies.json(JsonObject.of(run, fields)));
+  }
+
+  /** Sends a request to the sandbox. */
+  public <T> CompletionStage<T> ask(
+      Function<ActorRef<StatusReply<T>>, SandboxProtocol.Command> message) {
+    return context.sandboxes().ask(id(), message);
+  }
+
+  public SandboxSilences silences() {
+    return new SandboxSilences(context.sandboxes(), id(), sandbox());
+  }
+
   public Author author() {
     if (description == null) {
       return Author.named(identity.name());
@@ -103,9 +129,7 @@ public record Call(
 
   /** The source of a stream reports that its sandbox is gone, so that is no failure here. */
   private CompletionStage<Description> currentSandbox() {
-    return context
-        .sandboxes()
-        .<Description>ask(id(), SandboxProtocol.Describe::new)
+    return ask(SandboxProtocol.Describe::new)
         .exceptionallyCompose(
             failure ->
                 SandboxException.findIn(failure).isPresent()

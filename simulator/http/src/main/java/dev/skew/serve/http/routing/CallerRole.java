@@ -3,7 +3,6 @@ package dev.skew.serve.http.routing;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** The role of a caller in a sandbox. */
 public enum CallerRole {
@@ -26,8 +25,7 @@ public enum CallerRole {
       throw HttpProblem.badRequest(e);
     }
     if (this == ON_CALL && script.needsTrainer()) {
-      throw new HttpProblem(
-          StatusCodes.FORBIDDEN, "only the trainer can inject faults: " + command);
+      throw HttpProblem.forbidden("only the trainer can inject faults: " + command);
     }
     return script;
   }

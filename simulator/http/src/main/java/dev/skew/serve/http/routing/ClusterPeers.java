@@ -98,8 +98,7 @@ public record ClusterPeers(ActorSystem<?> system, String url) {
                             .withEntity((RequestEntity) request.entity().withoutSizeLimit())))
         .exceptionally(
             failure -> {
-              throw new HttpProblem(
-                  StatusCodes.SERVICE_UNAVAILABLE,
+              throw HttpProblem.unavailable(
                   "the server that runs the sandbox did not respond and the outcome is unknown;"
                       + " retry, using the same id for a command");
             })

@@ -10,7 +10,6 @@ import org.apache.pekko.event.LoggingAdapter;
 import org.apache.pekko.http.ParsingErrorHandler;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.Uri;
 import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.server.RejectionHandler;
@@ -76,8 +75,7 @@ public final class HttpConfiguration {
 
   private static HttpResponse timeoutResponse() {
     return Bodies.problem(
-        new HttpProblem(
-            StatusCodes.SERVICE_UNAVAILABLE,
+        HttpProblem.unavailable(
             "the request timed out after " + REQUEST_TIMEOUT.toMinutes() + " minutes"));
   }
 

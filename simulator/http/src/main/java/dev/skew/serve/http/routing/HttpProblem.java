@@ -38,6 +38,22 @@ public final class HttpProblem extends RuntimeException {
     return new HttpProblem(StatusCodes.NOT_FOUND, detail);
   }
 
+  public static HttpProblem forbidden(String detail) {
+    return new HttpProblem(StatusCodes.FORBIDDEN, detail);
+  }
+
+  public static HttpProblem conflict(String detail) {
+    return new HttpProblem(StatusCodes.CONFLICT, detail);
+  }
+
+  public static HttpProblem tooMany(String detail) {
+    return new HttpProblem(StatusCodes.TOO_MANY_REQUESTS, detail);
+  }
+
+  public static HttpProblem unavailable(String detail) {
+    return new HttpProblem(StatusCodes.SERVICE_UNAVAILABLE, detail);
+  }
+
   /** A 404 response that suggests one of the known names. */
   public static HttpProblem unknown(String kind, String name, Collection<String> known) {
     return notFound("unknown " + kind + " '" + name + "'" + Suggestions.hint(name, known));

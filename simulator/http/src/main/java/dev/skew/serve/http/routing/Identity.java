@@ -3,7 +3,6 @@ package dev.skew.serve.http.routing;
 import dev.skew.serve.people.PersonRole;
 import dev.skew.training.progress.Attempt;
 import java.text.Normalizer;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +30,7 @@ public record Identity(String name, @Nullable PersonRole role, Via via) {
   /** Refuses a sender who does not have the role. */
   public void require(PersonRole required) {
     if (!has(required)) {
-      throw new HttpProblem(
-          StatusCodes.FORBIDDEN,
+      throw HttpProblem.forbidden(
           "this request requires the %s role, which %s does not have; ask an admin"
               .formatted(required.label(), name));
     }

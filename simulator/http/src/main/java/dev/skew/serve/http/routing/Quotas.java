@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** Limits how much work one person can have in progress on this server. */
 public final class Quotas {
@@ -58,8 +57,7 @@ public final class Quotas {
     Use use = new Use(kind, person);
     int limit = Objects.requireNonNull(limits.get(kind));
     if (Collections.frequency(inProgress, use) >= limit) {
-      throw new HttpProblem(
-              StatusCodes.TOO_MANY_REQUESTS,
+      throw HttpProblem.tooMany(
               "%s has too many %s in progress; wait for one to end or raise skew.limits.%s"
                   .formatted(person, kind.label(), kind.setting()))
           .with("limit", limit);

@@ -145,13 +145,11 @@ public final class RequestRouter {
         && !origin.replaceFirst("^https?://", "").equals(host)
         && (origin.isEmpty() || !origin.equals(settings.externalUrl().origin()))
         && !settings.allowedOrigins().contains(origin)) {
-      throw new HttpProblem(
-          StatusCodes.FORBIDDEN,
+      throw HttpProblem.forbidden(
           "origin " + origin + " is not allowed; add it to skew.http.allowed-origins");
     }
     if (settings.isOpen() && !HttpSettings.isLocal(host)) {
-      throw new HttpProblem(
-          StatusCodes.FORBIDDEN,
+      throw HttpProblem.forbidden(
           "a server without a token only accepts requests for localhost, got Host " + host);
     }
   }
@@ -230,8 +228,7 @@ public final class RequestRouter {
             (identity, sandbox) -> {
               CallerRole role = authenticator.roleIn(sandbox, identity, request);
               if (endpoint.access() == Access.TRAINER && role != CallerRole.TRAINER) {
-                throw new HttpProblem(
-                    StatusCodes.FORBIDDEN, "this request requires the sandbox's trainer token");
+                throw HttpProblem.forbidden("this request requires the sandbox's trainer token");
               }
               Call call = new Call(request, variables, identity, role, sandbox, context);
               if (call.isParticipant()) {
@@ -315,14 +312,13 @@ public final class RequestRouter {
       return HttpProblem.badRequest(unreadable);
     }
     if (cause instanceof JournalUnavailableException) {
-      return new HttpProblem(StatusCodes.SERVICE_UNAVAILABLE, String.valueOf(cause.getMessage()));
+      return HttpProblem.unavailable(String.valueOf(cause.getMessage()));
     }
     if (cause instanceof IllegalUriException bad) {
       return HttpProblem.badRequest("invalid URL or form data: " + bad.info().summary());
     }
     if (cause instanceof TimeoutException) {
-      return new HttpProblem(
-          StatusCodes.SERVICE_UNAVAILABLE,
+      return HttpProblem.unavailable(
           "the request timed out and its outcome is unknown; retry, using the same id for a"
               + " command");
     }

@@ -22,6 +22,10 @@ public final class Responses {
     return CompletableFuture.completedFuture(response);
   }
 
+  public static HttpResponse noContent() {
+    return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
+  }
+
   /**
    * Starts a job and responds with its location once it can be queried.
    *

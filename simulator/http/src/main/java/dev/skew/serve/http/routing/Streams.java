@@ -6,7 +6,6 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.stream.BackpressureTimeoutException;
 import org.apache.pekko.stream.javadsl.Source;
@@ -35,9 +34,7 @@ public final class Streams {
     if (open.incrementAndGet() > limit) {
       release.run();
       open.decrementAndGet();
-      throw new HttpProblem(
-              StatusCodes.TOO_MANY_REQUESTS,
-              "too many event streams; close one or raise skew.limits.streams")
+      throw HttpProblem.tooMany("too many event streams; close one or raise skew.limits.streams")
           .with("limit", limit);
     }
     Source<ByteString, NotUsed> bytes =

@@ -11,7 +11,6 @@ import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultScript.Step;
 import dev.skew.world.fault.TimelineEntry;
@@ -30,7 +29,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  *
  * @param blocking finds the targets of all faults, which takes a while in a large system
  */
-public record ApplicableFaultEndpoints(Sandboxes sandboxes, Executor blocking) {
+public record ApplicableFaultEndpoints(Executor blocking) {
   /** How long a fault lasts if it repeats, or if its command needs a duration. */
   private static final long PERIOD_MILLIS = 10 * 60_000;
 
@@ -39,8 +38,7 @@ public record ApplicableFaultEndpoints(Sandboxes sandboxes, Executor blocking) {
   }
 
   private CompletionStage<HttpResponse> list(Call call) {
-    return sandboxes
-        .query(call.id(), run -> run.request().scenario())
+    return call.query(run -> run.request().scenario())
         .thenApplyAsync(scenario -> Bodies.json(json -> write(json, scenario)), blocking);
   }
 

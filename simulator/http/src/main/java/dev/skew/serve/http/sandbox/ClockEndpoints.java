@@ -11,15 +11,13 @@ import dev.skew.serve.sandbox.ClockMove.Outcome;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** The endpoint that controls the clock of a sandbox. */
-public record ClockEndpoints(Sandboxes sandboxes) {
+public final class ClockEndpoints {
 
   public List<Endpoint> all() {
     return List.of(
@@ -30,14 +28,11 @@ public record ClockEndpoints(Sandboxes sandboxes) {
   }
 
   private CompletionStage<HttpResponse> setPace(Call call, ClockRequest request) {
-    return sandboxes
-        .query(call.id(), run -> request.change(run.nowNanos(), run.endNanos()))
+    return call.query(run -> request.change(run.nowNanos(), run.endNanos()))
         .thenCompose(
-            change ->
-                sandboxes.<Pace>ask(
-                    call.id(), replyTo -> new SandboxProtocol.SetPace(change, replyTo)))
-        .thenCompose(pace -> new RoomActions(sandboxes, call).onClockSet().thenApply(noted -> pace))
-        .thenCompose(pace -> sandboxes.query(call.id(), run -> paceResponse(call, run, pace)));
+            change -> call.<Pace>ask(replyTo -> new SandboxProtocol.SetPace(change, replyTo)))
+        .thenCompose(pace -> new RoomActions(call).onClockSet().thenApply(noted -> pace))
+        .thenCompose(pace -> call.query(run -> paceResponse(call, run, pace)));
   }
 
   private static HttpResponse paceResponse(Call call, SandboxRun run, Pace pace) {
@@ -52,11 +47,11 @@ public record ClockEndpoints(Sandboxes sandboxes) {
 
   private CompletionStage<HttpResponse> move(Call call, ClockRequest request) {
     String id = CommandEndpoints.idempotencyKey(call, request.id()).orElse(null);
-    return sandboxes
-        .query(call.id(), run -> new Start(request.goal(run), run.nowNanos()))
+    return call.query(run -> new Start(request.goal(run), run.nowNanos()))
+        .thenCompose(start -> new RoomActions(call).onClockSet().thenApply(noted -> start))
         .thenCompose(
-            start -> new RoomActions(sandboxes, call).onClockSet().thenApply(noted -> start))
-        .thenCompose(start -> sandboxes.moveClock(call.id(), id, start.goal(), start.nowNanos()))
+            start ->
+                call.context().sandboxes().moveClock(call.id(), id, start.goal(), start.nowNanos()))
         .thenApply(move -> moveResponse(call, move));
   }
 
@@ -64,8 +59,7 @@ public record ClockEndpoints(Sandboxes sandboxes) {
     ClockMove.Result result = Objects.requireNonNull(move.result());
     if (result.outcome() == Outcome.INTERRUPTED) {
       DrillPacer.requireNoLimit(call);
-      throw new HttpProblem(
-          StatusCodes.CONFLICT,
+      throw HttpProblem.conflict(
           "the clock was changed before it arrived; to continue, send a request with a new id");
     }
     if (result.outcome() == Outcome.ERROR) {

@@ -15,7 +15,6 @@ import dev.skew.serve.sandbox.CommandResult;
 import dev.skew.serve.sandbox.SandboxCommands;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.fault.EndFault;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
@@ -30,11 +29,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that run, schedule and list commands, and that end their faults. */
-public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
+public record CommandEndpoints(CommandRateLimiter rate) {
 
   public List<Endpoint> all(DrillPacer pacer) {
     return List.of(
@@ -86,8 +84,7 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
       return OptionalLong.empty();
     }
     if (!call.isTrainer()) {
-      throw new HttpProblem(
-          StatusCodes.FORBIDDEN, "only the trainer can schedule a command; remove at");
+      throw HttpProblem.forbidden("only the trainer can schedule a command; remove at");
     }
     return OptionalLong.of(SandboxEndpoints.nanos("at", at));
   }
@@ -101,8 +98,7 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
     if (!call.isTrainer() || ids.isKnown(id)) {
       return CompletableFuture.completedStage(Done.done());
     }
-    return sandboxes.query(
-        call.id(),
+    return call.query(
         run -> {
           ids.requireUnused(List.of(id), run.plannedRequest());
           atNanos.ifPresent(nanos -> requireSchedulable(run, new TimedCommand(nanos, line)));
@@ -126,8 +122,7 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
 
   private CompletionStage<CommandResult> execute(
       Call call, String id, String line, OptionalLong atNanos) {
-    return sandboxes.ask(
-        call.id(),
+    return call.ask(
         replyTo ->
             new SandboxProtocol.Execute(
                 id, line, call.isTrainer(), !call.isTrainer(), call.name(), "", atNanos, replyTo));
@@ -171,7 +166,7 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
   }
 
   private CompletionStage<Boolean> cancel(Call call, String storedId) {
-    return sandboxes.ask(call.id(), replyTo -> new SandboxProtocol.Cancel(storedId, replyTo));
+    return call.ask(replyTo -> new SandboxProtocol.Cancel(storedId, replyTo));
   }
 
   /** The scheduled ends of a canceled fault would name something that never existed. */
@@ -181,14 +176,12 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
                 .filter(each -> each.command().onlyEnds(fault))
                 .map(each -> cancel(call, each.id()).toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new))
-        .thenApply(canceled -> noContent());
+        .thenApply(canceled -> Responses.noContent());
   }
 
   private CompletionStage<HttpResponse> endStarted(Call call, String fault) {
     CommandIds ids = CommandIds.of(call);
-    return sandboxes
-        .query(
-            call.id(),
+    return call.query(
             run -> startedFault(run.commands(), ids.nameInRun(fault, run.plannedRequest())))
         .thenCompose(
             started ->
@@ -197,7 +190,7 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
                     ids.ofEnd(started.entry()),
                     ChaosLine.chaos(new EndFault(started.id())).toString(),
                     OptionalLong.empty()))
-        .thenApply(result -> noContent());
+        .thenApply(result -> Responses.noContent());
   }
 
   /** The two names of a fault: that in the trace, and its ID, which stays valid in a fork. */
@@ -213,13 +206,8 @@ public record CommandEndpoints(Sandboxes sandboxes, CommandRateLimiter rate) {
     if (!problems.isEmpty()) {
       throw HttpProblem.notFound(problems.get(0));
     }
-    throw new HttpProblem(
-        StatusCodes.CONFLICT,
+    throw HttpProblem.conflict(
         name
             + " has no fault to end: it has not started, was refused, or acts only once. To undo a one-time action, send another command");
-  }
-
-  private static HttpResponse noContent() {
-    return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
   }
 }

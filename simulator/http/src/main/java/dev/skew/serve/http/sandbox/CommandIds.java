@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /**
  * The IDs of a sandbox's commands, each of which means one command.
@@ -43,13 +42,13 @@ record CommandIds(List<StoredCommand> commands, List<StoredCommand> canceled) {
     Set<String> earlier = new HashSet<>(); // never iterated
     for (String id : ids) {
       if (isKnown(id) || !earlier.add(id)) {
-        throw new HttpProblem(StatusCodes.CONFLICT, "a different command already has the id " + id);
+        throw HttpProblem.conflict("a different command already has the id " + id);
       }
       new CommandChecks(planned)
           .conflictOf(id)
           .ifPresent(
               conflict -> {
-                throw new HttpProblem(StatusCodes.CONFLICT, conflict);
+                throw HttpProblem.conflict(conflict);
               });
     }
   }

@@ -4,7 +4,6 @@ import dev.skew.serve.http.routing.HttpProblem;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** Limits the commands per sandbox in ten-second windows. Thread-safe. */
 public final class CommandRateLimiter {
@@ -34,8 +33,7 @@ public final class CommandRateLimiter {
       windowStartNanos = nowNanos;
     }
     if (counts.merge(sandbox, 1, Integer::sum) > perSecond * WINDOW_SECONDS) {
-      throw new HttpProblem(
-              StatusCodes.TOO_MANY_REQUESTS,
+      throw HttpProblem.tooMany(
               "rate limit exceeded: a sandbox accepts %d commands per %d seconds; retry later"
                   .formatted(perSecond * WINDOW_SECONDS, WINDOW_SECONDS))
           .with("limit", perSecond);

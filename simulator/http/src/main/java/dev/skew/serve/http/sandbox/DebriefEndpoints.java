@@ -15,7 +15,6 @@ import dev.skew.serve.http.routing.Quotas;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.SharedReplay;
 import dev.skew.training.DrillJob;
 import dev.skew.training.Player;
@@ -30,7 +29,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /**
  * Endpoints for the score, the reference response and the debrief of a drill. They reveal the
@@ -38,8 +36,7 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
  *
  * @param blocking runs replays
  */
-public record DebriefEndpoints(
-    Sandboxes sandboxes, FinalScores scores, BudgetedRunner runner, Executor blocking) {
+public record DebriefEndpoints(FinalScores scores, BudgetedRunner runner, Executor blocking) {
 
   /** What can change in the drill of a sandbox. */
   private record Play(List<TimedCommand> commands, OptionalLong untilNanos, DrillLog log) {
@@ -127,9 +124,7 @@ public record DebriefEndpoints(
       Function<SandboxRun, SharedReplay<R>> kind,
       Function<SandboxDrill, Object> inputs,
       Function<SandboxDrill, CompletableFuture<R>> replay) {
-    return sandboxes
-        .query(
-            call.id(),
+    return call.query(
             run -> {
               SandboxDrill drill = revealedDrill(call, run);
               return kind.apply(run)
@@ -145,13 +140,12 @@ public record DebriefEndpoints(
   }
 
   private CompletionStage<SandboxDrill> revealedDrill(Call call) {
-    return sandboxes.query(call.id(), run -> revealedDrill(call, run));
+    return call.query(run -> revealedDrill(call, run));
   }
 
   private static SandboxDrill revealedDrill(Call call, SandboxRun run) {
     if (!call.isTrainer() && !run.isOver()) {
-      throw new HttpProblem(
-          StatusCodes.FORBIDDEN, "the score is not available until the drill ends");
+      throw HttpProblem.forbidden("the score is not available until the drill ends");
     }
     return SandboxDrill.of(run, call.sandbox());
   }

@@ -14,42 +14,38 @@ import dev.skew.serve.sandbox.ClaimOrHint;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /**
  * Stores the claims, hint requests and status updates from the API and the shell, if their {@link
  * Submission} accepts them.
  */
-record DrillActions(Sandboxes sandboxes) {
+record DrillActions(Call call) {
 
-  CompletionStage<Claim> claim(Call call, String who, String words, boolean isInteractive) {
-    return sandboxes
-        .query(call.id(), run -> claim(call, run, who, words, isInteractive))
-        .thenCompose(stored -> stored);
+  CompletionStage<Claim> claim(String who, String words, boolean isInteractive) {
+    return call.query(run -> claim(run, who, words, isInteractive)).thenCompose(stored -> stored);
   }
 
   /** Runs on the sandbox's thread, so that the drill cannot end before it learns of the claim. */
   private CompletionStage<Claim> claim(
-      Call call, SandboxRun run, String who, String words, boolean isInteractive) {
+      SandboxRun run, String who, String words, boolean isInteractive) {
     Submission submission = submissionOf(run, who);
     try {
       Claim claim = submission.claim(words, isInteractive);
       run.drill().onClaim(claim);
-      return storeClaim(call, claim);
+      return storeClaim(claim);
     } catch (RefusedException e) {
       // The caller gets the refusal, whether or not it can be stored for the debrief.
-      return store(call, submission.refusedClaim(words, e))
+      return store(submission.refusedClaim(words, e))
           .handle((stored, failure) -> problem(submission, e))
           .thenCompose(CompletableFuture::failedStage);
     }
   }
 
-  private CompletionStage<Claim> storeClaim(Call call, Claim claim) {
-    return storeSaying(call, new ClaimOrHint(claim.who(), claim.atNanos(), claim.words()))
+  private CompletionStage<Claim> storeClaim(Claim claim) {
+    return storeSaying(new ClaimOrHint(claim.who(), claim.atNanos(), claim.words()))
         .thenApply(
             stored ->
                 new Claim(
@@ -60,16 +56,15 @@ record DrillActions(Sandboxes sandboxes) {
                     claim.named()));
   }
 
-  CompletionStage<Hint> hint(Call call, String who) {
-    return submit(call, who, Submission::hintRequest)
-        .thenCompose(request -> storeSaying(call, new ClaimOrHint(who, request.atNanos(), "")))
-        .thenCompose(stored -> answerHint(call, who, stored));
+  CompletionStage<Hint> hint(String who) {
+    return submit(who, Submission::hintRequest)
+        .thenCompose(request -> storeSaying(new ClaimOrHint(who, request.atNanos(), "")))
+        .thenCompose(stored -> answerHint(who, stored));
   }
 
-  private CompletionStage<Hint> answerHint(Call call, String who, ResponderActivity stored) {
+  private CompletionStage<Hint> answerHint(String who, ResponderActivity stored) {
     HintRequest request = new HintRequest(who, storedNanos(stored));
-    return sandboxes.query(
-        call.id(),
+    return call.query(
         run -> {
           DrillLog log = SandboxDrill.logOf(run, call.sandbox().plan(), stored);
           return run.drill().hints(log).answerTo(request);
@@ -81,14 +76,14 @@ record DrillActions(Sandboxes sandboxes) {
     return stored.sayings().get(stored.sayings().size() - 1).atNanos();
   }
 
-  CompletionStage<Remark> postUpdate(Call call, String who, UpdateRequest request) {
-    return submit(call, who, submission -> submission.statusUpdate(request))
-        .thenCompose(update -> store(call, update));
+  CompletionStage<Remark> postUpdate(String who, UpdateRequest request) {
+    return submit(who, submission -> submission.statusUpdate(request))
+        .thenCompose(update -> store(update));
   }
 
-  CompletionStage<Remark> postUpdate(Call call, String who, List<String> shellWords) {
-    return submit(call, who, submission -> submission.statusUpdate(shellWords))
-        .thenCompose(update -> store(call, update));
+  CompletionStage<Remark> postUpdate(String who, List<String> shellWords) {
+    return submit(who, submission -> submission.statusUpdate(shellWords))
+        .thenCompose(update -> store(update));
   }
 
   /** One of the methods of a submission. */
@@ -97,9 +92,8 @@ record DrillActions(Sandboxes sandboxes) {
     T apply(Submission submission) throws RefusedException;
   }
 
-  private <T> CompletionStage<T> submit(Call call, String who, Action<T> action) {
-    return sandboxes
-        .query(call.id(), run -> submissionOf(run, who))
+  private <T> CompletionStage<T> submit(String who, Action<T> action) {
+    return call.query(run -> submissionOf(run, who))
         .thenApply(
             submission -> {
               try {
@@ -116,18 +110,16 @@ record DrillActions(Sandboxes sandboxes) {
 
   private static HttpProblem problem(Submission submission, RefusedException refusal) {
     return submission.isLate()
-        ? new HttpProblem(StatusCodes.CONFLICT, refusal.getMessage() + " and its score is final")
+        ? HttpProblem.conflict(refusal.getMessage() + " and its score is final")
         : HttpProblem.badRequest(refusal);
   }
 
-  private CompletionStage<Remark> store(Call call, Remark remark) {
-    return sandboxes
-        .<ResponderActivity>ask(
-            call.id(), replyTo -> new SandboxProtocol.AddRemark(remark, replyTo))
+  private CompletionStage<Remark> store(Remark remark) {
+    return call.<ResponderActivity>ask(replyTo -> new SandboxProtocol.AddRemark(remark, replyTo))
         .thenApply(stored -> remark);
   }
 
-  private CompletionStage<ResponderActivity> storeSaying(Call call, ClaimOrHint entry) {
-    return sandboxes.ask(call.id(), replyTo -> new SandboxProtocol.AddClaimOrHint(entry, replyTo));
+  private CompletionStage<ResponderActivity> storeSaying(ClaimOrHint entry) {
+    return call.ask(replyTo -> new SandboxProtocol.AddClaimOrHint(entry, replyTo));
   }
 }

@@ -11,7 +11,6 @@ import dev.skew.serve.http.routing.Identity;
 import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxDefinition;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.training.room.Room;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param blocking lists the components of a system
  */
-public record DrillEndpoints(Sandboxes sandboxes, Executor blocking) {
+public record DrillEndpoints(Executor blocking) {
 
   public List<Endpoint> all(DrillPacer pacer) {
     String drill = "/api/sandboxes/{id}/drill";
@@ -38,16 +37,14 @@ public record DrillEndpoints(Sandboxes sandboxes, Executor blocking) {
 
   /** Lists all registered classes and the components of the system, so it reveals no fault. */
   private CompletionStage<HttpResponse> classes(Call call) {
-    return sandboxes
-        .query(call.id(), run -> run.request().scenario())
+    return call.query(run -> run.request().scenario())
         .thenApplyAsync(system -> Bodies.json(json -> Components.write(json, system)), blocking);
   }
 
   private CompletionStage<HttpResponse> status(Call call) {
     SandboxDefinition plan = call.sandbox().plan();
     ResponderActivity activity = call.sandbox().activity();
-    return sandboxes.query(
-        call.id(), run -> Bodies.json(json -> DrillStatus.write(json, run, plan, activity)));
+    return call.respondFromRun((json, run) -> DrillStatus.write(json, run, plan, activity));
   }
 
   /**
@@ -68,8 +65,8 @@ public record DrillEndpoints(Sandboxes sandboxes, Executor blocking) {
                       request.claim(),
                       "claim",
                       "a fault type and location, such as partition etcd-3,etcd-4");
-              return actions()
-                  .claim(call, responderName(call, request.who()), words, request.interactive())
+              return new DrillActions(call)
+                  .claim(responderName(call, request.who()), words, request.interactive())
                   .thenCompose(claim -> addToPath(call, claim.who(), claim.line(), claim));
             })
         .thenApply(
@@ -97,13 +94,15 @@ public record DrillEndpoints(Sandboxes sandboxes, Executor blocking) {
   private CompletionStage<HttpResponse> postUpdate(Call call) {
     return call.json(UpdateBody.class)
         .thenCompose(
-            body -> actions().postUpdate(call, responderName(call, body.who()), body.toRequest()))
+            body ->
+                new DrillActions(call)
+                    .postUpdate(responderName(call, body.who()), body.toRequest()))
         .thenApply(update -> Bodies.json(update::writeUpdateTo));
   }
 
   /** The debrief lists a claim or a hint from the API as if it had been typed. */
   private <T> CompletionStage<T> addToPath(Call call, String who, String line, T result) {
-    return DrillTools.afterWrite(sandboxes, call, who).record(line).thenApply(stored -> result);
+    return DrillTools.afterWrite(call, who).record(line).thenApply(stored -> result);
   }
 
   /** The name that the credentials decide, or else the given name, or else that of the trainee. */
@@ -121,13 +120,9 @@ public record DrillEndpoints(Sandboxes sandboxes, Executor blocking) {
 
   private CompletionStage<HttpResponse> hint(Call call) {
     return call.json(HintBody.class)
-        .thenCompose(request -> actions().hint(call, responderName(call, request.who())))
+        .thenCompose(request -> new DrillActions(call).hint(responderName(call, request.who())))
         .thenCompose(hint -> addToPath(call, hint.request().who(), "hint", hint))
         .thenApply(
             hint -> Bodies.json(json -> json.put("level", hint.level()).put("hint", hint.text())));
-  }
-
-  private DrillActions actions() {
-    return new DrillActions(sandboxes);
   }
 }

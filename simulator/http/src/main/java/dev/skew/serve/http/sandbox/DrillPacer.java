@@ -7,18 +7,16 @@ import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.pattern.Patterns;
 
 /** Advances the clock of a self-paced drill on behalf of the on-call role. */
-public record DrillPacer(Sandboxes sandboxes, ActorSystem<?> system) {
+public record DrillPacer(ActorSystem<?> system) {
 
   private static final Duration SKIP_POLL = Duration.ofMillis(10);
   private static final Duration CLOCK_POLL = Duration.ofMillis(50);
@@ -43,8 +41,7 @@ public record DrillPacer(Sandboxes sandboxes, ActorSystem<?> system) {
       if (training == null || !training.isStepped() || call.isTrainer()) {
         return handler.handle(call);
       }
-      return sandboxes
-          .query(call.id(), run -> run.nowNanos() + training.stepNanos())
+      return call.query(run -> run.nowNanos() + training.stepNanos())
           .thenCompose(
               target -> skipTo(call, target).thenCompose(pace -> awaitTime(call, target, 0)))
           .thenCompose(reached -> handler.handle(call));
@@ -59,8 +56,7 @@ public record DrillPacer(Sandboxes sandboxes, ActorSystem<?> system) {
     requireNoLimit(call);
     boolean isStepped = isStepped(call);
     boolean isLesson = call.sandbox().plan().lesson() != null;
-    return sandboxes.ask(
-        call.id(),
+    return call.ask(
         replyTo ->
             new SandboxProtocol.SetPace(
                 pace ->
@@ -72,11 +68,9 @@ public record DrillPacer(Sandboxes sandboxes, ActorSystem<?> system) {
 
   private CompletionStage<Long> awaitTime(Call call, long targetNanos, int stalls) {
     if (stalls > MAX_STALLS) {
-      throw new HttpProblem(
-          StatusCodes.CONFLICT, "the trainer has paused the sandbox; retry later");
+      throw HttpProblem.conflict("the trainer has paused the sandbox; retry later");
     }
-    return sandboxes
-        .query(call.id(), run -> run.isOver() ? Long.MAX_VALUE : run.nowNanos())
+    return call.query(run -> run.isOver() ? Long.MAX_VALUE : run.nowNanos())
         .thenCompose(
             now ->
                 now >= targetNanos
@@ -95,16 +89,14 @@ public record DrillPacer(Sandboxes sandboxes, ActorSystem<?> system) {
       requireNoLimit(call);
     }
     return Patterns.after(
-            isSkipping ? SKIP_POLL : CLOCK_POLL,
-            system,
-            () -> sandboxes.query(call.id(), SandboxRun::nowNanos))
+            isSkipping ? SKIP_POLL : CLOCK_POLL, system, () -> call.query(SandboxRun::nowNanos))
         .thenCompose(now -> next.apply(now > sinceNanos));
   }
 
   static void requireNoLimit(Call call) {
     Optional<String> limit = call.sandbox().status().limit();
     if (limit.isPresent()) {
-      throw new HttpProblem(StatusCodes.CONFLICT, "the sandbox stays paused: " + limit.get());
+      throw HttpProblem.conflict("the sandbox stays paused: " + limit.get());
     }
   }
 }

@@ -14,7 +14,6 @@ import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.SandboxSilences;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.ShellWait;
 import dev.skew.training.progress.DrillTool;
 import dev.skew.training.progress.WaitReport;
@@ -30,11 +29,11 @@ import java.util.function.Predicate;
  *
  * @param who the name under which claims, hints and command lines are stored
  */
-record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String who) {
+record DrillTools(ShellJournal journal, Call call, String who) {
 
   /** For a request that has just written to the journal. */
-  static DrillTools afterWrite(Sandboxes sandboxes, Call call, String who) {
-    return new DrillTools(sandboxes, ShellJournal.unprobed(sandboxes, call.id()), call, who);
+  static DrillTools afterWrite(Call call, String who) {
+    return new DrillTools(ShellJournal.unprobed(call), call, who);
   }
 
   void addTo(Shell shell) {
@@ -60,16 +59,14 @@ record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String w
 
   /** Stores a responder's line for the debrief, and returns the updated responder activity. */
   CompletionStage<ResponderActivity> record(String line) {
-    return sandboxes
-        .ask(call.id(), SandboxProtocol.Describe::new)
+    return call.ask(SandboxProtocol.Describe::new)
         .thenCompose(
             sandbox ->
                 sandbox.plan().isDrill()
                         && !call.isTrainer()
                         && !line.isBlank()
                         && sandbox.activity().hasRoomForLinesOf(who)
-                    ? sandboxes
-                        .query(call.id(), run -> lineIfRunning(run, line))
+                    ? call.query(run -> lineIfRunning(run, line))
                         .thenCompose(typed -> store(typed, sandbox.activity()))
                     : CompletableFuture.completedFuture(sandbox.activity()));
   }
@@ -100,7 +97,7 @@ record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String w
   /** Stores that the responders stop. The drill can be finished even if that fails. */
   CompletionStage<?> beforeSkip(Turn.Request request) {
     return request.call().tool().equals(DrillTool.FINISH.label())
-        ? new RoomActions(sandboxes, call).finish()
+        ? new RoomActions(call).finish()
         : CompletableFuture.completedStage(request);
   }
 
@@ -150,26 +147,22 @@ record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String w
   }
 
   CompletionStage<ShellAnswer> execute(Turn.Request request, boolean isInteractive) {
-    DrillActions drill = new DrillActions(sandboxes);
+    DrillActions drill = new DrillActions(call);
     String tool = request.call().tool();
     DrillTool command = DrillTool.named(tool).orElse(null);
     List<String> words = request.call().words();
     CompletionStage<ShellAnswer> result;
     if (command == DrillTool.STATUS_UPDATE) {
-      result =
-          drill.postUpdate(call, who, words).thenApply(posted -> ShellAnswer.of(posted.receipt()));
+      result = drill.postUpdate(who, words).thenApply(posted -> ShellAnswer.of(posted.receipt()));
     } else if (command == DrillTool.CLAIM && ClaimReader.isQuestion(words)) {
-      result =
-          sandboxes.query(
-              call.id(), run -> new ClaimReader(run.request().scenario()).answer(words));
+      result = call.query(run -> new ClaimReader(run.request().scenario()).answer(words));
     } else if (command == DrillTool.CLAIM) {
       result =
           drill
-              .claim(call, who, String.join(" ", words), isInteractive)
+              .claim(who, String.join(" ", words), isInteractive)
               .thenCompose(
                   claim ->
-                      sandboxes.query(
-                          call.id(),
+                      call.query(
                           run ->
                               ShellAnswer.of(
                                   new ClaimReader(run.request().scenario()).receipt(claim))));
@@ -187,31 +180,28 @@ record DrillTools(Sandboxes sandboxes, ShellJournal journal, Call call, String w
           completed(
               ShellAnswer.failure(1, tool + ": only the trainer can skip ahead in a hosted drill"));
     } else if (command == DrillTool.HINT) {
-      result = drill.hint(call, who).thenApply(hint -> ShellAnswer.of(hint.text()));
+      result = drill.hint(who).thenApply(hint -> ShellAnswer.of(hint.text()));
     } else {
-      result = sandboxes.query(call.id(), this::briefing);
+      result = call.query(this::briefing);
     }
     return result.exceptionally(failure -> ShellAnswer.failure(1, ShellSession.reason(failure)));
   }
 
   /** An earlier command of the same line may have changed the room, so it is read again. */
   private CompletionStage<ShellAnswer> run(RoomTool tool, List<String> words) {
-    return activity()
-        .thenCompose(current -> tool.run(words, new RoomActions(sandboxes, call), current));
+    return activity().thenCompose(current -> tool.run(words, new RoomActions(call), current));
   }
 
   /** The responder activity, with what has changed since the request began. */
   CompletionStage<ResponderActivity> activity() {
-    return sandboxes
-        .ask(call.id(), SandboxProtocol.Describe::new)
-        .thenApply(sandbox -> sandbox.activity());
+    return call.ask(SandboxProtocol.Describe::new).thenApply(sandbox -> sandbox.activity());
   }
 
   /** Makes a change of amtool, and completes with the ID of a silence that it has added. */
   CompletionStage<String> changeSilences(Turn.Request request) {
     return CompletableFuture.completedStage(SandboxSilences.changeIn(request))
         .thenApply(this::withAuthor)
-        .thenCompose(new SandboxSilences(sandboxes, call.id(), call.sandbox())::perform);
+        .thenCompose(call.silences()::perform);
   }
 
   private SilenceAction withAuthor(SilenceAction action) {

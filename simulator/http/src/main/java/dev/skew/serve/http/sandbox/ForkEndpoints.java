@@ -13,7 +13,6 @@ import dev.skew.rehearse.whatif.ForkRunner;
 import dev.skew.rehearse.whatif.RunComparison;
 import dev.skew.rehearse.whatif.ScheduledAction;
 import dev.skew.runs.result.RunJson;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
@@ -26,7 +25,6 @@ import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,13 +35,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that fork a sandbox and compare the branch with the baseline. */
 public final class ForkEndpoints {
 
-  private final Sandboxes sandboxes;
   private final SandboxFactory factory;
   private final BudgetedRunner runner;
   private final Executor blocking;
@@ -73,9 +69,7 @@ public final class ForkEndpoints {
     }
   }
 
-  public ForkEndpoints(
-      Sandboxes sandboxes, SandboxFactory factory, BudgetedRunner runner, Executor blocking) {
-    this.sandboxes = sandboxes;
+  public ForkEndpoints(SandboxFactory factory, BudgetedRunner runner, Executor blocking) {
     this.factory = factory;
     this.runner = runner;
     this.blocking = blocking;
@@ -113,7 +107,7 @@ public final class ForkEndpoints {
 
   /** Lists the past and scheduled actions that a branch can omit. */
   private CompletionStage<HttpResponse> listActions(Call call) {
-    return sandboxes.query(call.id(), run -> Bodies.json(json -> writeActions(json, run, call)));
+    return call.respondFromRun((json, run) -> writeActions(json, run, call));
   }
 
   private void writeActions(JsonObject json, SandboxRun run, Call call) {
@@ -138,12 +132,9 @@ public final class ForkEndpoints {
 
   private CompletionStage<HttpResponse> fork(Call call, ForkRequest request) {
     if (call.sandbox().plan().lesson() != null) {
-      throw new HttpProblem(
-          StatusCodes.CONFLICT, "a lesson cannot be forked; go back to an earlier step instead");
+      throw HttpProblem.conflict("a lesson cannot be forked; go back to an earlier step instead");
     }
-    return sandboxes
-        .query(
-            call.id(),
+    return call.query(
             run ->
                 new Baseline(
                     run.plannedRequest(),
@@ -267,8 +258,7 @@ public final class ForkEndpoints {
       return before;
     }
     if (!before.names().isEmpty()) {
-      throw new HttpProblem(
-          StatusCodes.CONFLICT,
+      throw HttpProblem.conflict(
           "this sandbox is a branch that already omits faults; fork the original sandbox");
     }
     return new SandboxDefinition.Omission(fork.atNanos(), names, before.steps());

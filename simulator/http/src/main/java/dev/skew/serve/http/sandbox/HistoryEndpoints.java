@@ -35,7 +35,6 @@ import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -47,7 +46,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
@@ -57,11 +55,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
  * @param blocking runs replays
  */
 public record HistoryEndpoints(
-    Sandboxes sandboxes,
-    SandboxFactory factory,
-    BudgetedRunner runner,
-    String version,
-    Executor blocking) {
+    SandboxFactory factory, BudgetedRunner runner, String version, Executor blocking) {
 
   /** How long an upload is verified before the reply. The sandbox verifies the rest as it runs. */
   private static final long VERIFY_NANOS = 5_000_000_000L;
@@ -78,12 +72,10 @@ public record HistoryEndpoints(
   private CompletionStage<HttpResponse> recording(Call call) {
     SandboxDefinition plan = call.sandbox().plan();
     if (!plan.omission().names().isEmpty() || !plan.omission().steps().isEmpty()) {
-      throw new HttpProblem(
-          StatusCodes.CONFLICT,
+      throw HttpProblem.conflict(
           "cannot record a branch that omits faults of its scenario; record the original sandbox");
     }
-    return sandboxes
-        .query(call.id(), SandboxRun::request)
+    return call.query(SandboxRun::request)
         .thenApplyAsync(
             request -> {
               StringWriter text = new StringWriter();
@@ -204,9 +196,7 @@ public record HistoryEndpoints(
     if (!List.of("json", "junit", "openmetrics").contains(format)) {
       throw HttpProblem.badRequest("format must be json, junit or openmetrics, got " + format);
     }
-    return sandboxes
-        .query(
-            call.id(),
+    return call.query(
             sandboxRun ->
                 new ReplayInputs(
                     sandboxRun.request(),

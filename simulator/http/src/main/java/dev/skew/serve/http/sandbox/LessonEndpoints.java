@@ -129,9 +129,7 @@ public record LessonEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
     SandboxLesson lesson = lessonOf(call);
     LessonMove move = body.toMove();
     ResponderActivity before = call.sandbox().activity();
-    return archiver
-        .sandboxes()
-        .query(call.id(), run -> apply(lesson, lesson.tutor(run, before), move, before))
+    return call.query(run -> apply(lesson, lesson.tutor(run, before), move, before))
         .thenCompose(Function.identity());
   }
 
@@ -152,14 +150,14 @@ public record LessonEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
 
   private CompletionStage<HttpResponse> status(
       SandboxLesson lesson, ResponderActivity activity, String feedback) {
-    return archiver
-        .sandboxes()
-        .query(lesson.id(), run -> lesson.tutor(run, activity).status())
+    return lesson
+        .call()
+        .query(run -> lesson.tutor(run, activity).status())
         .thenApply(status -> Bodies.json(status.withFeedback(feedback)::writeTo));
   }
 
   private SandboxLesson lessonOf(Call call) {
-    return SandboxLesson.of(archiver.sandboxes(), call)
+    return SandboxLesson.of(call)
         .orElseThrow(
             () ->
                 HttpProblem.notFound(

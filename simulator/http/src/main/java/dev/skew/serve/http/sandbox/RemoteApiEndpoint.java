@@ -7,7 +7,6 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.routing.Streams;
-import dev.skew.serve.sandbox.SandboxRun;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
@@ -76,7 +74,7 @@ record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams, 
           .presence()
           .onRead(call.name(), "/%.200s".formatted(call.variable("path")));
     }
-    return query(call, run -> new Reply(run.remote(api), run.remote(api).handle(request)))
+    return call.query(run -> new Reply(run.remote(api), run.remote(api).handle(request)))
         .thenCompose(reply -> respond(call, reply));
   }
 
@@ -129,7 +127,7 @@ record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams, 
   /** Reads from the run, unless it has been reloaded and so has another server. */
   private <T> CompletionStage<T> queryIfServedBy(
       Call call, RemoteApi.Server server, Supplier<T> read, T ifReloaded) {
-    return query(call, run -> run.remote(api).equals(server) ? read.get() : ifReloaded);
+    return call.query(run -> run.remote(api).equals(server) ? read.get() : ifReloaded);
   }
 
   /**
@@ -182,10 +180,6 @@ record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams, 
 
   private static HttpHeader warning(String message) {
     return RawHeader.create("Warning", RemoteApi.warning(message));
-  }
-
-  private <T> CompletionStage<T> query(Call call, Function<SandboxRun, T> function) {
-    return shells.pacer().sandboxes().query(call.id(), function);
   }
 
   private static HttpResponse response(RemoteApi.Response result) {

@@ -10,7 +10,6 @@ import dev.skew.serve.sandbox.Presence;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.RoomChange;
 import dev.skew.serve.sandbox.SandboxProtocol;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.StoredRoom;
 import dev.skew.training.room.ChannelEntry;
 import dev.skew.training.room.IncidentRole;
@@ -24,11 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** Stores what one caller says and does in the room of a drill, from the API and the shell. */
-record RoomActions(Sandboxes sandboxes, Call call) {
+record RoomActions(Call call) {
 
   /**
    * Posts the caller's own words.
@@ -39,8 +37,7 @@ record RoomActions(Sandboxes sandboxes, Call call) {
   CompletionStage<ResponderActivity> say(
       Message.Kind kind, String stakeholder, String typed, @Nullable String key) {
     if (kind != Message.Kind.CHAT && !call.isTrainer()) {
-      throw new HttpProblem(
-          StatusCodes.FORBIDDEN, "only the trainer can give a hint or speak as a stakeholder");
+      throw HttpProblem.forbidden("only the trainer can give a hint or speak as a stakeholder");
     }
     String text = Message.validText(typed);
     return post(
@@ -123,7 +120,7 @@ record RoomActions(Sandboxes sandboxes, Call call) {
             .toList();
     Optional<String> refusal = Room.refusalAsStakeholder(name, stakeholders);
     if (refusal.isPresent()) {
-      throw new HttpProblem(StatusCodes.CONFLICT, refusal.get());
+      throw HttpProblem.conflict(refusal.get());
     }
   }
 
@@ -151,8 +148,7 @@ record RoomActions(Sandboxes sandboxes, Call call) {
   }
 
   CompletionStage<List<ChannelEntry>> channel(ResponderActivity activity) {
-    return sandboxes.query(
-        call.id(),
+    return call.query(
         run -> {
           DrillLog log = SandboxDrill.logOf(run, call.sandbox().plan(), activity);
           List<StakeholderMessage> scripted =
@@ -172,8 +168,7 @@ record RoomActions(Sandboxes sandboxes, Call call) {
 
   private String author() {
     if (call.sandbox().plan().hasHost() && !call.isTrainer() && !call.isParticipant()) {
-      throw new HttpProblem(
-          StatusCodes.FORBIDDEN,
+      throw HttpProblem.forbidden(
           "join the drill first: open the invitation in a browser, or run skew connect LINK --trainee NAME");
     }
     return call.isTrainer() && call.name().isEmpty()
@@ -183,14 +178,13 @@ record RoomActions(Sandboxes sandboxes, Call call) {
 
   private void requireHost() {
     if (!call.sandbox().plan().hasHost()) {
-      throw new HttpProblem(StatusCodes.CONFLICT, "only a hosted drill has participants and roles");
+      throw HttpProblem.conflict("only a hosted drill has participants and roles");
     }
   }
 
   private void requireWithinRate(String who) {
     if (!call.sandbox().status().presence().tryPost(who)) {
-      throw new HttpProblem(
-          StatusCodes.TOO_MANY_REQUESTS,
+      throw HttpProblem.tooMany(
           "a person can send %d messages in %d seconds; wait and send it again"
               .formatted(Presence.MESSAGES_PER_WINDOW, Presence.WINDOW.toSeconds()));
     }
@@ -198,12 +192,10 @@ record RoomActions(Sandboxes sandboxes, Call call) {
 
   private CompletionStage<ResponderActivity> post(
       LongFunction<Message> atTime, StoredRoom.@Nullable Pass pass) {
-    return sandboxes
-        .query(
-            call.id(),
+    return call.query(
             run -> {
               if (run.isOver()) {
-                throw new HttpProblem(StatusCodes.CONFLICT, "the drill has ended");
+                throw HttpProblem.conflict("the drill has ended");
               }
               return store(new RoomChange(atTime.apply(run.nowNanos()), pass, null));
             })
@@ -212,8 +204,7 @@ record RoomActions(Sandboxes sandboxes, Call call) {
 
   private CompletionStage<ResponderActivity> store(RoomChange change) {
     int withdrawals = call.sandbox().activity().team().withdrawals().count();
-    return sandboxes.ask(
-        call.id(),
+    return call.ask(
         replyTo -> new SandboxProtocol.ChangeRoom(change, call.isTrainer(), withdrawals, replyTo));
   }
 

@@ -7,29 +7,21 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Identity;
-import dev.skew.serve.people.People;
 import dev.skew.serve.sandbox.Presence;
 import dev.skew.serve.sandbox.ResponderActivity;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.StoredRoom;
 import dev.skew.training.room.ChannelUpdate;
 import dev.skew.training.room.Message;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Endpoints for the people of a drill: links, roles, the channel and the trainer's desk. */
-public record RoomEndpoints(Sandboxes sandboxes, People people) {
+/** Endpoints for the people of a drill: roles, the channel and the trainer's desk. */
+public final class RoomEndpoints {
 
   public List<Endpoint> all() {
-    List<Endpoint> links = new RoomLinkEndpoints(sandboxes, people).all();
-    return Stream.concat(links.stream(), own().stream()).toList();
-  }
-
-  private List<Endpoint> own() {
     String drill = "/api/sandboxes/{id}/drill";
     return List.of(
         Access.ON_CALL.post(drill + "/roles", RoleBody.class, this::changeRole),
@@ -49,8 +41,8 @@ public record RoomEndpoints(Sandboxes sandboxes, People people) {
     Optional<String> cursor = cursorIn(call);
     CompletionStage<ResponderActivity> changed =
         body.release()
-            ? actions(call).releaseRole(role)
-            : actions(call).giveRole(role, body.to(), call.sandbox().activity().room());
+            ? new RoomActions(call).releaseRole(role)
+            : new RoomActions(call).giveRole(role, body.to(), call.sandbox().activity().room());
     return changed.thenCompose(stored -> channel(call, stored, cursor));
   }
 
@@ -77,7 +69,7 @@ public record RoomEndpoints(Sandboxes sandboxes, People people) {
     String text = HttpProblem.required(body.text(), "text", "the message");
     String stakeholder = body.as() == null ? "" : Identity.name("as", body.as());
     Optional<String> cursor = cursorIn(call);
-    return actions(call)
+    return new RoomActions(call)
         .say(body.kind(), stakeholder, text, body.id())
         .thenCompose(stored -> channel(call, stored, cursor));
   }
@@ -93,7 +85,7 @@ public record RoomEndpoints(Sandboxes sandboxes, People people) {
 
   private CompletionStage<HttpResponse> channel(
       Call call, ResponderActivity activity, Optional<String> cursor) {
-    return actions(call)
+    return new RoomActions(call)
         .channel(activity)
         .thenApply(
             all ->
@@ -117,11 +109,6 @@ public record RoomEndpoints(Sandboxes sandboxes, People people) {
   }
 
   private CompletionStage<HttpResponse> desk(Call call) {
-    return sandboxes.query(
-        call.id(), run -> Bodies.json(new TrainerDesk(run, call.sandbox())::writeTo));
-  }
-
-  private RoomActions actions(Call call) {
-    return new RoomActions(sandboxes, call);
+    return call.query(run -> Bodies.json(new TrainerDesk(run, call.sandbox())::writeTo));
   }
 }

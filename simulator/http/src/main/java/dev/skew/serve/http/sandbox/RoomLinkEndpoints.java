@@ -6,21 +6,20 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Identity;
+import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.people.People;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.training.room.PersonNames;
 import dev.skew.training.room.Room;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that issue and withdraw the links to a drill: invitations, and personal links. */
-record RoomLinkEndpoints(Sandboxes sandboxes, People people) {
+public record RoomLinkEndpoints(People people) {
 
-  List<Endpoint> all() {
+  public List<Endpoint> all() {
     String drill = "/api/sandboxes/{id}/drill";
     return List.of(
         Access.TRAINER.post(drill + "/invitations", this::invite),
@@ -31,14 +30,12 @@ record RoomLinkEndpoints(Sandboxes sandboxes, People people) {
 
   private CompletionStage<HttpResponse> invite(Call call) {
     return call.body()
-        .thenCompose(ignored -> actions(call).issueToken(""))
+        .thenCompose(ignored -> new RoomActions(call).issueToken(""))
         .thenApply(token -> Bodies.json(json -> json.put("token", token)));
   }
 
   private CompletionStage<HttpResponse> withdraw(Call call, String person) {
-    return actions(call)
-        .withdrawTokens(person)
-        .thenApply(stored -> HttpResponse.create().withStatus(StatusCodes.NO_CONTENT));
+    return new RoomActions(call).withdrawTokens(person).thenApply(stored -> Responses.noContent());
   }
 
   /** The name is no part of the path, where a client would resolve one that consists of dots. */
@@ -83,10 +80,10 @@ record RoomLinkEndpoints(Sandboxes sandboxes, People people) {
   /** Only for the trainer, so that the wrong holder of a link cannot lock out its participant. */
   private CompletionStage<HttpResponse> replaceLinks(Call call, JoinBody body) {
     if (!call.isTrainer()) {
-      throw new HttpProblem(StatusCodes.FORBIDDEN, "only the trainer can replace a link");
+      throw HttpProblem.forbidden("only the trainer can replace a link");
     }
     String name = participant(call, body.validName());
-    return link(name, actions(call).replaceTokens(name));
+    return link(name, new RoomActions(call).replaceTokens(name));
   }
 
   /** A trainer can add someone by their email address before their first sign-in. */
@@ -105,13 +102,11 @@ record RoomLinkEndpoints(Sandboxes sandboxes, People people) {
   /** For an account that is no participant. Only the trainer can undo a withdrawal. */
   private CompletionStage<HttpResponse> joinSignedIn(Call call, String account) {
     if (call.sandbox().activity().team().isWithdrawn(account)) {
-      throw new HttpProblem(
-          StatusCodes.CONFLICT,
+      throw HttpProblem.conflict(
           "the links of %s were withdrawn; ask the trainer for a new one".formatted(account));
     }
     if (room(call).has(account)) {
-      throw new HttpProblem(
-          StatusCodes.CONFLICT,
+      throw HttpProblem.conflict(
           "someone has joined as %s without your account; ask the trainer for a new link for that name"
               .formatted(participant(call, account)));
     }
@@ -124,8 +119,7 @@ record RoomLinkEndpoints(Sandboxes sandboxes, People people) {
         .thenCompose(
             account -> {
               if (account.isPresent()) {
-                throw new HttpProblem(
-                    StatusCodes.CONFLICT,
+                throw HttpProblem.conflict(
                     account.get()
                         + " has an account; sign in and open the link again, or choose another name");
               }
@@ -148,11 +142,11 @@ record RoomLinkEndpoints(Sandboxes sandboxes, People people) {
   }
 
   private CompletionStage<HttpResponse> firstLink(Call call, String name, boolean isGuest) {
-    return link(name, actions(call).join(name, isGuest));
+    return link(name, new RoomActions(call).join(name, isGuest));
   }
 
   private CompletionStage<HttpResponse> furtherLink(Call call, String name) {
-    return link(name, actions(call).issueToken(name));
+    return link(name, new RoomActions(call).issueToken(name));
   }
 
   private static CompletionStage<HttpResponse> link(String name, CompletionStage<String> issued) {
@@ -162,9 +156,5 @@ record RoomLinkEndpoints(Sandboxes sandboxes, People people) {
 
   private static Room room(Call call) {
     return call.sandbox().activity().room();
-  }
-
-  private RoomActions actions(Call call) {
-    return new RoomActions(sandboxes, call);
   }
 }

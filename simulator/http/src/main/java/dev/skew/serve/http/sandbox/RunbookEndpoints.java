@@ -12,13 +12,12 @@ import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Endpoints for runbooks and their checklist progress. */
-public record RunbookEndpoints(Sandboxes sandboxes) {
+public final class RunbookEndpoints {
 
   public List<Endpoint> all() {
     String runbooks = "/api/sandboxes/{id}/runbooks";
@@ -29,14 +28,12 @@ public record RunbookEndpoints(Sandboxes sandboxes) {
   }
 
   private CompletionStage<HttpResponse> runbooks(Call call) {
-    return sandboxes.query(
-        call.id(), run -> Bodies.json(json -> ChecklistJson.write(json, run.checklists())));
+    return call.respondFromRun((json, run) -> ChecklistJson.write(json, run.checklists()));
   }
 
   private CompletionStage<HttpResponse> runbook(Call call) {
     String name = call.variable("name");
-    return sandboxes
-        .query(call.id(), run -> checklist(run, name))
+    return call.query(run -> checklist(run, name))
         .thenApply(checklist -> Bodies.json(json -> ChecklistJson.write(json, checklist)));
   }
 
@@ -48,13 +45,10 @@ public record RunbookEndpoints(Sandboxes sandboxes) {
   private CompletionStage<HttpResponse> tick(Call call) {
     String name = call.variable("name");
     String step = call.variable("step");
-    return sandboxes
-        .query(call.id(), run -> tick(run, name, step))
+    return call.query(run -> tick(run, name, step))
         .thenCompose(
             tick ->
-                sandboxes
-                    .<ResponderActivity>ask(
-                        call.id(), replyTo -> new SandboxProtocol.TickStep(tick, replyTo))
+                call.<ResponderActivity>ask(replyTo -> new SandboxProtocol.TickStep(tick, replyTo))
                     .thenCompose(stored -> recordAsLine(call, tick)))
         .thenCompose(stored -> runbook(call));
   }
@@ -62,7 +56,7 @@ public record RunbookEndpoints(Sandboxes sandboxes) {
   /** The desk and the debrief show the equivalent command, with its author. */
   private CompletionStage<ResponderActivity> recordAsLine(Call call, Tick tick) {
     String action = tick.step() == 0 ? "again" : "done " + tick.step();
-    return DrillTools.afterWrite(sandboxes, call, DrillEndpoints.responderName(call, null))
+    return DrillTools.afterWrite(call, DrillEndpoints.responderName(call, null))
         .record("runbook %s %s".formatted(tick.runbook(), action));
   }
 

@@ -22,6 +22,7 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.sandbox.AlertHandling;
@@ -35,7 +36,6 @@ import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.SandboxStatus;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.training.course.Course;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.Quantities;
@@ -53,16 +53,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that create, show and delete sandboxes. */
 public record SandboxEndpoints(
-    Sandboxes sandboxes,
-    RunArchiver archiver,
-    ScenarioDirectory scenarios,
-    SandboxFactory factory,
-    Course course) {
+    RunArchiver archiver, ScenarioDirectory scenarios, SandboxFactory factory, Course course) {
 
   /** How long a deletion waits for the run to be added to the team's record. */
   private static final int RECORD_TIMEOUT_SECONDS = 10;
@@ -255,7 +250,10 @@ public record SandboxEndpoints(
   private CompletionStage<HttpResponse> list(Call call) {
     Predicate<Directory.Entry> isVisible =
         entry -> call.isTrainer() || (entry.isAttempt() && entry.isOwnedBy(call.name()));
-    return sandboxes.list().thenCompose(all -> list(all.stream().filter(isVisible).toList()));
+    return archiver
+        .sandboxes()
+        .list()
+        .thenCompose(all -> list(all.stream().filter(isVisible).toList()));
   }
 
   private CompletionStage<HttpResponse> list(List<Directory.Entry> entries) {
@@ -269,7 +267,8 @@ public record SandboxEndpoints(
   }
 
   private CompletionStage<JsonObject.Fields> row(Directory.Entry entry) {
-    return sandboxes
+    return archiver
+        .sandboxes()
         .summaryIfPrompt(entry.id())
         .thenApply(
             summary ->
@@ -290,7 +289,7 @@ public record SandboxEndpoints(
   }
 
   private CompletionStage<HttpResponse> show(Call call) {
-    return sandboxes.query(call.id(), run -> Bodies.json(json -> writeState(json, call, run)));
+    return call.respondFromRun((json, run) -> writeState(json, call, run));
   }
 
   private static void writeState(JsonObject json, Call call, SandboxRun run) {
@@ -335,7 +334,7 @@ public record SandboxEndpoints(
         .orTimeout(RECORD_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .exceptionally(failure -> call.id()) // A failed sandbox must be deleted too.
         .thenCompose(new Attempts(archiver, factory.limits())::delete)
-        .thenApply(id -> HttpResponse.create().withStatus(StatusCodes.NO_CONTENT));
+        .thenApply(id -> Responses.noContent());
   }
 
   /** Reads a field that holds a duration or a virtual time. */

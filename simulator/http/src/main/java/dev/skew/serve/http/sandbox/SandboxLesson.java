@@ -9,7 +9,6 @@ import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.training.lesson.Lesson;
 import dev.skew.training.lesson.LessonRun;
 import dev.skew.training.lesson.LessonState;
@@ -27,8 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Connects the tutor of a lesson with the run and the journal of its sandbox. */
-record SandboxLesson(
-    Sandboxes sandboxes, String id, LessonSettings settings, Lesson lesson, Source source) {
+record SandboxLesson(Call call, LessonSettings settings, Lesson lesson, Source source) {
 
   private static final int MAX_REFERENCES = 256;
 
@@ -57,13 +55,12 @@ record SandboxLesson(
   }
 
   /** Empty unless the sandbox of a request is a lesson. */
-  static Optional<SandboxLesson> of(Sandboxes sandboxes, Call call) {
+  static Optional<SandboxLesson> of(Call call) {
     SandboxDefinition plan = call.sandbox().plan();
     return Optional.ofNullable(plan.lesson())
         .map(
             settings ->
-                new SandboxLesson(
-                    sandboxes, call.id(), settings, settings.read(), Source.of(plan, settings)));
+                new SandboxLesson(call, settings, settings.read(), Source.of(plan, settings)));
   }
 
   /** Use it on the run's thread only. */
@@ -115,8 +112,7 @@ record SandboxLesson(
       Tutor tutor, LessonState after, ResponderActivity before) {
     return after.equals(tutor.state())
         ? CompletableFuture.completedFuture(before)
-        : sandboxes.ask(
-            id,
+        : call.ask(
             replyTo ->
                 new SandboxProtocol.ChangeLesson(
                     tutor.state(), after, tutor.run().nowNanos(), replyTo));

@@ -140,9 +140,7 @@ public record ShellEndpoints(
     if (!after.matches("\\d{1,9}")) {
       throw HttpProblem.badRequest("after must be the number of notices to omit, got " + after);
     }
-    return pacer
-        .sandboxes()
-        .query(call.id(), world -> world.notices(call.sandbox().activity()))
+    return call.query(world -> world.notices(call.sandbox().activity()))
         .thenApply(all -> all.stream().skip(Integer.parseInt(after)).toList())
         .thenApply(unseen -> Bodies.json(json -> write(json, unseen)));
   }
@@ -197,12 +195,8 @@ public record ShellEndpoints(
     ShellSessionId id =
         name == null ? null : ShellSessionId.of(call.isTrainer(), call.author().person(), name);
     ShellJournal journal =
-        new ShellJournal(
-            pacer.sandboxes(),
-            () -> probe.check().thenApply(JournalProbe.Result::isWritable),
-            call.id());
-    DrillTools tools =
-        new DrillTools(pacer.sandboxes(), journal, call, DrillEndpoints.responderName(call, who));
+        new ShellJournal(() -> probe.check().thenApply(JournalProbe.Result::isWritable), call);
+    DrillTools tools = new DrillTools(journal, call, DrillEndpoints.responderName(call, who));
     return new ShellSession(pacer, tools, sql, id, isInteractive);
   }
 

@@ -1,8 +1,8 @@
 package dev.skew.serve.http.sandbox;
 
+import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxProtocol;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,21 +20,19 @@ final class ShellJournal {
 
   private static final long PROBE_VALID_NANOS = 1_000_000_000;
 
-  private final Sandboxes sandboxes;
   private final Supplier<CompletionStage<Boolean>> probe;
-  private final String sandbox;
+  private final Call call;
   private @Nullable CompletionStage<Boolean> isWritable;
   private long probedAtWallNanos;
 
-  ShellJournal(Sandboxes sandboxes, Supplier<CompletionStage<Boolean>> probe, String sandbox) {
-    this.sandboxes = sandboxes;
+  ShellJournal(Supplier<CompletionStage<Boolean>> probe, Call call) {
     this.probe = probe;
-    this.sandbox = sandbox;
+    this.call = call;
   }
 
   /** For a request that has just written to the journal. */
-  static ShellJournal unprobed(Sandboxes sandboxes, String sandbox) {
-    return new ShellJournal(sandboxes, () -> CompletableFuture.completedFuture(true), sandbox);
+  static ShellJournal unprobed(Call call) {
+    return new ShellJournal(() -> CompletableFuture.completedFuture(true), call);
   }
 
   /** Returns the updated activity; empty if the write was skipped or has failed. */
@@ -47,9 +45,7 @@ final class ShellJournal {
     return isWritable.thenCompose(
         canWrite ->
             canWrite
-                ? sandboxes
-                    .ask(sandbox, request)
-                    .handle((stored, failure) -> Optional.ofNullable(stored))
+                ? call.ask(request).handle((stored, failure) -> Optional.ofNullable(stored))
                 : CompletableFuture.completedFuture(Optional.empty()));
   }
 }

@@ -18,7 +18,6 @@ import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.SandboxSilences;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.ShellSessionId;
 import dev.skew.serve.sandbox.ShellSessionState;
 import dev.skew.serve.sandbox.ShellWait;
@@ -63,7 +62,6 @@ final class ShellSession {
   /** The clock stops at the end of the run, so a loop that waits for a change would spin. */
   private static final int MAX_WAITS_AFTER_END = 50;
 
-  private final Sandboxes sandboxes;
   private final DrillPacer pacer;
   private final DrillTools tools;
   private final SqlQueue sql;
@@ -120,7 +118,6 @@ final class ShellSession {
       SqlQueue sql,
       @Nullable ShellSessionId id,
       boolean isInteractive) {
-    this.sandboxes = pacer.sandboxes();
     this.pacer = pacer;
     this.tools = tools;
     this.sql = sql;
@@ -136,7 +133,7 @@ final class ShellSession {
         .thenCompose(
             current -> {
               activity = current;
-              return inspect(run -> start(run, line));
+              return call.query(run -> start(run, line));
             })
         .thenCompose(Function.identity())
         .thenCompose(this::handleTurn);
@@ -181,7 +178,7 @@ final class ShellSession {
 
   /** Continues the command of an earlier interactive request. */
   CompletionStage<ShellReply> resume(boolean interrupts) {
-    return inspect(
+    return call.query(
             run -> {
               takeEarlierNotes(run, false);
               return terminal(run).resume();
@@ -189,7 +186,7 @@ final class ShellSession {
         .thenCompose(
             wait -> {
               if (wait.isEmpty()) {
-                return inspect(
+                return call.query(
                         run ->
                             finish(run, ShellAnswer.NOTHING.withExitCode(earlierNotes.exitCode())))
                     .thenCompose(Function.identity());
@@ -199,7 +196,7 @@ final class ShellSession {
   }
 
   <T> CompletionStage<T> withShell(Function<Shell, T> query) {
-    return inspect(run -> query.apply(terminal(run).shell()));
+    return call.query(run -> query.apply(terminal(run).shell()));
   }
 
   private Turn interrupt(SandboxRun run) {
@@ -215,7 +212,7 @@ final class ShellSession {
   }
 
   private void setUp(Shell shell, SandboxRun run) {
-    SandboxLesson.of(sandboxes, call)
+    SandboxLesson.of(call)
         .ifPresentOrElse(lesson -> lesson.addToolsTo(shell, run), () -> tools.addTo(shell));
     shell.shareThread(ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
   }
@@ -235,12 +232,8 @@ final class ShellSession {
         terminal(run).shell().output().then(ShellAnswer.failure(Jump.INTERRUPTED, UNLOADED)));
   }
 
-  private <T> CompletionStage<T> inspect(Function<SandboxRun, T> query) {
-    return sandboxes.query(call.id(), query);
-  }
-
   private CompletionStage<ShellReply> step(Function<SandboxRun, Turn> next) {
-    return inspect(run -> isUnloaded(run) ? abandon(run) : next.apply(run))
+    return call.query(run -> isUnloaded(run) ? abandon(run) : next.apply(run))
         .thenCompose(this::handleTurn);
   }
 
@@ -249,18 +242,18 @@ final class ShellSession {
       return perform(act);
     }
     if (turn instanceof Turn.Sleep sleep) {
-      return inspect(SandboxRun::nowNanos)
+      return call.query(SandboxRun::nowNanos)
           .thenApply(
               now ->
                   new ShellWait(now + sleep.time().toNanos(), w -> false, w -> sleep.then().get()))
           .thenCompose(wait -> await(stepped(wait, now -> wait.untilNanos())));
     }
     if (turn instanceof Turn.Tick tick) {
-      return inspect(run -> new Tick(tick.runbook(), tick.step(), run.nowNanos()))
+      return call.query(run -> new Tick(tick.runbook(), tick.step(), run.nowNanos()))
           .thenCompose(
               given ->
-                  sandboxes.<ResponderActivity>ask(
-                      call.id(), replyTo -> new SandboxProtocol.TickStep(given, replyTo)))
+                  call.<ResponderActivity>ask(
+                      replyTo -> new SandboxProtocol.TickStep(given, replyTo)))
           .thenCompose(stored -> step(run -> tick.then().get()));
     }
     if (turn instanceof Turn.Offload offload) {
@@ -274,13 +267,13 @@ final class ShellSession {
           ? tools
               .beforeSkip(request)
               .thenCompose(
-                  noted -> inspect(run -> tools.skip(request, run, activity, knownNotices(run))))
+                  noted -> call.query(run -> tools.skip(request, run, activity, knownNotices(run))))
               .thenCompose(this::await)
           : tools
               .execute(request, isInteractive)
               .thenCompose(answer -> step(run -> request.then().apply(answer)));
     }
-    return inspect(run -> finish(run, ((Turn.Done) turn).answer()))
+    return call.query(run -> finish(run, ((Turn.Done) turn).answer()))
         .thenCompose(Function.identity());
   }
 
@@ -300,7 +293,7 @@ final class ShellSession {
 
   private CompletionStage<ResponderActivity> tellLesson(SandboxRun run, ShellAnswer answer) {
     String line = terminal(run).takeLine();
-    return SandboxLesson.of(sandboxes, call)
+    return SandboxLesson.of(call)
         .map(lesson -> lesson.onLine(run, activity, line, answer))
         .orElseGet(() -> CompletableFuture.completedFuture(activity));
   }
@@ -361,8 +354,7 @@ final class ShellSession {
       return CompletableFuture.failedFuture(problem);
     }
     boolean isInjection = act.isInjection() && call.isTrainer();
-    return sandboxes.ask(
-        call.id(),
+    return call.ask(
         replyTo ->
             new SandboxProtocol.Execute(
                 UUID.randomUUID().toString(),
@@ -428,7 +420,7 @@ final class ShellSession {
   }
 
   private CompletionStage<ShellReply> keepWaiting(ShellWait wait, long sinceWallNanos) {
-    return inspect(run -> poll(run, wait, sinceWallNanos))
+    return call.query(run -> poll(run, wait, sinceWallNanos))
         .thenCompose(
             polled -> {
               if (polled.turn() != null) {

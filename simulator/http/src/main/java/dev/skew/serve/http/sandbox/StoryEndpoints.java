@@ -7,7 +7,6 @@ import dev.skew.rehearse.scenario.StoryStep;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.StepResult;
 import dev.skew.rehearse.whatif.Takeover;
-import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
@@ -18,18 +17,16 @@ import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that follow the steps of an incident in a sandbox, and take over from one. */
-public record StoryEndpoints(Sandboxes sandboxes, SandboxFactory factory, Executor blocking) {
+public record StoryEndpoints(SandboxFactory factory, Executor blocking) {
 
   public List<Endpoint> all() {
     String story = "/api/sandboxes/{id}/story";
@@ -53,15 +50,10 @@ public record StoryEndpoints(Sandboxes sandboxes, SandboxFactory factory, Execut
 
   private CompletionStage<HttpResponse> list(Call call) {
     List<String> left = call.sandbox().plan().omission().steps();
-    return sandboxes.query(
-        call.id(),
-        run ->
-            Bodies.json(
-                json ->
-                    json.putObjects(
-                        "steps",
-                        steps(run),
-                        (out, step) -> write(out, step, outcome(step, run, left)))));
+    return call.respondFromRun(
+        (json, run) ->
+            json.putObjects(
+                "steps", steps(run), (out, step) -> write(out, step, outcome(step, run, left))));
   }
 
   private static List<StepState> steps(SandboxRun run) {
@@ -120,14 +112,11 @@ public record StoryEndpoints(Sandboxes sandboxes, SandboxFactory factory, Execut
   private CompletionStage<HttpResponse> takeOver(Call call, TakeoverRequest request) {
     SandboxDefinition plan = call.sandbox().plan();
     if (plan.isDrill() || plan.lesson() != null) {
-      throw new HttpProblem(StatusCodes.CONFLICT, "a drill or a lesson cannot be taken over");
+      throw HttpProblem.conflict("a drill or a lesson cannot be taken over");
     }
     String name = HttpProblem.required(request.step(), "step", "the name of a step");
     Pace pace = SandboxEndpoints.pace(request.speed() == null ? 0 : request.speed());
-    return sandboxes
-        .query(
-            call.id(),
-            run -> new Moment(run.steps(), run.request(), run.nowNanos(), run.endNanos()))
+    return call.query(run -> new Moment(run.steps(), run.request(), run.nowNanos(), run.endNanos()))
         .thenComposeAsync(
             now -> {
               long atNanos = timeOf(name, now);
@@ -152,8 +141,7 @@ public record StoryEndpoints(Sandboxes sandboxes, SandboxFactory factory, Execut
             .orElseThrow(() -> HttpProblem.badRequest("step: no step is called '" + name + "'"));
     long atNanos = step.atNanos().orElse(Long.MAX_VALUE);
     if (atNanos > now.nowNanos() || atNanos >= now.endNanos()) {
-      throw new HttpProblem(
-          StatusCodes.CONFLICT,
+      throw HttpProblem.conflict(
           "the step has not happened; choose an earlier one, or let the run continue");
     }
     return atNanos;

@@ -15,7 +15,6 @@ import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxException.Kind;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.SandboxSilences;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +31,7 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
  * <p>A silence lasts virtual time, as in the shell, because the future pace of a sandbox is
  * unknown. Its times therefore keep their distance from the present in both directions.
  */
-public record AlertmanagerEndpoints(Sandboxes sandboxes) {
+public final class AlertmanagerEndpoints {
 
   private static final String API = Endpoint.SANDBOX + "/alertmanager/api/v2/";
 
@@ -83,8 +82,7 @@ public record AlertmanagerEndpoints(Sandboxes sandboxes) {
   private CompletionStage<Response> get(Call call) {
     ResponderActivity activity = call.sandbox().activity();
     Map<String, List<String>> parameters = call.parameters();
-    return sandboxes.query(
-        call.id(),
+    return call.query(
         run -> {
           long startMillis = run.monitoring().millisAt(0);
           long nowMillis = run.monitoring().millisAt(run.nowNanos());
@@ -120,11 +118,11 @@ public record AlertmanagerEndpoints(Sandboxes sandboxes) {
         .updatedId()
         .map(
             id ->
-                silences(call)
+                call.silences()
                     .find(id)
                     .thenApply(found -> found.orElseThrow(AlertmanagerEndpoints::notFound))
                     .thenCompose(old -> update(call, posted, old)))
-        .orElseGet(() -> silences(call).perform(posted.toAction(call, 0)));
+        .orElseGet(() -> call.silences().perform(posted.toAction(call, 0)));
   }
 
   private static HttpProblem notFound() {
@@ -132,15 +130,13 @@ public record AlertmanagerEndpoints(Sandboxes sandboxes) {
   }
 
   private CompletionStage<String> update(Call call, PostedSilence posted, RunSilence old) {
-    return sandboxes
-        .query(call.id(), SandboxRun::nowNanos)
-        .thenCompose(now -> update(call, posted, old, now));
+    return call.query(SandboxRun::nowNanos).thenCompose(now -> update(call, posted, old, now));
   }
 
   /** As in Alertmanager, an update that would rewrite the past ends a silence and adds another. */
   private CompletionStage<String> update(
       Call call, PostedSilence posted, RunSilence old, long now) {
-    SandboxSilences silences = silences(call);
+    SandboxSilences silences = call.silences();
     if (old.untilNanos() <= now) {
       return silences.perform(posted.toAction(call, 0));
     }
@@ -156,18 +152,14 @@ public record AlertmanagerEndpoints(Sandboxes sandboxes) {
 
   private CompletionStage<Response> delete(Call call) {
     String id = call.variable("silence");
-    return silences(call)
+    return call.silences()
         .find(id)
         .thenCompose(
             found ->
                 found.isEmpty()
                     ? CompletableFuture.completedStage(Response.json(404, ""))
-                    : silences(call)
+                    : call.silences()
                         .perform(new SilenceAction.Expire(id))
                         .thenApply(any -> Response.json(200, "")));
-  }
-
-  private SandboxSilences silences(Call call) {
-    return new SandboxSilences(sandboxes, call.id(), call.sandbox());
   }
 }

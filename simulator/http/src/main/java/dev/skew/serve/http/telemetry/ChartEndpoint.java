@@ -11,7 +11,6 @@ import dev.skew.rehearse.scene.SceneSource;
 import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.plugin.Plugins;
 import java.util.List;
 import java.util.Locale;
@@ -19,10 +18,12 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** The queries of the workspace's charts: those of the systems, and one for each alerting rule. */
-record ChartEndpoint(Sandboxes sandboxes) {
+final class ChartEndpoint {
 
-  CompletionStage<HttpResponse> charts(Call call) {
-    return sandboxes.query(call.id(), ChartEndpoint::chartsOf).thenApply(Bodies::json);
+  private ChartEndpoint() {}
+
+  static CompletionStage<HttpResponse> charts(Call call) {
+    return call.query(ChartEndpoint::chartsOf).thenApply(Bodies::json);
   }
 
   private static JsonObject.Fields chartsOf(SandboxRun run) {

@@ -4,11 +4,11 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.routing.Streams;
 import dev.skew.serve.http.telemetry.EventPages.Page;
 import dev.skew.serve.sandbox.EventFeed;
 import dev.skew.serve.sandbox.EventFeed.Position;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +21,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -38,7 +37,6 @@ public final class EventEndpoints {
 
   private static final ByteString HEARTBEAT = ByteString.fromString(":\n\n");
 
-  private final Sandboxes sandboxes;
   private final Executor executor;
   private final Streams streams;
 
@@ -48,8 +46,7 @@ public final class EventEndpoints {
   /**
    * @param executor continues streams when new events arrive
    */
-  public EventEndpoints(Sandboxes sandboxes, Executor executor, Streams streams) {
-    this.sandboxes = sandboxes;
+  public EventEndpoints(Executor executor, Streams streams) {
     this.executor = executor;
     this.streams = streams;
   }
@@ -60,8 +57,7 @@ public final class EventEndpoints {
 
   private CompletionStage<HttpResponse> events(Call call) {
     Position start = start(call);
-    return sandboxes
-        .query(call.id(), run -> new FeedState(run.feed(), run.isOver()))
+    return call.query(run -> new FeedState(run.feed(), run.isOver()))
         .thenApply(state -> stream(call, start, state));
   }
 
@@ -82,14 +78,13 @@ public final class EventEndpoints {
     Function<Position, Page> reader =
         position -> shared.after(state.feed(), position, call.isTrainer());
     if (state.isOver() && reader.apply(start).text().isEmpty()) {
-      return HttpResponse.create()
-          .withStatus(StatusCodes.NO_CONTENT); // Stops browsers from reconnecting.
+      return Responses.noContent(); // Stops browsers from reconnecting.
     }
     return streams.respond(
         call,
         MediaTypes.TEXT_EVENT_STREAM.toContentType(),
         Source.unfoldAsync(start, position -> next(reader, position))
-            .keepAlive(HEARTBEAT_INTERVAL, () -> heartbeat(call.id())));
+            .keepAlive(HEARTBEAT_INTERVAL, () -> heartbeat(call)));
   }
 
   private CompletionStage<Optional<Pair<Position, ByteString>>> next(
@@ -105,8 +100,8 @@ public final class EventEndpoints {
   }
 
   /** Keeps a paused sandbox from being passivated while a client is connected. */
-  private ByteString heartbeat(String id) {
-    sandboxes.locate(id);
+  private static ByteString heartbeat(Call call) {
+    call.context().sandboxes().locate(call.id());
     return HEARTBEAT;
   }
 }

@@ -30,8 +30,6 @@ import dev.skew.serve.sandbox.ResponderActivity.Matcher;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.SandboxSilences;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +41,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for the dashboards, alerts, silences and SQL tables of a sandbox. */
-public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, SqlQueue sql) {
+public record ObservationEndpoints(Duration queryTimeout, SqlQueue sql) {
 
   public List<Endpoint> all() {
     String sandbox = "/api/sandboxes/{id}";
@@ -62,8 +60,7 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
   }
 
   private CompletionStage<HttpResponse> dashboards(Call call) {
-    return sandboxes.query(
-        call.id(), run -> list(titles(call, run), run.monitoring().dashboards()));
+    return call.query(run -> list(titles(call, run), run.monitoring().dashboards()));
   }
 
   private static HttpResponse list(Map<String, String> titles, Dashboards dashboards) {
@@ -85,8 +82,7 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
   private CompletionStage<HttpResponse> dashboard(Call call) {
     String name = call.variable("name");
     OptionalLong at = call.nanos("at");
-    return sandboxes.query(
-        call.id(),
+    return call.query(
         run -> {
           if (!titles(call, run).containsKey(name)) {
             throw HttpProblem.unknown("dashboard", name, titles(call, run).keySet());
@@ -104,8 +100,7 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
 
   private CompletionStage<HttpResponse> alerts(Call call) {
     ResponderActivity activity = call.sandbox().activity();
-    return sandboxes.query(
-        call.id(),
+    return call.query(
         run -> {
           AlertHistory alerts = run.alerts(activity, run.nowNanos());
           return Bodies.json(
@@ -147,12 +142,10 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
   private CompletionStage<HttpResponse> acknowledge(Call call, AcknowledgeRequest request) {
     String fingerprint = call.variable("fingerprint");
     String by = author(call, request.by());
-    return sandboxes
-        .query(call.id(), run -> new Acknowledgement(firing(run, fingerprint), by))
+    return call.query(run -> new Acknowledgement(firing(run, fingerprint), by))
         .thenCompose(
             given ->
-                sandboxes.<ResponderActivity>ask(
-                    call.id(),
+                call.<ResponderActivity>ask(
                     replyTo -> new SandboxProtocol.Acknowledge(fingerprint, given, replyTo)))
         .thenApply(activity -> Bodies.json(json -> writeAcknowledgements(json, activity)));
   }
@@ -174,12 +167,8 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
             () -> by == null || by.isBlank() ? "anonymous" : Identity.unreserved("the author", by));
   }
 
-  private SandboxSilences silences(Call call) {
-    return new SandboxSilences(sandboxes, call.id(), call.sandbox());
-  }
-
   private CompletionStage<HttpResponse> listSilences(Call call) {
-    return silences(call).list().thenApply(all -> Bodies.json(json -> writeSilences(json, all)));
+    return call.silences().list().thenApply(all -> Bodies.json(json -> writeSilences(json, all)));
   }
 
   private static void writeSilences(JsonObject json, List<RunSilence> silences) {
@@ -238,7 +227,7 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
     }
     String by = author(call, request.createdBy());
     String comment = request.comment() == null ? "" : request.comment();
-    return silences(call)
+    return call.silences()
         .perform(new SilenceAction.Add("", matchers, delay, length, by, comment, Map.of()))
         .thenCompose(id -> listSilences(call));
   }
@@ -263,10 +252,10 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
 
   private CompletionStage<HttpResponse> expireSilence(Call call) {
     String id = call.variable("silence");
-    return silences(call)
+    return call.silences()
         .find(id)
         .thenApply(found -> found.orElseThrow(() -> HttpProblem.notFound("unknown silence " + id)))
-        .thenCompose(silence -> silences(call).perform(new SilenceAction.Expire(id)))
+        .thenCompose(silence -> call.silences().perform(new SilenceAction.Expire(id)))
         .thenCompose(expired -> listSilences(call));
   }
 
@@ -282,8 +271,7 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
     if (request.query() == null) {
       throw HttpProblem.badRequest("query is required; SHOW TABLES lists the tables");
     }
-    return sandboxes
-        .query(call.id(), run -> new TableSnapshot(run.tables(), run.dateNanos()))
+    return call.query(run -> new TableSnapshot(run.tables(), run.dateNanos()))
         .thenCompose(snapshot -> sql.submit(call.id(), () -> execute(snapshot, request)));
   }
 

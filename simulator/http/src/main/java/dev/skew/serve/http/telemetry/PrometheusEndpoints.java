@@ -4,7 +4,6 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.prometheus.ApiHttpResponse;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +22,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
  *
  * @param queryTimeout the default query timeout
  */
-public record PrometheusEndpoints(Sandboxes sandboxes, Duration queryTimeout) {
+public record PrometheusEndpoints(Duration queryTimeout) {
 
   private static final String VIRTUAL_CLOCK =
       "/api/sandboxes/{id}/prometheus-virtual/api/v1/{path...}";
@@ -44,8 +43,7 @@ public record PrometheusEndpoints(Sandboxes sandboxes, Duration queryTimeout) {
     return form.thenCompose(
             body -> {
               Map<String, List<String>> parameters = parameters(call, body);
-              return sandboxes.query(
-                  call.id(),
+              return call.query(
                   run ->
                       run.prometheus(usesVirtualClock)
                           .handle(method, call.variable("path"), parameters, !call.isTrainee()));

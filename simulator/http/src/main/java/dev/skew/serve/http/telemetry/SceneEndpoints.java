@@ -23,7 +23,6 @@ import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Quotas;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.network.NetworkEvent.MessageDropped;
 import dev.skew.world.network.TouchedLink;
@@ -44,7 +43,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  *
  * @param blocking runs replays
  */
-public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor blocking) {
+public record SceneEndpoints(BudgetedRunner runner, Executor blocking) {
 
   private static final long MAX_RANGE_NANOS = 10 * SimTime.SECOND;
   private static final int MAX_MESSAGES = 50_000;
@@ -52,21 +51,19 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
   public List<Endpoint> all() {
     return List.of(
         Access.ON_CALL.get("/api/sandboxes/{id}/map", this::map),
-        Access.ON_CALL.get("/api/sandboxes/{id}/charts", new ChartEndpoint(sandboxes)::charts),
+        Access.ON_CALL.get("/api/sandboxes/{id}/charts", ChartEndpoint::charts),
         Access.ON_CALL.get("/api/sandboxes/{id}/workloads", this::workloads),
         Access.TRAINER.get("/api/sandboxes/{id}/network", this::network),
         Quotas.Kind.REPLAYS.limit(
             Access.TRAINER.get(
-                "/api/sandboxes/{id}/steps",
-                new StepEndpoint(sandboxes, runner, blocking)::steps)));
+                "/api/sandboxes/{id}/steps", new StepEndpoint(runner, blocking)::steps)));
   }
 
   private CompletionStage<HttpResponse> map(Call call) {
     OptionalLong at = call.nanos("at");
     boolean showsInternals = call.flag("internals") && call.isTrainer();
     String key = call.parameter("key").orElse("");
-    return sandboxes
-        .query(call.id(), run -> mapOf(call, run, at.orElse(run.nowNanos()), showsInternals, key))
+    return call.query(run -> mapOf(call, run, at.orElse(run.nowNanos()), showsInternals, key))
         .thenApply(Bodies::json);
   }
 
@@ -114,8 +111,7 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
   }
 
   private CompletionStage<HttpResponse> workloads(Call call) {
-    return sandboxes
-        .query(call.id(), run -> WorkloadOverview.of(run.premises()))
+    return call.query(run -> WorkloadOverview.of(run.premises()))
         .thenApply(
             listing ->
                 Bodies.json(
@@ -139,8 +135,7 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
       throw HttpProblem.badRequest("from and to must be specified together, in virtual seconds");
     }
     CompletionStage<Traffic> now =
-        sandboxes.query(
-            call.id(),
+        call.query(
             run ->
                 new Traffic(
                     run.nowNanos(),
@@ -158,8 +153,7 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
       throw HttpProblem.badRequest("to must be later than from, by at most 10 seconds")
           .with("limit", MAX_RANGE_NANOS / SimTime.SECOND);
     }
-    return sandboxes
-        .query(call.id(), SandboxRun::request)
+    return call.query(SandboxRun::request)
         .thenCombineAsync(
             now,
             (request, traffic) -> replayTraffic(request, traffic, fromNanos, toNanos),

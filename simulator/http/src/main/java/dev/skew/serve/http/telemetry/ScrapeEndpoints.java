@@ -13,7 +13,6 @@ import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.routing.ScrapeFormat;
 import dev.skew.serve.prometheus.SandboxUrl;
 import dev.skew.serve.prometheus.ScrapeDocuments;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -23,7 +22,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /** Lets a real Prometheus discover and scrape the targets of a sandbox. */
-public record ScrapeEndpoints(Sandboxes sandboxes) {
+public final class ScrapeEndpoints {
 
   private static final String SANDBOX = "/api/sandboxes/{id}";
 
@@ -51,9 +50,8 @@ public record ScrapeEndpoints(Sandboxes sandboxes) {
   /** A run that has ended has no targets, so that the alerts on its last state resolve. */
   private CompletionStage<HttpResponse> targets(Call call) {
     SandboxUrl url = sandboxUrl(call);
-    return sandboxes
-        .<Map<String, ScrapeTarget>>query(
-            call.id(), run -> run.isOver() ? Map.of() : run.monitoring().external().targets())
+    return call.<Map<String, ScrapeTarget>>query(
+            run -> run.isOver() ? Map.of() : run.monitoring().external().targets())
         .thenApply(targets -> new ScrapeDocuments(call.id()).targetGroups(targets, url))
         .thenCompose(groups -> Responses.text("application/json", groups));
   }
@@ -64,9 +62,7 @@ public record ScrapeEndpoints(Sandboxes sandboxes) {
             .orElseThrow(
                 () -> HttpProblem.badRequest("target is required; " + whereToFindTargets(call)));
     Function<ExternalScrapes, UnaryOperator<Exporter>> clock = clockOf(call);
-    return sandboxes
-        .query(
-            call.id(),
+    return call.query(
             run -> {
               ExternalScrapes scrapes = run.monitoring().external();
               return scrape(call, scrapes, id, clock.apply(scrapes));
@@ -108,9 +104,7 @@ public record ScrapeEndpoints(Sandboxes sandboxes) {
   private CompletionStage<HttpResponse> combinedPage(Call call) {
     ScrapeFormat format = call.expositionFormat();
     Function<ExternalScrapes, UnaryOperator<Exporter>> clock = clockOf(call);
-    return sandboxes
-        .query(
-            call.id(),
+    return call.query(
             run -> {
               ExternalScrapes scrapes = run.monitoring().external();
               return scrapes.combinedPage(clock.apply(scrapes), format.syntax(), format.escaping());

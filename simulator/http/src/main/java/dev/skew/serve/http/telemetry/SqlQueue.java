@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /**
  * Runs the SQL queries of each sandbox one at a time, so that no sandbox takes more than one thread
@@ -29,8 +28,7 @@ public final class SqlQueue {
   public synchronized <T> CompletionStage<T> submit(String sandbox, Supplier<T> query) {
     Lane lane = lanes.getOrDefault(sandbox, new Lane(CompletableFuture.completedFuture(true), 0));
     if (lane.pending() == MAX_PENDING) {
-      throw new HttpProblem(
-          StatusCodes.TOO_MANY_REQUESTS,
+      throw HttpProblem.tooMany(
           "the sandbox has " + MAX_PENDING + " unfinished SQL queries; wait for their results");
     }
     CompletableFuture<T> result =

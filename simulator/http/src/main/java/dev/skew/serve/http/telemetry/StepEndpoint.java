@@ -12,7 +12,6 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
@@ -26,7 +25,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  *
  * @param blocking runs replays
  */
-record StepEndpoint(Sandboxes sandboxes, BudgetedRunner runner, Executor blocking) {
+record StepEndpoint(BudgetedRunner runner, Executor blocking) {
 
   /** What a replay needs of the sandbox. */
   private record Origin(RunRequest request, long endNanos, List<String> roles) {
@@ -40,8 +39,7 @@ record StepEndpoint(Sandboxes sandboxes, BudgetedRunner runner, Executor blockin
   }
 
   CompletionStage<HttpResponse> steps(Call call) {
-    return sandboxes
-        .query(call.id(), Origin::of)
+    return call.query(Origin::of)
         .thenApplyAsync(origin -> replay(origin, queryOf(call, origin)), blocking)
         .thenApply(
             steps ->

@@ -23,7 +23,6 @@ import dev.skew.serve.sandbox.EventFeed.Entry;
 import dev.skew.serve.sandbox.EventFeed.Position;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.application.Span;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.topology.NodeId;
@@ -40,7 +39,7 @@ import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Endpoints that summarize a run for navigation: its timeline, faults and log. */
-public record TimelineEndpoints(Sandboxes sandboxes) {
+public final class TimelineEndpoints {
 
   private static final int LINES_BEFORE = 200;
   private static final int LINES_AFTER = 50;
@@ -53,7 +52,7 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
   }
 
   private CompletionStage<HttpResponse> timeline(Call call) {
-    return sandboxes.query(call.id(), run -> Bodies.json(json -> write(json, run, call)));
+    return call.respondFromRun((json, run) -> write(json, run, call));
   }
 
   private static void write(JsonObject json, SandboxRun run, Call call) {
@@ -121,8 +120,7 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
   private CompletionStage<HttpResponse> faults(Call call) {
     boolean isDrill = call.sandbox().plan().isDrill();
 
-    return sandboxes.query(
-        call.id(),
+    return call.query(
         run -> {
           // An operator action is not a fault.
           List<FaultPeriod> faults =
@@ -167,21 +165,18 @@ public record TimelineEndpoints(Sandboxes sandboxes) {
                 () ->
                     HttpProblem.badRequest(
                         "level must be debug, info, warn or error, got " + name));
-    return sandboxes.query(
-        call.id(),
-        run ->
-            Bodies.json(
-                json -> {
-                  ActionTexts actions = ActionTexts.of(run, call.sandbox().commands());
-                  json.putSeconds("virtualSeconds", run.nowNanos());
-                  json.putObjects(
-                      "lines",
-                      lines(run, at.orElse(run.nowNanos()), minLevel, call.parameter("component")),
-                      (out, line) -> {
-                        out.put("id", line.position().toString());
-                        EventPages.write(out, line, actions);
-                      });
-                }));
+    return call.respondFromRun(
+        (json, run) -> {
+          ActionTexts actions = ActionTexts.of(run, call.sandbox().commands());
+          json.putSeconds("virtualSeconds", run.nowNanos());
+          json.putObjects(
+              "lines",
+              lines(run, at.orElse(run.nowNanos()), minLevel, call.parameter("component")),
+              (out, line) -> {
+                out.put("id", line.position().toString());
+                EventPages.write(out, line, actions);
+              });
+        });
   }
 
   /** The lines of one component include its access log, which the event stream lacks. */

@@ -9,7 +9,6 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
-import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.world.application.Span;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
@@ -20,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Endpoints for the traces of requests. */
-public record TraceEndpoints(Sandboxes sandboxes) {
+public final class TraceEndpoints {
 
   private static final int DEFAULT_LIMIT = 20;
   private static final int MAX_LIMIT = 200;
@@ -44,8 +43,7 @@ public record TraceEndpoints(Sandboxes sandboxes) {
             call.flag("errors"),
             0,
             call.nanos("at").orElse(Long.MAX_VALUE));
-    return sandboxes.query(
-        call.id(),
+    return call.query(
         run -> {
           TraceStore store = run.premises().traces();
           List<RequestTrace> found = store.search(query, limit);
@@ -90,8 +88,7 @@ public record TraceEndpoints(Sandboxes sandboxes) {
 
   private CompletionStage<HttpResponse> show(Call call) {
     String id = call.variable("trace");
-    return sandboxes
-        .query(call.id(), run -> find(run.premises().traces(), id))
+    return call.query(run -> find(run.premises().traces(), id))
         .thenApply(found -> body(found.orElseThrow(TraceEndpoints::notFound)));
   }
 

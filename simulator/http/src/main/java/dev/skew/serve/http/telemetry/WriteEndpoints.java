@@ -14,12 +14,10 @@ import dev.skew.serve.http.routing.Quotas;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.SandboxRun;
-import dev.skew.serve.sandbox.Sandboxes;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 
 /**
  * Lists the writes of a sandbox, draws one of them and exports its client history, each from a
@@ -27,7 +25,7 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
  *
  * @param blocking runs replays
  */
-public record WriteEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executor blocking) {
+public record WriteEndpoints(BudgetedRunner runner, Executor blocking) {
 
   public List<Endpoint> all() {
     return List.of(
@@ -75,14 +73,13 @@ public record WriteEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
   }
 
   private CompletionStage<RunRequest> requestOf(Call call) {
-    return sandboxes.query(call.id(), run -> revealedRequest(call, run));
+    return call.query(run -> revealedRequest(call, run));
   }
 
   /** Writes show messages, faults and the true clocks, which on-call could not know. */
   private static RunRequest revealedRequest(Call call, SandboxRun run) {
     if (!call.isTrainer() && !run.isOver()) {
-      throw new HttpProblem(
-          StatusCodes.FORBIDDEN, "only the trainer can follow writes before the run ends");
+      throw HttpProblem.forbidden("only the trainer can follow writes before the run ends");
     }
     return run.request();
   }
