@@ -176,7 +176,7 @@ public final class HttpServer {
         new AuditGuard(system, factory.budget(), settings.limits().auditTime(), clients);
     HistorySources sources = settings.historySources();
     endpoints.addAll(new SweepEndpoints(sweeps, scenarios, factory).all());
-    endpoints.addAll(new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all());
+    endpoints.addAll(new DebtEndpoints(sweeps, scenarios, factory).all());
     endpoints.addAll(new DraftEndpoints(scenarios, factory, sources, blocking).all());
     endpoints.addAll(new AuditEndpoints(sources, audits, blocking).all());
     endpoints.addAll(new RuleFileEndpoints(scenarios, factory, audits, blocking).all());

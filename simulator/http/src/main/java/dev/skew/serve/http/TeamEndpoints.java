@@ -2,7 +2,6 @@ package dev.skew.serve.http;
 
 import static org.apache.pekko.http.javadsl.model.HttpMethods.PUT;
 
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.dashboard.Dashboards;
@@ -50,17 +49,10 @@ record TeamEndpoints(Team team, ScenarioDirectory scenarios) {
 
   private CompletionStage<HttpResponse> updateAnswers(Call call) {
     return call.body()
-        .thenApply(bytes -> answers(new String(bytes, StandardCharsets.UTF_8)))
+        .thenApply(bytes -> new String(bytes, StandardCharsets.UTF_8))
+        .thenApply(text -> HttpProblem.parseFile("answers", () -> Answers.read("answers", text)))
         .thenCompose(team::setAnswers)
         .thenApply(TeamEndpoints::json);
-  }
-
-  private static Answers answers(String text) {
-    try {
-      return Answers.read("answers", text);
-    } catch (BadFileException e) {
-      throw HttpProblem.invalid("answers", e.problems());
-    }
   }
 
   private CompletionStage<HttpResponse> trend(Call call) {

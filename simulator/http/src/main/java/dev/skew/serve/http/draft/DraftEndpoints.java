@@ -1,7 +1,6 @@
 package dev.skew.serve.http.draft;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
@@ -56,14 +55,13 @@ public record DraftEndpoints(
 
   private HttpResponse draft(String body) {
     DraftBody given = Bodies.read(body.getBytes(StandardCharsets.UTF_8), DraftBody.class);
+    BudgetedRunner runner = new BudgetedRunner(factory.budget());
     try {
       DraftReport report =
-          DraftJob.run(given.toRequest(history), new BudgetedRunner(factory.budget()));
+          HttpProblem.parseFile("files", () -> DraftJob.run(given.toRequest(history), runner));
       return Bodies.json(report::writeJson);
     } catch (BadInputException e) {
       throw HttpProblem.badRequest("cannot draft a system").with("problems", e.problems());
-    } catch (BadFileException e) {
-      throw MonitoringRequest.invalid("files", e);
     }
   }
 

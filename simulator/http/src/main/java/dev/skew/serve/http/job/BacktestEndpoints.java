@@ -81,7 +81,8 @@ public record BacktestEndpoints(
         new BacktestRequest(
             dialect -> parse(rules, dialect),
             history.read(sources),
-            routingText.map(BacktestEndpoints::routing),
+            routingText.map(
+                text -> HttpProblem.parseFile("routing", () -> Routing.read("routing", text))),
             files.readProfile(),
             Optional.ofNullable(body.interval())
                 .map(text -> HistoryTime.duration("interval", text)));
@@ -105,14 +106,6 @@ public record BacktestEndpoints(
         "/api/backtests",
         notes,
         id -> jobs.start(new BacktestTask(id, order, resources, request)));
-  }
-
-  private static Routing routing(String text) {
-    try {
-      return Routing.read("routing", text);
-    } catch (BadFileException e) {
-      throw MonitoringRequest.invalid("routing", e);
-    }
   }
 
   /** Built-in rules are not adapted to the profile, because the history has its own labels. */

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.skew.alerts.DebtRequest;
 import dev.skew.alerts.ledger.Decision;
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.catalog.Catalog;
@@ -33,8 +32,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints of the truth debt ledger, which prices a decision by sweeps with and without it. */
-public record DebtEndpoints(
-    Sweeps sweeps, Catalog catalog, ScenarioDirectory scenarios, SandboxFactory factory) {
+public record DebtEndpoints(Sweeps sweeps, ScenarioDirectory scenarios, SandboxFactory factory) {
 
   private static final long MAX_SEEDS = 1000;
 
@@ -49,7 +47,8 @@ public record DebtEndpoints(
   private CompletionStage<HttpResponse> list(Call call) {
     return Responses.json(
         json ->
-            json.putObjects("decisions", catalog.list(EntryKind.DECISION), DebtEndpoints::write));
+            json.putObjects(
+                "decisions", scenarios.catalog().list(EntryKind.DECISION), DebtEndpoints::write));
   }
 
   private static void write(JsonObject json, Catalog.Entry entry) {
@@ -119,20 +118,16 @@ public record DebtEndpoints(
   }
 
   private String decisionText(String name) {
-    Optional<Catalog.Entry> entry = catalog.find(EntryKind.DECISION, name);
+    Optional<Catalog.Entry> entry = scenarios.catalog().find(EntryKind.DECISION, name);
     if (entry.isEmpty()) {
-      String hint = Suggestions.hint(name, catalog.names(EntryKind.DECISION));
+      String hint = Suggestions.hint(name, scenarios.catalog().names(EntryKind.DECISION));
       throw HttpProblem.badRequest("unknown decision '" + name + "'" + hint);
     }
     return entry.get().text();
   }
 
   private static Decision read(String file, String text) {
-    try {
-      return Decision.read(file, text);
-    } catch (BadFileException e) {
-      throw HttpProblem.invalid("decision", e.problems());
-    }
+    return HttpProblem.parseFile("decision", () -> Decision.read(file, text));
   }
 
   private CompletionStage<String> cancel(String id) {

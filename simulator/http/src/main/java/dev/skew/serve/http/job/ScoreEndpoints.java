@@ -98,15 +98,8 @@ public record ScoreEndpoints(
       return body.reference() ? ScoreRequest.ofReference(plays) : ScoreRequest.ofNoResponse(plays);
     }
     String name = Objects.requireNonNullElse(body.name(), DEFAULT_NAME);
-    return new ScoreRequest(plays, name, Optional.of(responder(script)));
-  }
-
-  private static Responder responder(String script) {
-    try {
-      return Responder.read("responder", script);
-    } catch (IllegalArgumentException e) {
-      throw HttpProblem.badRequest(e);
-    }
+    Responder responder = HttpProblem.parse(() -> Responder.read("responder", script));
+    return new ScoreRequest(plays, name, Optional.of(responder));
   }
 
   private static List<String> drills(ScoreBody body) {

@@ -186,15 +186,7 @@ final class TuningBody extends TuneOptions {
   }
 
   Optional<TuneFormat> reportFormat() {
-    if (format == null) {
-      return Optional.empty();
-    }
-    for (TuneFormat each : TuneFormat.values()) {
-      if (each.name().equalsIgnoreCase(format)) {
-        return Optional.of(each);
-      }
-    }
-    throw HttpProblem.badRequest(
-        "format must be text, json, html, junit or markdown, got " + format);
+    return Optional.ofNullable(format)
+        .map(name -> HttpProblem.choice("format", name, TuneFormat.values()));
   }
 }

@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
@@ -152,8 +151,7 @@ public record Call(
 
   /** Whether a failure is that of {@link #confirmAccess}. */
   public static boolean isAccessLost(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof HttpProblem problem
+    return RequestRouter.causeOf(failure) instanceof HttpProblem problem
         && (problem.status().equals(StatusCodes.UNAUTHORIZED)
             || problem.status().equals(StatusCodes.FORBIDDEN));
   }
@@ -293,7 +291,7 @@ public record Call(
   }
 
   private static HttpProblem unreadable(Throwable failure, long limit) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = RequestRouter.causeOf(failure);
     if (cause instanceof EntityStreamSizeException) {
       return tooLarge(limit);
     }

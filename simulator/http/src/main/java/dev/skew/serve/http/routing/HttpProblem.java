@@ -1,11 +1,14 @@
 package dev.skew.serve.http.routing;
 
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Suggestions;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +74,48 @@ public final class HttpProblem extends RuntimeException {
     } catch (IllegalArgumentException e) {
       throw badRequest(field + ": " + e.getMessage());
     }
+  }
+
+  /** The same for a reader whose message needs no name of a field. */
+  public static <T> T parse(Supplier<T> reader) {
+    try {
+      return reader.get();
+    } catch (IllegalArgumentException e) {
+      throw badRequest(e);
+    }
+  }
+
+  /** Parses a file that a request contains. */
+  public interface FileParser<T> {
+    T parse() throws BadFileException;
+  }
+
+  /** Reads the file in a field, and responds with 400 and all its problems if it is invalid. */
+  public static <T> T parseFile(String field, FileParser<T> parser) {
+    try {
+      return parser.parse();
+    } catch (BadFileException e) {
+      throw invalid(
+          field,
+          Stream.concat(
+                  Stream.of(e), Stream.of(e.getSuppressed()).map(BadFileException.class::cast))
+              .flatMap(each -> each.problems().stream())
+              .toList());
+    }
+  }
+
+  /** Reads the name of a constant, in any case, and responds with 400 and all names otherwise. */
+  public static <E extends Enum<E>> E choice(String field, String text, E[] constants) {
+    List<String> names =
+        Stream.of(constants).map(each -> each.name().toLowerCase(Locale.ROOT)).toList();
+    int index = names.indexOf(text.toLowerCase(Locale.ROOT));
+    if (index < 0) {
+      int last = names.size() - 1;
+      throw badRequest(
+          "%s must be %s or %s, got %s"
+              .formatted(field, String.join(", ", names.subList(0, last)), names.get(last), text));
+    }
+    return constants[index];
   }
 
   /** A 400 response that lists the problems of a file or a field. */

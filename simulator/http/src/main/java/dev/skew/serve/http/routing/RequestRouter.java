@@ -259,7 +259,8 @@ public final class RequestRouter {
         .orElse(response);
   }
 
-  private static Throwable causeOf(Throwable failure) {
+  /** A failure without the wrappers of asynchronous stages. */
+  public static Throwable causeOf(Throwable failure) {
     Throwable cause = failure;
     while (cause instanceof CompletionException && cause.getCause() != null) {
       cause = cause.getCause();

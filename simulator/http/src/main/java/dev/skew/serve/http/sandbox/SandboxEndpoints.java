@@ -240,11 +240,7 @@ public record SandboxEndpoints(
   }
 
   static Pace running(double speed) {
-    try {
-      return Pace.running(speed);
-    } catch (IllegalArgumentException e) {
-      throw HttpProblem.badRequest(e);
-    }
+    return HttpProblem.parse(() -> Pace.running(speed));
   }
 
   private CompletionStage<HttpResponse> list(Call call) {

@@ -11,6 +11,7 @@ import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.RequestRouter;
 import dev.skew.serve.http.telemetry.SqlQueue;
 import dev.skew.serve.sandbox.CommandResult;
 import dev.skew.serve.sandbox.ResponderActivity;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
@@ -397,11 +397,7 @@ final class ShellSession {
   }
 
   static String reason(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    return String.valueOf(cause.getMessage());
+    return String.valueOf(RequestRouter.causeOf(failure).getMessage());
   }
 
   /** The next turn, a reply with the output so far, or neither. */

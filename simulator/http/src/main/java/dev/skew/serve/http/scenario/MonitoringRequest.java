@@ -1,8 +1,6 @@
 package dev.skew.serve.http.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.monitoring.input.FoundRouting;
 import dev.skew.monitoring.repository.RepositoryFile;
@@ -22,7 +20,6 @@ import dev.skew.training.course.GrafanaDashboard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,30 +52,20 @@ public record MonitoringRequest(
   /** The files that a recording contains. */
   public static MonitoringRequest of(Recording recording) {
     return new MonitoringRequest(
-        recording.rules().isEmpty() ? null : rulesField(recording.rules()),
+        RuleField.of(recording.rules()),
         recording.routing().map(SourceText::text).orElse(null),
         recording.profile().map(SourceText::text).orElse(null));
   }
 
-  static JsonNode rulesField(List<SourceText> rules) {
-    ArrayNode files = JsonNodeFactory.instance.arrayNode();
-    rules.forEach(each -> files.addObject().put("name", each.name()).put("text", each.text()));
-    return files;
-  }
-
   /** The given profile, if any. */
   public Optional<MonitoringProfile> readProfile() {
-    if (profile == null) {
-      return Optional.empty();
-    }
-    Optional<MonitoringProfile> builtIn = MonitoringProfile.builtIn(profile.strip());
-    try {
-      return builtIn.isPresent()
-          ? builtIn
-          : Optional.of(MonitoringProfile.read("profile", profile));
-    } catch (BadFileException e) {
-      throw invalid("profile", e);
-    }
+    return Optional.ofNullable(profile).map(MonitoringRequest::profileOf);
+  }
+
+  private static MonitoringProfile profileOf(String text) {
+    return MonitoringProfile.builtIn(text.strip())
+        .orElseGet(
+            () -> HttpProblem.parseFile("profile", () -> MonitoringProfile.read("profile", text)));
   }
 
   /** Parses the files for a scenario that has the profile. Built-in rules are adapted to it. */
@@ -93,16 +80,8 @@ public record MonitoringRequest(
             .map(each -> RuleField.isBuiltIn(each) ? each.adaptedTo(scenario) : each)
             .toList();
     MonitoringFiles stored = stored(files);
-    try {
-      TeamRunbooks.read(stored.runbooks(), List.of());
-    } catch (BadFileException e) {
-      throw invalid("runbooks", e);
-    }
-    try {
-      return stored.read(scenario).withRemarks(notes);
-    } catch (BadFileException e) {
-      throw invalid("rules", e);
-    }
+    HttpProblem.parseFile("runbooks", () -> TeamRunbooks.read(stored.runbooks(), List.of()));
+    return HttpProblem.parseFile("rules", () -> stored.read(scenario)).withRemarks(notes);
   }
 
   /** A cluster with every simulated system under the profile, for requests without a scenario. */
@@ -147,30 +126,17 @@ public record MonitoringRequest(
           || !file.name().matches("\\P{Cc}{1,500}")) {
         throw HttpProblem.badRequest(field + ": each entry requires a name and a text");
       }
-      try {
-        valid.add(validator.apply(file));
-      } catch (BadFileException e) {
-        throw invalid(field, e);
-      }
+      valid.add(HttpProblem.parseFile(field, () -> validator.apply(file)));
     }
     return valid;
   }
 
   /** Empty if no routing was given. */
   public String routingWithoutCredentials() {
-    try {
-      return routing == null ? "" : FoundRouting.read("routing", routing).text();
-    } catch (BadFileException e) {
-      throw invalid("routing", e);
-    }
-  }
-
-  public static HttpProblem invalid(String field, BadFileException e) {
-    return HttpProblem.invalid(
-        field,
-        Stream.concat(Stream.of(e), Stream.of(e.getSuppressed()).map(BadFileException.class::cast))
-            .flatMap(each -> each.problems().stream())
-            .toList());
+    String text = routing;
+    return text == null
+        ? ""
+        : HttpProblem.parseFile("routing", () -> FoundRouting.read("routing", text)).text();
   }
 
   /** The rules and the routing as files to audit; none without a routing. */

@@ -1,10 +1,10 @@
 package dev.skew.serve.http.scenario;
 
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.pager.UnsentComments;
 import dev.skew.project.TeamFiles;
 import dev.skew.runs.input.InputMessages;
 import dev.skew.runs.input.ScenarioFile;
+import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.training.course.DrillFiles;
 import dev.skew.training.input.CourseReader;
 import dev.skew.training.input.FileOverrides;
@@ -39,7 +39,7 @@ public record ProjectScenario(String name, String text, DrillFiles files) {
       used.add("routing");
     }
     return new MonitoringRequest(
-        usesRules ? MonitoringRequest.rulesField(files.rules()) : given.rules(),
+        usesRules ? RuleField.of(files.rules()) : given.rules(),
         either(usesRules ? withAudit(given.routing()) : given.routing(), files.routing()),
         either(given.profile(), files.profile()),
         given.runbooks() == null ? files.runbooks() : given.runbooks(),
@@ -49,13 +49,11 @@ public record ProjectScenario(String name, String text, DrillFiles files) {
 
   /** Another routing does not deliver the alerts that Prometheus never sends. */
   private @Nullable String withAudit(@Nullable String routing) {
-    try {
-      return routing == null
-          ? null
-          : UnsentComments.addTo(routing, UnsentComments.in(name, files.routing()));
-    } catch (BadFileException e) {
-      throw MonitoringRequest.invalid("routing", e);
-    }
+    return routing == null
+        ? null
+        : HttpProblem.parseFile(
+            "routing",
+            () -> UnsentComments.addTo(routing, UnsentComments.in(name, files.routing())));
   }
 
   private static @Nullable String either(@Nullable String given, String own) {

@@ -8,6 +8,7 @@ import dev.skew.observe.alert.RuleRedaction;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import java.util.LinkedHashMap;
@@ -69,10 +70,17 @@ public final class RuleField {
     if (value.isTextual() && !isName(value)) {
       return JsonNodeFactory.instance.textNode(rulesIn(value.asText()));
     }
+    return of(
+        files(field, value, model).stream()
+            .map(each -> new SourceText(each.file(), each.text()))
+            .toList());
+  }
+
+  /** The value that lists these files; null if there are none. */
+  static @Nullable JsonNode of(List<SourceText> files) {
     ArrayNode list = JsonNodeFactory.instance.arrayNode();
-    files(field, value, model)
-        .forEach(each -> list.addObject().put("name", each.file()).put("text", each.text()));
-    return list;
+    files.forEach(each -> list.addObject().put("name", each.name()).put("text", each.text()));
+    return list.isEmpty() ? null : list;
   }
 
   /** Whether both name and text are those of a built-in file. */

@@ -153,10 +153,6 @@ public record ScenarioDirectory(Catalog catalog, @Nullable ProjectScenario proje
 
   /** The model that a request's field {@code model} selects; null if the field is absent. */
   public static @Nullable Model selectedModel(@Nullable Integer number) {
-    try {
-      return number == null ? null : Model.of(number);
-    } catch (IllegalArgumentException e) {
-      throw HttpProblem.badRequest(e);
-    }
+    return number == null ? null : HttpProblem.parse(() -> Model.of(number));
   }
 }

@@ -66,11 +66,7 @@ public final class EventEndpoints {
   /** The position after the client's last event ID, or the start of the feed. */
   private static Position start(Call call) {
     Optional<String> last = call.header("Last-Event-ID").or(() -> call.parameter("after"));
-    try {
-      return last.map(Position::parse).orElse(Position.START);
-    } catch (IllegalArgumentException e) {
-      throw HttpProblem.badRequest(e);
-    }
+    return HttpProblem.parse(() -> last.map(Position::parse).orElse(Position.START));
   }
 
   private HttpResponse stream(Call call, Position start, FeedState state) {

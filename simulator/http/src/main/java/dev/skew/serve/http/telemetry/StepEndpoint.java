@@ -12,7 +12,6 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.SandboxRun;
-import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
@@ -60,18 +59,8 @@ record StepEndpoint(BudgetedRunner runner, Executor blocking) {
         call.parameter("role").or(() -> origin.roles().stream().findFirst()).orElse(""),
         after.orElse(until.orElse(origin.request().endNanos())),
         after.isPresent(),
-        follow(call.parameter("follow").orElse("auto")),
+        HttpProblem.choice("follow", call.parameter("follow").orElse("auto"), Follow.values()),
         call.parameter("key").orElse(""));
-  }
-
-  private static Follow follow(String name) {
-    return Arrays.stream(Follow.values())
-        .filter(each -> each.name().equalsIgnoreCase(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                HttpProblem.badRequest(
-                    "follow must be auto, leadership, writes or all, got " + name));
   }
 
   private List<SceneStep> replay(Origin origin, StepQuery query) {

@@ -27,7 +27,6 @@ import dev.skew.world.application.Span;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -157,14 +156,7 @@ public final class TimelineEndpoints {
   private CompletionStage<HttpResponse> log(Call call) {
     OptionalLong at = call.nanos("at");
     String name = call.parameter("level").orElse(Level.INFO.label());
-    Level minLevel =
-        Arrays.stream(Level.values())
-            .filter(level -> level.label().equals(name))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    HttpProblem.badRequest(
-                        "level must be debug, info, warn or error, got " + name));
+    Level minLevel = HttpProblem.choice("level", name, Level.values());
     return call.respondFromRun(
         (json, run) -> {
           ActionTexts actions = ActionTexts.of(run, call.sandbox().commands());

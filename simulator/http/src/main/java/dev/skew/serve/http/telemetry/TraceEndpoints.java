@@ -11,7 +11,6 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.world.application.Span;
 import dev.skew.world.fault.Quantities;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -62,14 +61,8 @@ public final class TraceEndpoints {
   }
 
   private static long minNanos(Call call) {
-    try {
-      return call.parameter("minDuration")
-          .map(Quantities::duration)
-          .map(Duration::toNanos)
-          .orElse(0L);
-    } catch (IllegalArgumentException e) {
-      throw HttpProblem.badRequest("minDuration: " + e.getMessage());
-    }
+    String text = call.parameter("minDuration").orElse("0s");
+    return HttpProblem.parse("minDuration", () -> Quantities.duration(text)).toNanos();
   }
 
   private static void summary(JsonObject json, RequestTrace trace) {
