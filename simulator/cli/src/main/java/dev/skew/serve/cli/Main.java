@@ -1,7 +1,12 @@
 package dev.skew.serve.cli;
 
+import com.typesafe.config.ConfigException;
+import dev.skew.alerts.search.PropertyKind;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.TimeZones;
 import dev.skew.observe.promql.Mode;
+import dev.skew.observe.sql.SqlQueryException;
+import dev.skew.rehearse.incident.metrics.MetricsException;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.Simulation;
@@ -57,6 +62,7 @@ import dev.skew.serve.cli.server.PeopleCommand;
 import dev.skew.serve.cli.server.RestoreCommand;
 import dev.skew.serve.cli.server.ScrapeConfigCommand;
 import dev.skew.serve.cli.server.ServeCommand;
+import dev.skew.serve.journal.JournalException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -67,6 +73,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,6 +86,7 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -225,11 +233,13 @@ public final class Main {
     }
     commandLine.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8));
     commandLine.setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8));
-    commandLine.registerConverter(Until.class, Until::parse);
+    commandLine.registerConverter(Until.class, converter(Until::parse));
+    commandLine.registerConverter(PropertyKind.class, converter(PropertyKind::parse));
+    commandLine.registerConverter(ZoneId.class, Main::zone);
     commandLine.registerConverter(SeedRange.class, SeedRange::parse);
     commandLine.registerConverter(QueryTime.class, QueryTime::parse);
     commandLine.registerConverter(Mode.class, Main::promqlMode);
-    commandLine.registerConverter(Model.class, ModelOption::parse);
+    commandLine.registerConverter(Model.class, converter(ModelOption::parse));
     commandLine.registerConverter(Export.class, Export::parse);
     commandLine.setExecutionStrategy(this::execute);
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
@@ -305,7 +315,11 @@ public final class Main {
     if (e instanceof BadFileException badFile) {
       return reject(badFile.problems());
     }
-    if (e instanceof HistoryException) {
+    if (e instanceof HistoryException
+        || e instanceof MetricsException
+        || e instanceof SqlQueryException
+        || e instanceof JournalException
+        || e instanceof ConfigException) {
       return reject(List.of(String.valueOf(e.getMessage())));
     }
     // The actor system wraps the failure of a listener, such as the one that writes the trace.
@@ -358,6 +372,24 @@ public final class Main {
   private static String version() {
     String version = Main.class.getPackage().getImplementationVersion();
     return version == null ? "development" : version;
+  }
+
+  /** Reports the message of a parser that rejects a value as a usage error. */
+  private static <T> ITypeConverter<T> converter(Function<String, T> parser) {
+    return text -> {
+      try {
+        return parser.apply(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
+    };
+  }
+
+  private static ZoneId zone(String text) {
+    String problem =
+        "'%s' is not a unique time zone; use a name such as UTC, +01:00 or Europe/Paris"
+            .formatted(text);
+    return TimeZones.of(text).orElseThrow(() -> new TypeConversionException(problem));
   }
 
   /** Parses the Prometheus major version whose semantics apply. */

@@ -61,10 +61,7 @@ import picocli.CommandLine.Parameters;
 @Example(purpose = "Fail only for what your branch adds", line = "skew audit --since origin/main")
 @OptionGroup(title = "Everyday options", names = "--since --verbose --format --output")
 @OptionGroup(title = "Helm charts", names = "--render --values --namespace")
-@OptionGroup(
-    title = "Connection to Prometheus",
-    names =
-        "--bearer-token-file --user --password-file --header --ca-file --timeout --retries --alertmanager")
+@OptionGroup(title = "Connection to Alertmanager", names = "--alertmanager")
 public final class AuditCommand extends CliCommand {
   private static final Predicate<String> IS_URL =
       Pattern.compile("(?is)[a-z][a-z0-9+.-]+://.*").asMatchPredicate();

@@ -45,9 +45,6 @@ import picocli.CommandLine.Parameters;
     names = "--prometheus --history --from --to --zone --routing --all --format")
 @OptionGroup(title = "Known incidents", names = "--incidents --incident --exclude-file")
 @OptionGroup(title = "Evaluation", names = "--interval --profile --use-recorded --no-cache")
-@OptionGroup(
-    title = "Connection to Prometheus",
-    names = "--bearer-token-file --user --password-file --header --ca-file --timeout --retries")
 public final class BacktestCommand extends CliCommand {
 
   @Parameters(
@@ -101,7 +98,7 @@ public final class BacktestCommand extends CliCommand {
       JsonText.write(console.out(), document, true);
       console.println();
     } else {
-      report.print(LocalJob.printer(console), showsAll);
+      report.print(console.printer(), showsAll);
     }
     return report.hasTestedRule() ? ExitCode.MET : ExitCode.FAILED;
   }

@@ -3,6 +3,7 @@ package dev.skew.serve.cli.alert;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cache.CacheSpace;
 import dev.skew.serve.cache.DiskCache;
+import dev.skew.serve.cli.server.ServerOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class CacheOptions {
   }
 
   /** Creates the directory, so that an error is reported before a long run. */
-  void validate(TuneServer server) {
+  void validate(ServerOption server) {
     server.refuse(directory != null, "--cache", "a server has its own cache");
     if (directory == null) {
       return;

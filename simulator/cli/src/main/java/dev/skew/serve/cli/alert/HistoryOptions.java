@@ -16,7 +16,6 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.serve.cli.input.HistoryConnection;
 import dev.skew.serve.cli.input.TimelineFiles;
-import dev.skew.serve.cli.input.ZoneConverter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -64,7 +63,6 @@ final class HistoryOptions {
   @Option(
       names = "--zone",
       paramLabel = "ZONE",
-      converter = ZoneConverter.class,
       description = "Time zone of times that have none, such as Europe/Paris (default: UTC).")
   private @Nullable ZoneId zone;
 

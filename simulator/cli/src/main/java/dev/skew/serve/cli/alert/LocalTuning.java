@@ -7,7 +7,6 @@ import dev.skew.monitoring.template.ChartValues;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.job.EditedRules;
 import dev.skew.serve.job.TuningOutcome;
 import java.util.List;
@@ -53,7 +52,7 @@ final class LocalTuning implements FinishedTuning {
         .format()
         .write(
             new TuneDocument(report, outputs.isDetailed(), outputs.writesRules()),
-            LocalJob.printer(console));
+            console.printer());
   }
 
   @Override

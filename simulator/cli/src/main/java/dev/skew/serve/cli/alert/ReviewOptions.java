@@ -5,6 +5,7 @@ import dev.skew.history.review.AnswerFile;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.server.ServerOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +35,7 @@ final class ReviewOptions {
     return isRequested;
   }
 
-  void validate(TuneServer server, boolean hasHistory, boolean isDryRun) {
+  void validate(ServerOption server, boolean hasHistory, boolean isDryRun) {
     server.refuse(isRequested, "--review", "the command line sends no history");
     server.refuse(episodes != null, "--episodes", "the command line sends no history");
     if (!hasHistory && (isRequested || episodes != null)) {

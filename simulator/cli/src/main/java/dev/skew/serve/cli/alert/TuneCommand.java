@@ -17,7 +17,6 @@ import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.pager.Routing;
 import dev.skew.project.TeamFiles;
 import dev.skew.rehearse.scenario.SourceText;
-import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.job.OptionStyle;
 import dev.skew.runs.job.RunCache;
@@ -27,11 +26,12 @@ import dev.skew.serve.cache.DiskCache;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.Interruption;
+import dev.skew.serve.cli.console.JobsOption;
 import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.SeedRange;
-import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.help.OptionGroup;
+import dev.skew.serve.cli.server.ServerOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,9 +98,6 @@ import picocli.CommandLine.Parameters;
             + "--no-project",
     restOf = TuneOptions.class)
 @OptionGroup(title = "Where it runs", names = "--jobs --cache --no-cache --server --token")
-@OptionGroup(
-    title = "Connection to Prometheus",
-    names = "--bearer-token-file --user --password-file --header --ca-file --timeout --retries")
 public final class TuneCommand extends CliCommand {
 
   @Parameters(
@@ -143,11 +140,7 @@ public final class TuneCommand extends CliCommand {
               + "including Alertmanager delays, instead of firing alerts.")
   private @Nullable Path routing;
 
-  @Option(
-      names = "--jobs",
-      paramLabel = "N",
-      description = "Parallel runs (default: number of CPUs).")
-  private @Nullable Integer jobs;
+  @Mixin private JobsOption jobs = new JobsOption();
 
   @Option(
       names = "--watch",
@@ -159,7 +152,7 @@ public final class TuneCommand extends CliCommand {
 
   @Mixin private TuneOutputs outputs = new TuneOutputs();
 
-  @Mixin private TuneServer server = new TuneServer();
+  @Mixin private ServerOption server = new ServerOption();
 
   @Mixin private HistoryOptions history = new HistoryOptions();
 
@@ -238,7 +231,7 @@ public final class TuneCommand extends CliCommand {
     Optional<TuningPlan> plan = local.flatMap(TuneJob::plan);
     plan.ifPresent(each -> scenarios.saveIfRequested(each, console));
     if (scenarios.isDryRun()) {
-      TerminalWriter.write(PlanSections.faults(plan.orElseThrow()), LocalJob.printer(console));
+      console.print(PlanSections.faults(plan.orElseThrow()));
       return ExitCode.MET;
     }
     TuneOutputs.Targets targets = outputs.prepare(inputs.rules());
@@ -272,7 +265,7 @@ public final class TuneCommand extends CliCommand {
     TuningClient client =
         new TuningClient(server.open(console), interruption, services.wallNanos(), console);
     return client
-        .run(submission.body(!caching.isOff(), jobs), scenarios.hasSystem())
+        .run(submission.body(!caching.isOff(), jobs.value()), scenarios.hasSystem())
         .map(status -> new RemoteTuning(status, inputs.rules(), console));
   }
 
@@ -359,13 +352,13 @@ public final class TuneCommand extends CliCommand {
 
   private TuneJob afterReview(TuneJob job) {
     TerminalReview terminal = new TerminalReview(review.file(services.directory()), console);
-    try (LocalJob local = new LocalJob(services, console, Threads.count(jobs))) {
+    try (LocalJob local = new LocalJob(services, console, jobs.threads())) {
       return job.afterReview(local.context(), terminal::ask);
     }
   }
 
   private TuneReport run(TuneJob job, RunCache cache, BooleanSupplier isStopped) {
-    try (LocalJob local = new LocalJob(services, console, Threads.count(jobs), isStopped)) {
+    try (LocalJob local = new LocalJob(services, console, jobs.threads(), isStopped)) {
       return job.run(local.context(), cache, new TuneProgress(console, services.wallNanos()));
     }
   }
@@ -405,7 +398,7 @@ public final class TuneCommand extends CliCommand {
     server.refuse(scenarios.savesPlan(), "--save-plan", "the plan stays on the server");
     server.refuse(
         history.isGiven(), "--prometheus or --history", "the command line sends no history");
-    Threads.count(jobs);
+    jobs.threads();
     caching.validate(server);
     if (scenarios.isDryRun() && (options.hasRequirements() || !outputs.isDefault())) {
       throw new BadInputException(

@@ -5,13 +5,11 @@ import dev.skew.alerts.report.TuneFormat;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.kernel.text.ControlCharacters;
 import dev.skew.kernel.text.Listing;
-import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.Interruption;
 import dev.skew.serve.cli.console.Interrupts;
-import dev.skew.serve.cli.console.LocalJob;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -98,8 +96,7 @@ final class TuneWatch {
     if (shown.isEmpty()) {
       tuning.print();
     } else {
-      TerminalWriter.write(
-          new TuneChanges(shown.get(), tuning.report()).section(), LocalJob.printer(console));
+      console.print(new TuneChanges(shown.get(), tuning.report()).section());
     }
     console.out().flush();
     outputs.writePage(tuning);

@@ -57,13 +57,13 @@ public final class DebtCommand extends CliCommand {
   public Integer call() throws BadFileException {
     DebtRequest request = request();
     DebtReport report;
-    try (LocalJob local = new LocalJob(services, console, Threads.count(null))) {
+    try (LocalJob local = new LocalJob(services, console, Threads.onePerCpu())) {
       report = DebtJob.run(request, local.context());
     }
     if (format.isJson()) {
       console.printJson(report::writeTo);
     } else {
-      report.print(LocalJob.printer(console));
+      report.print(console.printer());
     }
     return ExitCode.MET;
   }

@@ -5,8 +5,8 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JobsOption;
 import dev.skew.serve.cli.console.TextOrJson;
-import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.help.Example;
 import dev.skew.system.etcd.fidelity.FidelityReport;
 import dev.skew.system.etcd.fidelity.RecordingException;
@@ -60,11 +60,7 @@ public final class FidelityCommand extends CliCommand {
       description = "Number of seeds per experiment (default: ${DEFAULT-VALUE}).")
   private int seeds = 20;
 
-  @Option(
-      names = "--jobs",
-      paramLabel = "N",
-      description = "Parallel experiments (default: number of CPUs).")
-  private @Nullable Integer jobs;
+  @Mixin private JobsOption jobs = new JobsOption();
 
   @Mixin private TextOrJson format = new TextOrJson();
 
@@ -79,7 +75,7 @@ public final class FidelityCommand extends CliCommand {
     if (seeds < 1 || seeds > MAX_SEEDS) {
       throw new BadInputException("--seeds must be between 1 and " + MAX_SEEDS + ", got " + seeds);
     }
-    int threads = Threads.count(jobs);
+    int threads = jobs.threads();
     Profile profile = profile();
     RecordingSet recordings = read();
 

@@ -3,11 +3,9 @@ package dev.skew.serve.cli.assess;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.server.RemoteOptions;
@@ -50,7 +48,7 @@ public final class MaturityCommand extends CliCommand {
     if (format.isJson()) {
       console.println(score);
     } else {
-      TerminalWriter.write(MaturityDocument.of(score), LocalJob.printer(console));
+      console.print(MaturityDocument.of(score));
     }
     return ExitCode.MET;
   }

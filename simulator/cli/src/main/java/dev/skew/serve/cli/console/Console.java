@@ -7,6 +7,10 @@ import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.project.FilesUsed;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.runs.document.Block;
+import dev.skew.runs.document.Document;
+import dev.skew.runs.document.Printer;
+import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.InputMessages;
 import dev.skew.serve.job.AnsiColors;
 import java.io.InputStream;
@@ -84,6 +88,19 @@ public record Console(
   /** Ends a text report with the files that it used. */
   public void print(FilesUsed files) {
     files.footer().ifPresent(line -> paragraph(paint(Paint.FAINT, line)));
+  }
+
+  public void print(Document document) {
+    TerminalWriter.write(document, printer());
+  }
+
+  public void print(Block block) {
+    TerminalWriter.write(block, printer());
+  }
+
+  /** Prints reports to standard output. */
+  public Printer printer() {
+    return new Printer(out, columns, this::paint);
   }
 
   /** Prints a JSON object on one line. */

@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.console;
 
 import dev.skew.kernel.text.ControlCharacters;
-import dev.skew.runs.document.Printer;
 import dev.skew.runs.job.JobContext;
 import dev.skew.runs.job.JobObserver;
 import dev.skew.runs.job.MemoryLimit;
@@ -33,11 +32,6 @@ public final class LocalJob implements JobObserver, AutoCloseable {
     this.services = services;
     this.console = console;
     this.threads = new Threads(threadCount);
-  }
-
-  /** Prints reports to standard output. */
-  public static Printer printer(Console console) {
-    return new Printer(console.out(), console.columns(), console::paint);
   }
 
   public JobContext context() {

@@ -3,7 +3,6 @@ package dev.skew.serve.cli.console;
 import dev.skew.kernel.text.Paint;
 import dev.skew.project.FilesUsed;
 import dev.skew.rehearse.simulation.Report;
-import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.report.ReportText;
 import dev.skew.runs.report.RunDocument;
 import dev.skew.runs.report.RunOpening;
@@ -22,7 +21,7 @@ public record TextResults(Console console, String replayCommand, FilesUsed files
 
   @Override
   public void writeSingle(FinishedRun run) {
-    TerminalWriter.write(RunDocument.of(run), LocalJob.printer(console));
+    console.print(RunDocument.of(run));
   }
 
   @Override
@@ -37,9 +36,7 @@ public record TextResults(Console console, String replayCommand, FilesUsed files
   @Override
   public void writeSummary(SweepSummary summary) {
     console.clearLive();
-    new SweepSections(summary)
-        .all()
-        .forEach(each -> TerminalWriter.write(each, LocalJob.printer(console)));
+    new SweepSections(summary).all().forEach(console::print);
     // The runs scroll past as they end, so the last screen is the one that users see.
     console.println();
     console.print(RunOpening.of(summary, replayCommand));

@@ -1,16 +1,12 @@
 package dev.skew.serve.cli.console;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.parallel.Workers;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.jspecify.annotations.Nullable;
 
 /** A thread pool for the parallel runs of a command. */
 public final class Threads implements AutoCloseable {
-
-  private static final int MAX_JOBS = 256;
 
   /** Runs that wait behind the oldest unfinished one, enough to keep every thread busy. */
   private static final int RUNS_PER_THREAD = 8;
@@ -23,12 +19,8 @@ public final class Threads implements AutoCloseable {
     this.count = count;
   }
 
-  /** The number of threads for the value of {@code --jobs}. */
-  public static int count(@Nullable Integer jobs) {
-    if (jobs != null && (jobs < 1 || jobs > MAX_JOBS)) {
-      throw new BadInputException("--jobs must be between 1 and " + MAX_JOBS + ", got " + jobs);
-    }
-    return jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
+  public static int onePerCpu() {
+    return Runtime.getRuntime().availableProcessors();
   }
 
   /** Returns false if the JVM is shutting down, so that the hook is already running. */

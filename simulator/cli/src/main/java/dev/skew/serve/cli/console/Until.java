@@ -3,7 +3,6 @@ package dev.skew.serve.cli.console;
 import dev.skew.runs.input.RunOptions;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
-import picocli.CommandLine.TypeConversionException;
 
 /** A virtual time given by the user, from the start of a run. */
 public record Until(Duration sinceStart) {
@@ -25,10 +24,6 @@ public record Until(Duration sinceStart) {
 
   /** Reads {@code 90s} or {@code 1h30m}. */
   public static Until parse(String text) {
-    try {
-      return new Until(Quantities.duration(text));
-    } catch (IllegalArgumentException e) {
-      throw new TypeConversionException(e.getMessage());
-    }
+    return new Until(Quantities.duration(text));
   }
 }

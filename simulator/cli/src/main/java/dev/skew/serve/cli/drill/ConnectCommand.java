@@ -50,9 +50,6 @@ import picocli.CommandLine.Parameters;
 @OptionGroup(title = "Everyday options", names = "--surprise --seed --course --report --dir")
 @OptionGroup(title = "Scripts and agents", names = "--step --format")
 @OptionGroup(title = "Progress", names = "--trainee --progress")
-@OptionGroup(
-    title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history")
 @OptionGroup(title = "On a Skew server", names = "--server --sandbox --token --abandon")
 public final class ConnectCommand extends CliCommand {
 

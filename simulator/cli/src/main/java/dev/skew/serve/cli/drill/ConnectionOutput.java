@@ -98,7 +98,7 @@ sealed interface ConnectionOutput {
     @Override
     public void scored(Debrief debrief, RemoteSandbox sandbox) {
       console.println();
-      new ScorePrinter(console).print(debrief);
+      console.print(CourseDocuments.score(debrief));
       if (!debrief.drill().name().isEmpty()) {
         console.paragraph(
             "To repeat this incident, use %s --seed %d"

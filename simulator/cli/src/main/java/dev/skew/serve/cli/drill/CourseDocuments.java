@@ -13,10 +13,12 @@ import dev.skew.runs.document.Text;
 import dev.skew.runs.document.Tone;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.training.course.Level;
+import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.Syllabus;
+import dev.skew.training.review.ScoreDocument;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -30,6 +32,14 @@ record CourseDocuments(Syllabus course) {
   private static final List<String> TRAINEE_COLUMNS =
       List.of(
           "TRAINEE", "LEVEL 1", "LEVEL 2", "LEVEL 3", "HELPED", "GOLD", "ATTEMPTS", "LAST DRILL");
+
+  /** The score of one drill, with its cause and the reference response. */
+  static Document score(Debrief debrief) {
+    return ScoreDocument.of(
+        debrief.score(),
+        ScoreDocument.explanation(debrief.explanation()),
+        ScoreDocument.comparison(debrief.path(), debrief.reference()));
+  }
 
   /** The drills of each level, with the trainee's best results. */
   Document progress(Progress progress) {

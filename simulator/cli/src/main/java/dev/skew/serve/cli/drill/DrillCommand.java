@@ -70,9 +70,6 @@ import picocli.CommandLine.Parameters;
     names = "--script --responder --report --postmortem --format")
 @OptionGroup(title = "The incident", names = "--seed --generate --fault --recording --model")
 @OptionGroup(title = "On a Skew server", names = "--host --claim --hint --server --sandbox --token")
-@OptionGroup(
-    title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history")
 public final class DrillCommand extends CliCommand {
 
   @Parameters(
@@ -189,8 +186,7 @@ public final class DrillCommand extends CliCommand {
     }
     historyWarnings.forEach(console::warn);
     boolean diverged = input.run().reportDivergence(services, console);
-    text.ifPresentOrElse(
-        new ScorePrinter(console)::print, () -> console.printJson(report::writeTo));
+    text.ifPresentOrElse(console::print, () -> console.printJson(report::writeTo));
     files.forEach(file -> write(report, file));
     if (review == null && options.customizesAlerting(input.run())) {
       console.note("alerts and notifications are listed in the debrief; add --report FILE");

@@ -8,7 +8,7 @@ import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.help.Example;
-import dev.skew.serve.cli.server.RemoteOptions;
+import dev.skew.serve.cli.server.ServerOption;
 import dev.skew.training.course.Course;
 import dev.skew.training.input.CourseReader;
 import dev.skew.training.lesson.LessonText;
@@ -17,7 +17,6 @@ import dev.skew.training.live.Training;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.Syllabus;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -56,23 +55,13 @@ public final class LearnCommand extends CliCommand {
   @Option(names = "--list", description = "List the lessons with your progress.")
   private boolean showsList;
 
-  @Option(
-      names = "--server",
-      paramLabel = "URL",
-      description = "Run the lesson and keep progress on a Skew server instead.")
-  private @Nullable URI server;
-
-  @Option(
-      names = "--token",
-      paramLabel = "TOKEN",
-      description = "Personal or server token (default: SKEW_TOKEN).")
-  private @Nullable String token;
+  @Mixin private ServerOption server = new ServerOption();
 
   @Mixin private ProgressOptions trainee = new ProgressOptions();
 
   @Override
   public Integer call() throws IOException {
-    trainee.validate(server != null);
+    trainee.validate(server.isGiven());
     Training training = openTraining();
     Syllabus course = training.syllabus();
     if (course.lessons().isEmpty()) {
@@ -90,9 +79,9 @@ public final class LearnCommand extends CliCommand {
       console
           .err()
           .println(
-              server == null
-                  ? "The lesson is not finished, and starts from its first step next time."
-                  : "The lesson is not finished. The server keeps your place.");
+              server.isGiven()
+                  ? "The lesson is not finished. The server keeps your place."
+                  : "The lesson is not finished, and starts from its first step next time.");
       return ExitCode.FAILED;
     }
     if (!chosen.get().drill().isEmpty()) {
@@ -107,17 +96,14 @@ public final class LearnCommand extends CliCommand {
   }
 
   private Training openTraining() {
-    if (server != null && directory != null) {
+    if (server.isGiven() && directory != null) {
       throw new BadInputException(
           "a server has its own course; pass --course to skew serve instead");
     }
-    if (server != null) {
-      return new RemoteTraining(
-          RemoteOptions.of(server, token).openServer(console), /* mayAbandon= */ false, null);
+    if (server.isGiven()) {
+      return new RemoteTraining(server.open(console), /* mayAbandon= */ false, null);
     }
-    if (token != null) {
-      throw new BadInputException("--token requires --server");
-    }
+    server.validate();
     Course course =
         directory == null ? Course.standard() : CourseReader.course(directory, null, console);
     return trainee.localTraining(course, console, services);
@@ -178,6 +164,6 @@ public final class LearnCommand extends CliCommand {
     return services.program()
         + " train"
         + (directory == null ? "" : " " + DisplayText.quoted(directory.toString()))
-        + (server == null ? "" : " --server " + DisplayText.quoted(server.toString()));
+        + server.argument();
   }
 }

@@ -58,9 +58,6 @@ import picocli.CommandLine.Option;
 @OptionGroup(title = "Everyday options", names = "--drills --seeds --results --author --from")
 @OptionGroup(title = "Your own content", names = "--course --project --env --match")
 @OptionGroup(title = "Helm charts and kustomizations", names = "--render --values --namespace")
-@OptionGroup(
-    title = "Connection to Prometheus",
-    names = "--bearer-token-file --user --password-file --header --ca-file --timeout --retries")
 public final class McpCommand extends CliCommand {
   @Mixin private DrillSelection selection = new DrillSelection();
 
@@ -122,7 +119,7 @@ public final class McpCommand extends CliCommand {
     DraftRequest inputs = author.request(console);
     Optional<CacheSpace> space =
         services.cacheDirectory().map(each -> new CacheSpace(each, DiskCache.DEFAULT_MAX_BYTES));
-    try (LocalJob local = new LocalJob(services, console, Threads.count(null))) {
+    try (LocalJob local = new LocalJob(services, console, Threads.onePerCpu())) {
       RunCache cache = space.map(each -> DiskCache.in(each).get()).orElse(RunCache.NONE);
       TeamSystem system = new TeamSystem(inputs, local.context(), cache);
       return serve(new AuthorTools(services.wallNanos(), Optional.of(system)));

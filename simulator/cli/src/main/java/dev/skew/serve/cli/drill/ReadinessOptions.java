@@ -1,13 +1,11 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.LocalJob;
+import dev.skew.serve.cli.console.TableFormat;
 import dev.skew.training.live.Training;
 import dev.skew.training.readiness.Readiness;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -15,18 +13,6 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code skew train} that print the skills of people. */
 final class ReadinessOptions {
-
-  enum Format {
-    TEXT,
-    JSON,
-    CSV;
-
-    /** The spelling in help and completion. */
-    @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
 
   @Option(
       names = "--readiness",
@@ -37,7 +23,7 @@ final class ReadinessOptions {
       names = "--format",
       paramLabel = "FORMAT",
       description = "Format of --readiness: text (default), json or csv.")
-  private @Nullable Format format;
+  private @Nullable TableFormat format;
 
   boolean isWanted() {
     return isWanted;
@@ -59,9 +45,8 @@ final class ReadinessOptions {
             training instanceof RemoteTraining remote
                 ? HostedDrill.address(remote.server(), id)
                 : id;
-    switch (Objects.requireNonNullElse(format, Format.TEXT)) {
-      case TEXT ->
-          TerminalWriter.write(ReadinessDocument.of(report, debriefs), LocalJob.printer(console));
+    switch (Objects.requireNonNullElse(format, TableFormat.TEXT)) {
+      case TEXT -> console.print(ReadinessDocument.of(report, debriefs));
       case JSON -> console.printJson(report::writeTo);
       case CSV -> console.out().print(report.csv());
     }

@@ -17,6 +17,7 @@ import dev.skew.training.course.DrillFiles;
 import dev.skew.training.input.CourseReader;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.Syllabus;
+import dev.skew.training.review.ScoreDocument;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -191,7 +192,7 @@ final class RemoteDrill {
     if (isJson) {
       console.println(score);
     } else {
-      new ScorePrinter(console).print(ScoreReader.read(score.toString()));
+      console.print(ScoreDocument.of(ScoreReader.read(score.toString())));
     }
     files.forEach(file -> file.download(sandbox));
     return score.path("medal").asText().equals("fail") ? ExitCode.FAILED : ExitCode.MET;

@@ -6,6 +6,7 @@ import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JobsOption;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Threads;
@@ -68,11 +69,7 @@ public final class ScoreCommand extends CliCommand {
   @Option(names = "--seeds", paramLabel = "A..B", description = "Seed range (default: 1..3).")
   private @Nullable SeedRange seeds;
 
-  @Option(
-      names = "--jobs",
-      paramLabel = "N",
-      description = "Parallel plays; does not affect the results (default: number of CPUs).")
-  private @Nullable Integer jobs;
+  @Mixin private JobsOption jobs = new JobsOption();
 
   @Mixin private TextOrJson format = new TextOrJson();
 
@@ -111,7 +108,7 @@ public final class ScoreCommand extends CliCommand {
     ScoreRequest request = request();
     BatchProgress progress =
         new BatchProgress(console, request.plays().count(), "play", services.wallNanos());
-    try (Threads threads = new Threads(Threads.count(jobs))) {
+    try (Threads threads = new Threads(jobs.threads())) {
       progress.show();
       return ScoreJob.run(request, threads.workers(), play -> progress.onDone(play.drill()));
     } finally {

@@ -63,10 +63,6 @@ import picocli.CommandLine.Option;
     line = "skew shell --scenario truth-crisis --seed 42 --at 2m -c runbook")
 @OptionGroup(title = "Everyday options", names = "--scenario --recording --at -c --runbook")
 @OptionGroup(title = "Simulation", names = "--seed --model")
-@OptionGroup(
-    title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history --no-project")
-@OptionGroup(title = "On a Skew server", names = "--server --sandbox --token")
 public final class ShellCommand extends CliCommand {
 
   @Mixin private RunSource source = new RunSource();

@@ -13,7 +13,7 @@ import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
-import dev.skew.serve.cli.server.RemoteOptions;
+import dev.skew.serve.cli.server.ServerOption;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
@@ -26,7 +26,6 @@ import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Syllabus;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,9 +59,6 @@ import picocli.CommandLine.Parameters;
 @OptionGroup(title = "Everyday options", names = "--list --surprise --seed")
 @OptionGroup(title = "Generated incidents", names = "--fault --save --no-project")
 @OptionGroup(title = "Progress", names = "--trainee --progress --overview --readiness --format")
-@OptionGroup(
-    title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history")
 @OptionGroup(title = "On a Skew server", names = "--server --token --abandon")
 public final class TrainCommand extends CliCommand {
 
@@ -91,17 +87,7 @@ public final class TrainCommand extends CliCommand {
               + "progress.")
   private @Nullable Long seed;
 
-  @Option(
-      names = "--server",
-      paramLabel = "URL",
-      description = "Run the drill and keep progress on a Skew server instead.")
-  private @Nullable URI server;
-
-  @Option(
-      names = "--token",
-      paramLabel = "TOKEN",
-      description = "Personal or server token (default: SKEW_TOKEN).")
-  private @Nullable String token;
+  @Mixin private ServerOption server = new ServerOption();
 
   @Option(
       names = "--save",
@@ -126,11 +112,11 @@ public final class TrainCommand extends CliCommand {
 
   @Override
   public Integer call() throws IOException {
-    trainee.validate(server != null);
+    trainee.validate(server.isGiven());
     readiness.validate();
     String givenMonitoring = monitoring.arguments(); // before a project adds its files
     Path source = arguments.isEmpty() ? projectSystem() : source();
-    if (source != null && server == null && IncidentSource.isScenario(source)) {
+    if (source != null && !server.isGiven() && IncidentSource.isScenario(source)) {
       if (!arguments.isEmpty()) {
         project.findValid(services).ifPresent(found -> useProjectIfOwn(found, source));
       }
@@ -144,7 +130,7 @@ public final class TrainCommand extends CliCommand {
     monitoring.requireAbsent("a course has its own rules, routing and profile");
     String name = drillName(source);
     Training training = openTraining(source);
-    if (source == null && server == null) {
+    if (source == null && !server.isGiven()) {
       project
           .findValid(services)
           .map(Project::system)
@@ -155,29 +141,31 @@ public final class TrainCommand extends CliCommand {
       readiness.print(training, trainee.isNamed() ? trainee.name() : null, console);
       return ExitCode.MET;
     }
-    CourseText text = new CourseText(console, training.syllabus());
+    CourseDocuments documents = new CourseDocuments(training.syllabus());
     if (showsOverview) {
-      text.overview(training.trainees());
+      console.print(documents.overview(training.trainees()));
       return ExitCode.MET;
     }
     String traineeName = trainee.name(training);
     if (showsList) {
-      text.progress(training.progress(traineeName));
+      console.print(documents.progress(training.progress(traineeName)));
       return ExitCode.MET;
     }
     String command =
         services.program()
             + " train"
             + (source == null ? "" : " " + DisplayText.quoted(source.toString()))
-            + (server == null ? "" : " --server " + DisplayText.quoted(server.toString()));
+            + server.argument();
     AttemptRequest request =
-        select(new AttemptRequest(traineeName, name, isSurprise, seed), text.course(), command);
-    Optional<Debrief> debrief = play(training.start(request), text);
+        select(
+            new AttemptRequest(traineeName, name, isSurprise, seed), documents.course(), command);
+    Optional<Debrief> debrief = play(training.start(request));
     debrief.ifPresent(
         each -> {
-          text.debrief(
-              each, "%s %s --seed %d".formatted(command, each.drill().name(), each.seed()));
-          text.next(training.progress(traineeName));
+          new CourseText(console)
+              .debrief(
+                  each, "%s %s --seed %d".formatted(command, each.drill().name(), each.seed()));
+          console.print(documents.next(training.progress(traineeName)));
         });
     return exitCode(debrief);
   }
@@ -197,7 +185,7 @@ public final class TrainCommand extends CliCommand {
   }
 
   private boolean needsCourse() {
-    return isSurprise || showsList || showsOverview || readiness.isWanted() || token != null;
+    return isSurprise || showsList || showsOverview || readiness.isWanted() || server.hasToken();
   }
 
   private int generate(Path source, String givenMonitoring) throws IOException {
@@ -230,14 +218,12 @@ public final class TrainCommand extends CliCommand {
             + incident.seed();
     CourseDrill drill = incident.drill();
     LocalTraining training = local(new Course(incidents.course(), drill.title(), List.of(drill)));
-    CourseText text = new CourseText(console, training.syllabus());
     Optional<Debrief> debrief =
         play(
             training.startAssigned(
-                new AttemptRequest(traineeName, drill.name(), false, seed), incident),
-            text);
+                new AttemptRequest(traineeName, drill.name(), false, seed), incident));
 
-    debrief.ifPresent(each -> text.debrief(each, repeat));
+    debrief.ifPresent(each -> new CourseText(console).debrief(each, repeat));
     debrief.ifPresent(each -> console.print(monitoring.team().used()));
     incidents.overrides().lookbackWarning(drill).ifPresent(console::warn);
     return exitCode(debrief);
@@ -289,9 +275,9 @@ public final class TrainCommand extends CliCommand {
   }
 
   /** Empty if the trainee leaves before the end. */
-  private Optional<Debrief> play(Training.Drill started, CourseText text) throws IOException {
+  private Optional<Debrief> play(Training.Drill started) throws IOException {
     try (Training.Drill drill = started) {
-      text.introduce(drill.briefing());
+      new CourseText(console).introduce(drill.briefing());
       play(new SoloSession(drill.session()));
       if (!drill.session().hasEnded()) {
         console.err().println(drill.earlyExitMessage());
@@ -306,7 +292,7 @@ public final class TrainCommand extends CliCommand {
 
   /** Null if there is no project, or an option refers to a course. */
   private @Nullable Path projectSystem() {
-    if (server != null || needsCourse()) {
+    if (server.isGiven() || needsCourse()) {
       return null;
     }
     Optional<Project> found =
@@ -340,7 +326,7 @@ public final class TrainCommand extends CliCommand {
     boolean isPath =
         arguments.size() > 1
             || first.matches(".*[./\\\\].*")
-            || (server == null
+            || (!server.isGiven()
                 && Course.standard().find(first).isEmpty()
                 && (Files.isDirectory(Path.of(first))
                     || IncidentSource.isScenario(Path.of(first))));
@@ -375,10 +361,8 @@ public final class TrainCommand extends CliCommand {
   }
 
   private Training openTraining(@Nullable Path source) {
-    if (server == null) {
-      if (token != null) {
-        throw new BadInputException("--token requires --server");
-      }
+    if (!server.isGiven()) {
+      server.validate();
       return local(source == null ? Course.standard() : CourseReader.course(source, null, console));
     }
     if (source != null) {
@@ -386,8 +370,7 @@ public final class TrainCommand extends CliCommand {
           "a server plays its own course; start it with 'skew serve --course %s' and omit the path here"
               .formatted(source));
     }
-    return new RemoteTraining(
-        RemoteOptions.of(server, token).openServer(console), trainee.abandons(), null);
+    return new RemoteTraining(server.open(console), trainee.abandons(), null);
   }
 
   private LocalTraining local(Course course) {

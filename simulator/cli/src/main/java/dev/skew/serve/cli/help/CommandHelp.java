@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.ArgSpec;
@@ -127,6 +128,14 @@ final class CommandHelp {
       list(group.title(), members);
       remaining.removeAll(members);
     }
+    for (OptionGroup group : groups().isEmpty() ? List.<OptionGroup>of() : groupsOfMixins()) {
+      List<OptionSpec> members =
+          names(group).map(command::findOption).filter(remaining::contains).toList();
+      if (!members.isEmpty()) {
+        list(group.title(), members);
+        remaining.removeAll(members);
+      }
+    }
     remaining.sort(Comparator.comparing(OptionSpec::inherited));
     list(groups().isEmpty() ? "Options" : "General options", remaining);
   }
@@ -135,20 +144,32 @@ final class CommandHelp {
     return List.of(command.userObject().getClass().getAnnotationsByType(OptionGroup.class));
   }
 
+  private List<OptionGroup> groupsOfMixins() {
+    return command.options().stream()
+        .flatMap(each -> declaringClass(each).stream())
+        .distinct()
+        .flatMap(mixin -> Stream.of(mixin.getAnnotationsByType(OptionGroup.class)))
+        .toList();
+  }
+
   private List<OptionSpec> members(OptionGroup group) {
-    List<OptionSpec> grouped = groups().stream().flatMap(this::namedBy).toList();
+    List<OptionSpec> grouped =
+        groups().stream().flatMap(CommandHelp::names).map(this::option).toList();
     Stream<OptionSpec> rest =
         command.options().stream()
-            .filter(each -> isDeclaredIn(group.restOf(), each) && !grouped.contains(each));
-    return Stream.concat(namedBy(group), rest).toList();
+            .filter(each -> declaringClass(each).equals(Optional.of(group.restOf())))
+            .filter(each -> !grouped.contains(each));
+    return Stream.concat(names(group).map(this::option), rest).toList();
   }
 
-  private Stream<OptionSpec> namedBy(OptionGroup group) {
-    return Stream.of(group.names().split(" ", -1)).map(this::option);
+  private static Stream<String> names(OptionGroup group) {
+    return Stream.of(group.names().split(" ", -1));
   }
 
-  private static boolean isDeclaredIn(Class<?> mixin, OptionSpec option) {
-    return option.userObject() instanceof Member member && member.getDeclaringClass() == mixin;
+  private static Optional<Class<?>> declaringClass(OptionSpec option) {
+    return option.userObject() instanceof Member member
+        ? Optional.of(member.getDeclaringClass())
+        : Optional.empty();
   }
 
   private OptionSpec option(String name) {

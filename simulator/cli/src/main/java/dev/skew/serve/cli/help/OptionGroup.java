@@ -6,7 +6,12 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Options that a command's help lists together. It has no effect on parsing. */
+/**
+ * Options that a command's help lists together. It has no effect on parsing.
+ *
+ * <p>The group of a mixin follows the groups of a command, if that has any. It leaves out the
+ * options that the command lacks, or that an earlier group lists.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 @Repeatable(OptionGroup.All.class)

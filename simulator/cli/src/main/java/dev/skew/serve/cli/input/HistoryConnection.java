@@ -9,6 +9,7 @@ import dev.skew.observe.promql.Durations;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.help.OptionGroup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options for the connection to a Prometheus server. */
+@OptionGroup(
+    title = "Connection to Prometheus",
+    names = "--bearer-token-file --user --password-file --header --ca-file --timeout --retries")
 public final class HistoryConnection {
   private static final String USER = "SKEW_PROMETHEUS_USER";
   private static final String PASSWORD = "SKEW_PROMETHEUS_PASSWORD";

@@ -43,8 +43,6 @@ public final class ModelOption {
     } catch (NumberFormatException e) {
       throw new TypeConversionException(
           "expected a model number from 1 to %d, got '%s'".formatted(Model.DEFAULT.number(), text));
-    } catch (IllegalArgumentException e) {
-      throw new TypeConversionException(e.getMessage());
     }
   }
 }

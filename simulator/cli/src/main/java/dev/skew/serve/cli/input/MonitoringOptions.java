@@ -20,6 +20,7 @@ import dev.skew.runs.input.RunOptions;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.training.input.FileOverrides;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +40,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The {@code --rules}, {@code --routing}, {@code --profile} and {@code --history} options. */
+@OptionGroup(
+    title = "Monitoring of the simulated system",
+    names = "--rules --routing --profile --history --ignore-alert --no-project")
 public final class MonitoringOptions {
   @Option(
       names = "--rules",

@@ -45,9 +45,6 @@ import picocli.CommandLine.Parameters;
     line = "skew dashboard services --scenario retry-storm --at 100s")
 @OptionGroup(title = "Everyday options", names = "--scenario --recording --at --before --format")
 @OptionGroup(title = "Simulation", names = "--seed --model")
-@OptionGroup(
-    title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history")
 public final class DashboardCommand extends CliCommand {
 
   private static final String ALL = "all";

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.history.load.HistoryFiles;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.alert.RuleEngine;
 import dev.skew.observe.alert.RuleOutputOverlay;
@@ -10,6 +11,7 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlResult;
+import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.project.Project;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Model;
@@ -18,6 +20,7 @@ import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
+import dev.skew.runs.job.MemoryLimit;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
@@ -25,7 +28,6 @@ import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
-import dev.skew.serve.cli.input.OpenMetricsFile;
 import dev.skew.serve.cli.input.QueryTime;
 import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.Telemetry;
@@ -66,10 +68,6 @@ import picocli.CommandLine.TypeConversionException;
     names = "--scenario --recording --openmetrics --at --format")
 @OptionGroup(title = "Evaluation", names = "--time --start --end --step --expressions --mode")
 @OptionGroup(title = "Simulation", names = "--seed --model")
-@OptionGroup(
-    title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history")
-@OptionGroup(title = "On a Skew server", names = "--server --sandbox --token")
 public final class QueryCommand extends CliCommand {
 
   private static final long MAX_EVALUATIONS = 100_000;
@@ -258,7 +256,9 @@ public final class QueryCommand extends CliCommand {
     if (options.routingPath() != null) {
       RuleFiles.routing(options.routingPath());
     }
-    Telemetry samples = new OpenMetricsFile(file).open();
+    TimeSeriesStore store = HistoryFiles.of(List.of(file)).read(new MemoryLimit(Long.MAX_VALUE, 0));
+    Telemetry samples =
+        new Telemetry(store, store.oldestMillis().orElse(0), store.newestMillis().orElse(0));
     if (options.rulePaths().isEmpty()) {
       return samples;
     }

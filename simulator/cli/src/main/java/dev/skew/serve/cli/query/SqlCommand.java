@@ -12,6 +12,7 @@ import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.result.SqlJson;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.TableFormat;
 import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.help.OptionGroup;
 import dev.skew.serve.cli.input.Export;
@@ -47,7 +48,6 @@ import picocli.CommandLine.Parameters;
     title = "Everyday options",
     names = "--scenario --recording --at --value --export --format")
 @OptionGroup(title = "Simulation", names = "--seed --model")
-@OptionGroup(title = "On a Skew server", names = "--server --sandbox --token")
 public final class SqlCommand extends CliCommand {
 
   private static final String STANDARD_INPUT = "-";
@@ -72,7 +72,7 @@ public final class SqlCommand extends CliCommand {
       names = "--format",
       paramLabel = "FORMAT",
       description = "Output format: text, json or csv (default: ${DEFAULT-VALUE}).")
-  private SqlResultPrinter.Format format = SqlResultPrinter.Format.TEXT;
+  private TableFormat format = TableFormat.TEXT;
 
   @Option(
       names = "--export",
@@ -81,7 +81,7 @@ public final class SqlCommand extends CliCommand {
   private @Nullable Path export;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, SqlQueryException {
     checkExport();
     String sql = readQuery();
     if (remote.isSpecified()) {
@@ -93,11 +93,7 @@ public final class SqlCommand extends CliCommand {
     RunSelection.observe(input, recorder, services, console);
     boolean diverged = input.reportDivergence(services, console);
 
-    try {
-      execute(recorder, sql);
-    } catch (SqlQueryException e) {
-      throw new BadInputException(String.valueOf(e.getMessage()));
-    }
+    execute(recorder, sql);
     return diverged ? ExitCode.FAILED : ExitCode.MET;
   }
 

@@ -8,27 +8,15 @@ import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.shell.Queries;
 import dev.skew.runs.result.SqlJson;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.console.TableFormat;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Prints SQL results as a text table, JSON or CSV (RFC 4180). */
 record SqlResultPrinter(Console console) {
 
-  enum Format {
-    TEXT,
-    JSON,
-    CSV;
-
-    /** The spelling in help and completion. */
-    @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
-  void write(SqlAnswer result, Format format) {
+  void write(SqlAnswer result, TableFormat format) {
     switch (format) {
       case TEXT -> printText(result);
       case JSON -> console.printJson(json -> SqlJson.write(json, result));

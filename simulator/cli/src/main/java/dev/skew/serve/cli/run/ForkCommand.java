@@ -10,13 +10,11 @@ import dev.skew.rehearse.whatif.Fork;
 import dev.skew.rehearse.whatif.ForkException;
 import dev.skew.rehearse.whatif.ForkRunner;
 import dev.skew.rehearse.whatif.RunComparison;
-import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.report.AlertWarnings;
 import dev.skew.runs.result.RunJson;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
@@ -56,10 +54,6 @@ import picocli.CommandLine.Option;
     title = "Everyday options",
     names = "--scenario --recording --at --with --without --alerts --format")
 @OptionGroup(title = "Simulation", names = "--seed --model")
-@OptionGroup(
-    title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history --no-project")
-@OptionGroup(title = "On a Skew server", names = "--server --sandbox --token")
 public final class ForkCommand extends CliCommand {
 
   @Mixin private RunSource source = new RunSource();
@@ -116,7 +110,7 @@ public final class ForkCommand extends CliCommand {
     if (format.isJson()) {
       console.printJson(options.team().used().addTo(json -> RunJson.comparison(json, comparison)));
     } else {
-      TerminalWriter.write(ForkDocument.of(comparison), LocalJob.printer(console));
+      console.print(ForkDocument.of(comparison));
       console.print(options.team().used());
     }
     if (remote.isSpecified()) {

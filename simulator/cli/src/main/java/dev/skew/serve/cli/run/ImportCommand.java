@@ -31,13 +31,11 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.help.Example;
@@ -99,12 +97,6 @@ import picocli.CommandLine.Option;
     names = "--metrics --prometheus --from --to --match --fit-runs")
 @OptionGroup(title = "The drafted scenario", names = "--on --no-project --drill --command --sooner")
 @OptionGroup(title = "Simulation", names = "--recording --begins --seed --model --require-match")
-@OptionGroup(
-    title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history")
-@OptionGroup(
-    title = "Connection to Prometheus",
-    names = "--bearer-token-file --user --password-file --header --ca-file --timeout --retries")
 public final class ImportCommand extends CliCommand {
 
   @Mixin private TimelineInput files = new TimelineInput();
@@ -199,7 +191,7 @@ public final class ImportCommand extends CliCommand {
           .forEach(row -> console.printJson(json -> TimelineJson.write(json, row)));
       return;
     }
-    TerminalWriter.write(TimelineSections.listing(timelines), LocalJob.printer(console));
+    console.print(TimelineSections.listing(timelines));
   }
 
   private void draft(Questions questions) throws BadFileException {
@@ -293,7 +285,7 @@ public final class ImportCommand extends CliCommand {
     if (format.isJson()) {
       console.printJson(json -> json.put("file", file.toString()));
     } else {
-      TerminalWriter.write(DraftSections.drill(file), LocalJob.printer(console));
+      console.print(DraftSections.drill(file));
     }
   }
 
@@ -321,10 +313,9 @@ public final class ImportCommand extends CliCommand {
               json ->
                   report.writeJson(json.putIfPresent("file", output.file().map(Path::toString)))));
     } else if (output.isDrill()) {
-      TerminalWriter.write(
-          DraftSections.drill(output.file().orElseThrow()), LocalJob.printer(console));
+      console.print(DraftSections.drill(output.file().orElseThrow()));
     } else {
-      TerminalWriter.write(report.results(output.file()), LocalJob.printer(console));
+      console.print(report.results(output.file()));
       console.print(filesUsed);
     }
     return report;

@@ -5,9 +5,7 @@ import dev.skew.incidents.report.DraftSections;
 import dev.skew.kernel.text.Paint;
 import dev.skew.rehearse.incident.fit.CauseTrials.Trial;
 import dev.skew.rehearse.incident.impact.FactSummary;
-import dev.skew.runs.document.TerminalWriter;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.Prompt;
 import java.util.List;
 import java.util.function.Consumer;
@@ -32,7 +30,7 @@ final class ImportTerminal implements Dialog {
 
   @Override
   public void ask(FactSummary fact, List<Trial> choices, Consumer<String> answer) {
-    TerminalWriter.write(DraftSections.trials(choices), LocalJob.printer(console));
+    console.print(DraftSections.trials(choices));
     console.println(console.paint(Paint.STRONG, fact.topic().question()));
     if (!fact.value().isEmpty()) {
       prompt.quote("  %s: %s".formatted(fact.place(), fact.sentence()));

@@ -4,7 +4,6 @@ import dev.skew.incidents.source.IncidentContent;
 import dev.skew.incidents.source.MetricsSelection;
 import dev.skew.rehearse.incident.fit.Fitter;
 import dev.skew.rehearse.incident.metrics.MetricsDump;
-import dev.skew.rehearse.incident.metrics.MetricsException;
 import dev.skew.rehearse.incident.metrics.RecordedMetrics;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.runs.input.BadInputException;
@@ -114,8 +113,6 @@ final class MetricsOptions {
                   MemoryLimit.ofHeap(),
                   console::warn);
       return content.withMetrics(metrics, system);
-    } catch (MetricsException e) {
-      throw new BadInputException(String.valueOf(e.getMessage()));
     } finally {
       console.clearLive();
     }

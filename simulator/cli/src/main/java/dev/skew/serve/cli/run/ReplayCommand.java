@@ -49,9 +49,6 @@ import picocli.CommandLine.Parameters;
 @Example(purpose = "Record a run", line = "skew run partition-tolerance --record run.recording")
 @Example(purpose = "Verify the recording", line = "skew replay run.recording")
 @OptionGroup(title = "Everyday options", names = "--alerts --trace --format")
-@OptionGroup(
-    title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history")
 public final class ReplayCommand extends CliCommand {
 
   @Parameters(

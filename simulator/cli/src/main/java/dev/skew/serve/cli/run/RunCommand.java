@@ -17,8 +17,6 @@ import dev.skew.runs.SeedRequest;
 import dev.skew.runs.SeedRequest.Detail;
 import dev.skew.runs.document.Document;
 import dev.skew.runs.document.HtmlWriter;
-import dev.skew.runs.document.Printer;
-import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
@@ -34,7 +32,7 @@ import dev.skew.runs.result.FinishedRun;
 import dev.skew.runs.result.SweepSummary;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.LocalJob;
+import dev.skew.serve.cli.console.JobsOption;
 import dev.skew.serve.cli.console.OutputFormat;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.SeedRange;
@@ -82,9 +80,6 @@ import picocli.CommandLine.Parameters;
     title = "Everyday options",
     names = "--alerts --report --seed --until --verbose --format")
 @OptionGroup(title = "Simulation", names = "--seeds --jobs --fault --model")
-@OptionGroup(
-    title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history --ignore-alert --no-project")
 @OptionGroup(title = "Files to write", names = "--record --export --trace --client-history")
 public final class RunCommand extends CliCommand {
 
@@ -99,11 +94,7 @@ public final class RunCommand extends CliCommand {
 
   @ArgGroup private Seeds seeds = new Seeds();
 
-  @Option(
-      names = "--jobs",
-      paramLabel = "J",
-      description = "Parallel runs with --seeds (default: number of CPUs).")
-  private @Nullable Integer jobs;
+  @Mixin private JobsOption jobs = new JobsOption();
 
   @Option(
       names = "--format",
@@ -177,7 +168,7 @@ public final class RunCommand extends CliCommand {
 
   @Override
   public Integer call() throws Exception {
-    int threads = Threads.count(jobs);
+    int threads = jobs.threads();
     SeedRange range = seeds.range;
     if (range == null) {
       return runOne(readScenario());
@@ -310,14 +301,12 @@ public final class RunCommand extends CliCommand {
     boolean isApplication = overview.impact().isPresent();
     boolean listsAlerts = !isApplication || verbose || monitoringOptions.listsAlerts();
     FinishedRun shown = listsAlerts ? run : run.with(AlertHistory.NONE);
-    Printer printer = LocalJob.printer(console);
     if (isSummaryOnly) {
-      new AlertSections(shown).all().forEach(each -> TerminalWriter.write(each, printer));
+      new AlertSections(shown).all().forEach(console::print);
     } else {
       console.println("");
-      TerminalWriter.write(
-          isApplication ? RunDocument.ofApplication(shown, events, verbose) : RunDocument.of(run),
-          printer);
+      console.print(
+          isApplication ? RunDocument.ofApplication(shown, events, verbose) : RunDocument.of(run));
       console.print(filesUsed());
     }
   }

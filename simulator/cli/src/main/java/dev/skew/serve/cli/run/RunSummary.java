@@ -115,7 +115,7 @@ record RunSummary(Console console, FinishedRun run, RunStory story, Optional<Str
   }
 
   private List<String> linesOf(Block block) {
-    Printer printer = new Printer(console.out(), console.columns(), console::paint);
+    Printer printer = console.printer();
     return TerminalWriter.lines(block, printer).stream().map(printer::paint).toList();
   }
 }

@@ -13,9 +13,9 @@ import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.job.OptionStyle;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.JobsOption;
 import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.TextOrJson;
-import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.help.OptionGroup;
@@ -31,11 +31,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** Searches for fault schedules that violate a property. */
 @Command(
@@ -54,9 +52,6 @@ import picocli.CommandLine.TypeConversionException;
     purpose = "Find faults that break an invariant",
     line = "skew search careless-failover --promise invariant --runs 200")
 @OptionGroup(title = "Everyday options", names = "--promise --runs --grace --out --format")
-@OptionGroup(
-    title = "Monitoring of the simulated system",
-    names = "--rules --routing --profile --history --no-project")
 @OptionGroup(title = "Simulation", names = "--seed --jobs --model")
 public final class SearchCommand extends CliCommand {
 
@@ -76,7 +71,6 @@ public final class SearchCommand extends CliCommand {
   @Option(
       names = "--promise",
       paramLabel = "PROPERTY",
-      converter = PropertyConverter.class,
       description =
           "Property to check: invariant, service-level, medal or alert. Repeatable "
               + "(default: alert with --rules or --routing, otherwise invariant and service-level).")
@@ -94,11 +88,7 @@ public final class SearchCommand extends CliCommand {
       description = "Number of fault schedules to run (default: ${DEFAULT-VALUE}).")
   private int runs = 2000;
 
-  @Option(
-      names = "--jobs",
-      paramLabel = "N",
-      description = "Parallel runs; does not affect the findings (default: number of CPUs).")
-  private @Nullable Integer jobs;
+  @Mixin private JobsOption jobs = new JobsOption();
 
   @Option(
       names = "--seed",
@@ -118,7 +108,7 @@ public final class SearchCommand extends CliCommand {
 
   @Override
   public Integer call() {
-    int threads = Threads.count(jobs);
+    int threads = jobs.threads();
     monitoring.useBeside(project.findValid(services), scenario, console);
     SearchRequest request =
         request(monitoring.apply(ScenarioFile.read(scenario, model.value()), console));
@@ -173,7 +163,7 @@ public final class SearchCommand extends CliCommand {
             + monitoring.arguments()
             + AlertAndExportOptions.ignoreArguments(report.result().noise());
     report.print(
-        LocalJob.printer(console),
+        console.printer(),
         new SearchDocument.Replay(services.program(), Optional.ofNullable(out), options));
     console.print(monitoring.team().used());
   }
@@ -187,19 +177,6 @@ public final class SearchCommand extends CliCommand {
     }
     if (!isWritable) {
       throw new BadInputException("--out: %s is not a writable directory".formatted(directory));
-    }
-  }
-
-  /** Parses a property name. */
-  static final class PropertyConverter implements ITypeConverter<PropertyKind> {
-
-    @Override
-    public PropertyKind convert(String text) {
-      try {
-        return PropertyKind.parse(text);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(e.getMessage());
-      }
     }
   }
 }

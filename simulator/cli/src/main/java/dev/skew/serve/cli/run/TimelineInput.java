@@ -16,7 +16,6 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.hint.FileRecognizer;
 import dev.skew.serve.cli.input.TimelineFiles;
-import dev.skew.serve.cli.input.ZoneConverter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +52,6 @@ final class TimelineInput {
   @Option(
       names = "--zone",
       paramLabel = "ZONE",
-      converter = ZoneConverter.class,
       description = "Time zone of times that have none, such as UTC, +01:00 or Europe/Paris.")
   private @Nullable ZoneId zone;
 

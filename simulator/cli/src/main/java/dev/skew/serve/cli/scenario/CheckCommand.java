@@ -19,11 +19,9 @@ import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.job.OptionStyle;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.help.OptionGroup;
@@ -214,8 +212,7 @@ public final class CheckCommand extends CliCommand {
   private void printText(
       List<CheckedFile> checked, CheckReport report, DrillChecks drills, FilesUsed used) {
     CheckDocument document = new CheckDocument(checked, report, drills, services.program());
-    TerminalWriter.write(
-        document.at(System.currentTimeMillis(), verbose), LocalJob.printer(console));
+    console.print(document.at(System.currentTimeMillis(), verbose));
     console.print(used);
     checked.forEach(each -> each.problems().forEach(console.err()::println));
   }

@@ -168,7 +168,7 @@ final class DrillChecks {
                 obstacle(drill, excuse).isPresent() ? List.of() : CauseCheck.assignments(drill)));
     List<Assignment> all = planned.values().stream().flatMap(List::stream).toList();
     BatchProgress progress = new BatchProgress(console, all.size(), "cause", wallNanos);
-    try (Threads threads = new Threads(Threads.count(null))) {
+    try (Threads threads = new Threads(Threads.onePerCpu())) {
       Iterator<CauseCheck> done =
           threads
               .workers()

@@ -8,13 +8,11 @@ import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.runs.document.Block;
 import dev.skew.runs.document.Document;
 import dev.skew.runs.document.Items;
-import dev.skew.runs.document.TerminalWriter;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.HistoryException;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.help.OptionGroup;
@@ -55,9 +53,6 @@ import picocli.CommandLine.Parameters;
 @OptionGroup(title = "Everyday options", names = "--from --set --no-input --format")
 @OptionGroup(title = "What to read", names = "--env --match")
 @OptionGroup(title = "Helm charts and kustomizations", names = "--render --values --namespace")
-@OptionGroup(
-    title = "Connection to Prometheus",
-    names = "--bearer-token-file --user --password-file --header --ca-file --timeout --retries")
 public final class InitCommand extends CliCommand {
 
   @Parameters(
@@ -191,7 +186,7 @@ public final class InitCommand extends CliCommand {
   }
 
   private void print(Opening opening, List<Block> blocks) {
-    TerminalWriter.write(new Document("Project", opening, blocks), LocalJob.printer(console));
+    console.print(new Document("Project", opening, blocks));
   }
 
   private static String quoted(Path file) {

@@ -1,7 +1,5 @@
 package dev.skew.serve.cli.server;
 
-import com.typesafe.config.ConfigException;
-import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.help.Example;
@@ -30,14 +28,10 @@ public final class BackupCommand extends CliCommand {
   @Mixin private ConfigOptions options = new ConfigOptions();
 
   @Override
-  public Integer call() {
-    try {
-      JournalSettings journal = options.journal();
-      new JournalBackup(journal).writeTo(backup);
-      console.printf("Backed up %s to %s.%n", journal, backup);
-      return ExitCode.MET;
-    } catch (JournalException | ConfigException e) {
-      throw new BadInputException(String.valueOf(e.getMessage()));
-    }
+  public Integer call() throws JournalException {
+    JournalSettings journal = options.journal();
+    new JournalBackup(journal).writeTo(backup);
+    console.printf("Backed up %s to %s.%n", journal, backup);
+    return ExitCode.MET;
   }
 }

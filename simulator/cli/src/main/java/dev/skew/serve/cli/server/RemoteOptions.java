@@ -3,6 +3,7 @@ package dev.skew.serve.cli.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.help.OptionGroup;
 import java.net.URI;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options that select a server and one of its sandboxes. */
+@OptionGroup(title = "On a Skew server", names = "--server --sandbox --token")
 public final class RemoteOptions {
 
   static final String DEFAULT_SERVER = "http://127.0.0.1:8321";

@@ -1,7 +1,5 @@
 package dev.skew.serve.cli.server;
 
-import com.typesafe.config.ConfigException;
-import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.help.Example;
@@ -30,16 +28,12 @@ public final class RestoreCommand extends CliCommand {
   @Mixin private ConfigOptions options = new ConfigOptions();
 
   @Override
-  public Integer call() {
-    try {
-      JournalSettings journal = options.journal();
-      new JournalBackup(journal)
-          .restoreFrom(backup)
-          .ifPresent(aside -> console.printf("Moved the previous journal to %s.%n", aside));
-      console.printf("Restored %s from %s.%n", journal, backup);
-      return ExitCode.MET;
-    } catch (JournalException | ConfigException e) {
-      throw new BadInputException(String.valueOf(e.getMessage()));
-    }
+  public Integer call() throws JournalException {
+    JournalSettings journal = options.journal();
+    new JournalBackup(journal)
+        .restoreFrom(backup)
+        .ifPresent(aside -> console.printf("Moved the previous journal to %s.%n", aside));
+    console.printf("Restored %s from %s.%n", journal, backup);
+    return ExitCode.MET;
   }
 }

@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.server;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
@@ -99,7 +98,7 @@ public final class ServeCommand extends CliCommand {
   @Mixin private ProjectOption project = new ProjectOption();
 
   @Override
-  public Integer call() {
+  public Integer call() throws JournalException {
     System.setProperty("logback.configurationFile", "logback-server.xml");
     configureCommonPool();
     Server server = start();
@@ -122,7 +121,7 @@ public final class ServeCommand extends CliCommand {
     }
   }
 
-  private Server start() {
+  private Server start() throws JournalException {
     try {
       Config config = config();
       String directory = config.getString("skew.course");
@@ -134,8 +133,6 @@ public final class ServeCommand extends CliCommand {
       return Server.start(config, services.version(), served, projectScenario())
           .toCompletableFuture()
           .join();
-    } catch (JournalException | ConfigException e) {
-      throw new BadInputException(String.valueOf(e.getMessage()));
     } catch (CompletionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new BadInputException("cannot listen: " + cause.getMessage());

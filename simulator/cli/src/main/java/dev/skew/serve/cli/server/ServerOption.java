@@ -1,19 +1,18 @@
-package dev.skew.serve.cli.alert;
+package dev.skew.serve.cli.server;
 
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.server.RemoteOptions;
-import dev.skew.serve.cli.server.RemoteSandbox;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code tune} that submit it to a server. */
-final class TuneServer {
+/** The options that move a command to a server, if it would otherwise run in this process. */
+public final class ServerOption {
   @Option(
       names = "--server",
       paramLabel = "URL",
-      description = "Run the tuning on this Skew server and its cluster.")
+      description = "Run on this Skew server instead, which also keeps the results.")
   private @Nullable URI server;
 
   @Option(
@@ -22,16 +21,16 @@ final class TuneServer {
       description = "Personal or server token (default: SKEW_TOKEN).")
   private @Nullable String token;
 
-  boolean isGiven() {
+  public boolean isGiven() {
     return server != null;
   }
 
-  void validate() {
+  public void validate() {
     RemoteOptions.of(server, token).requireServerForToken();
   }
 
   /** Rejects an option that is given together with a server. */
-  void refuse(boolean isUsed, String option, String reason) {
+  public void refuse(boolean isUsed, String option, String reason) {
     if (isGiven() && isUsed) {
       throw new BadInputException(
           "%s cannot be combined with --server, because %s; remove one of them"
@@ -39,7 +38,16 @@ final class TuneServer {
     }
   }
 
-  RemoteSandbox open(Console console) {
+  public RemoteSandbox open(Console console) {
     return RemoteOptions.of(server, token).openServer(console);
+  }
+
+  public boolean hasToken() {
+    return token != null;
+  }
+
+  /** The option with a leading space, for printed commands; empty if it was not given. */
+  public String argument() {
+    return server == null ? "" : " --server " + DisplayText.quoted(server.toString());
   }
 }
