@@ -181,9 +181,12 @@ public final class Incidents {
     return isUnchanged ? get(id) : edit(stored, stored.edits.withWritten(scenario));
   }
 
-  /** The scenario for a sandbox that plays the replay. */
+  /**
+   * The scenario for a sandbox that plays the replay. It states the role of each step, which a
+   * sandbox cannot infer without the record.
+   */
   public String playback(String id) {
-    return Documents.write(Playback.of(incident(id)));
+    return Documents.write(Map.of("scenario", DrillScenarios.ofPlayback(incident(id))));
   }
 
   /** The edits refer to the stored rows. Fails unless those are still the latest revision. */

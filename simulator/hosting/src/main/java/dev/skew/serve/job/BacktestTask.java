@@ -13,12 +13,8 @@ public final class BacktestTask extends ComputeTask {
   private volatile String activity = "queued";
 
   public BacktestTask(String id, JobOrder order, JobResources resources, BacktestRequest request) {
-    super(name(id), "skew.job-dispatcher", id, order, resources);
+    super(JobKind.BACKTEST, id, order, resources);
     this.request = request;
-  }
-
-  public static String name(String id) {
-    return "backtest " + id;
   }
 
   @Override

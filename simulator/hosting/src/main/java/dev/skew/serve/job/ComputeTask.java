@@ -8,10 +8,16 @@ import dev.skew.runs.job.JobContext;
 import dev.skew.runs.job.JobObserver;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the entry point of a job in the background, and collects its messages. */
-abstract class ComputeTask extends StatusTask implements JobObserver {
+/**
+ * Runs the entry point of a job in the background, and collects its messages. Its only resource is
+ * a status document, and its result is the final status.
+ */
+public abstract class ComputeTask extends Task<String> implements JobObserver {
 
   final JobResources resources;
 
@@ -19,8 +25,8 @@ abstract class ComputeTask extends StatusTask implements JobObserver {
   private final JobOrder order;
   private final List<String> messages = new CopyOnWriteArrayList<>();
 
-  ComputeTask(String name, String dispatcher, String id, JobOrder order, JobResources resources) {
-    super(name, dispatcher);
+  ComputeTask(JobKind kind, String id, JobOrder order, JobResources resources) {
+    super(kind.nameOf(id), kind.dispatcher());
     this.id = id;
     this.order = order;
     this.resources = resources;
@@ -29,7 +35,10 @@ abstract class ComputeTask extends StatusTask implements JobObserver {
   /** Runs the job, and returns the fields of its final status. */
   abstract JsonObject.Fields run(JobContext context);
 
-  /** Writes the fields of a job that is running, or has ended without a report. */
+  /**
+   * Writes the fields of a job that is running, or has ended without a report. It is called
+   * concurrently with a step.
+   */
   abstract void writeProgress(JsonObject json);
 
   @Override
@@ -54,15 +63,38 @@ abstract class ComputeTask extends StatusTask implements JobObserver {
     return document(true, null, report);
   }
 
-  @Override
-  final String status() {
-    return document(false, null, this::writeProgress);
-  }
-
-  /** Ends the job at once, without a report. */
-  @Override
+  /** Ends the job at once, without a report. It is called concurrently with a step. */
   void cancel() {
     finish(failure("the job was canceled"));
+  }
+
+  /** Asks for an early result, if the task can give one. It is called concurrently with a step. */
+  void interrupt() {}
+
+  /** The actor that responds to requests while the task runs. */
+  final Behavior<JobCommand> behavior() {
+    return Behaviors.receive(JobCommand.class)
+        .onMessage(JobCommand.Read.class, read -> reply(read.replyTo()))
+        .onMessage(
+            JobCommand.Cancel.class,
+            cancel -> {
+              cancel();
+              return reply(cancel.replyTo());
+            })
+        .onMessage(
+            JobCommand.Interrupt.class,
+            request -> {
+              interrupt();
+              return reply(request.replyTo());
+            })
+        .build();
+  }
+
+  private Behavior<JobCommand> reply(ActorRef<JobReply> replyTo) {
+    // A result is read from the store, and may not fit in a message between servers.
+    boolean isOver = result.isDone();
+    replyTo.tell(new JobReply(isOver, isOver ? "" : document(false, null, this::writeProgress)));
+    return Behaviors.same();
   }
 
   @Override

@@ -85,18 +85,18 @@ public final class Jobs {
   public record Started(CompletionStage<?> result) {}
 
   /** Records a task and queues it. Completes once its status can be read. */
-  public CompletionStage<Started> start(StatusTask task) {
+  public CompletionStage<Started> start(ComputeTask task) {
     return start(task, () -> {});
   }
 
   /** The same for a task that stores more than its name. */
-  CompletionStage<Started> start(StatusTask task, Runnable writeOrder) {
+  CompletionStage<Started> start(ComputeTask task, Runnable writeOrder) {
     return CompletableFuture.runAsync(() -> create(task.name, writeOrder), blocking)
         .thenCompose(created -> run(task));
   }
 
   /** Queues a task that is recorded with this server as its owner. */
-  CompletionStage<Started> run(StatusTask task) {
+  CompletionStage<Started> run(ComputeTask task) {
     return serve(
             task.name,
             task.result.thenApply(status -> List.of(Row.of(Resource.STATUS, status))),

@@ -19,13 +19,9 @@ public final class ScoreTask extends ComputeTask implements ScoreJob.Supervisor 
   private final AtomicInteger playsDone = new AtomicInteger();
 
   public ScoreTask(String id, JobOrder order, JobResources resources, ScoreRequest request) {
-    super(name(id), "skew.job-dispatcher", id, order, resources);
+    super(JobKind.SCORE, id, order, resources);
     this.request = request;
     this.runner = resources.newRunner();
-  }
-
-  public static String name(String id) {
-    return "score " + id;
   }
 
   @Override

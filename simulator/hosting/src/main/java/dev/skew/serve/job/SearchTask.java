@@ -15,12 +15,8 @@ public final class SearchTask extends ComputeTask {
   private volatile boolean shouldEnd;
 
   public SearchTask(String id, JobOrder order, JobResources resources, SearchRequest request) {
-    super(name(id), "skew.search-dispatcher", id, order, resources);
+    super(JobKind.SEARCH, id, order, resources);
     this.request = request;
-  }
-
-  public static String name(String id) {
-    return "search " + id;
   }
 
   @Override

@@ -36,8 +36,6 @@ public final class TuningTask extends ComputeTask implements TuneListener {
   /** An export is stored with the status, so it gets no more runs once it has this size. */
   private static final int FULL_EXPORT_BYTES = 8 << 20;
 
-  private static final String NAME_PREFIX = "tuning ";
-
   /**
    * What a request asks of the server besides the report.
    *
@@ -89,7 +87,7 @@ public final class TuningTask extends ComputeTask implements TuneListener {
 
   /** Throws a {@link BadInputException} if there is nothing to tune. */
   TuningTask(String id, TuningSpec spec, TuneJob job, JobResources resources, TuningRunner runner) {
-    super(name(id), "skew.job-dispatcher", id, spec.order(), resources);
+    super(JobKind.TUNING, id, spec.order(), resources);
     this.spec = spec;
     this.job = job;
     this.runner = runner;
@@ -97,14 +95,6 @@ public final class TuningTask extends ComputeTask implements TuneListener {
     this.scenarioTexts = job.scenarioTexts();
     this.seeds = job.request().seeds().last() - job.request().seeds().first() + 1;
     this.counts = new Counts(job.initialRuns(), 0, 0, List.of());
-  }
-
-  public static String name(String id) {
-    return NAME_PREFIX + id;
-  }
-
-  static String id(String name) {
-    return name.substring(NAME_PREFIX.length());
   }
 
   @Override

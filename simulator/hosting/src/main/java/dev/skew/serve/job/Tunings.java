@@ -98,7 +98,7 @@ public final class Tunings {
     try {
       TuningSpec spec = StoredTuning.parse(order).readForReport(reader);
       return Optional.of(
-          new TuningTask(TuningTask.id(job.job()), spec, plan(spec), resources, runner));
+          new TuningTask(JobKind.TUNING.idOf(job.job()), spec, plan(spec), resources, runner));
     } catch (TuningMismatchException e) {
       abandon(job, String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {

@@ -1,10 +1,13 @@
 package dev.skew.serve.people;
 
-import java.util.Locale;
+import dev.skew.kernel.text.Keyword;
 import java.util.stream.Stream;
 
-/** What a person may do on a server. Each role includes those before it. */
-public enum PersonRole {
+/**
+ * What a person may do on a server. Each role includes those before it. Its label is its name in
+ * the API and in the journal.
+ */
+public enum PersonRole implements Keyword {
   /** Plays the course. */
   TRAINEE,
   /** Also uses all sandboxes, jobs and incidents, and sees the progress of everyone. */
@@ -25,11 +28,6 @@ public enum PersonRole {
             () ->
                 new IllegalArgumentException(
                     "expected trainee, trainer or admin, got '" + label + "'"));
-  }
-
-  /** The name in the API and in the journal. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT);
   }
 
   public boolean includes(PersonRole other) {

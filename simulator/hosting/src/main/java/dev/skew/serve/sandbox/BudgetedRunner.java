@@ -6,7 +6,10 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.simulation.TimedCommand;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -17,6 +20,15 @@ public record BudgetedRunner(MemoryBudget budget) implements SimulationRunner {
   @Override
   public Report run(RunRequest request, RunListener listener) {
     return runWhile(request, listener, () -> true).orElseThrow();
+  }
+
+  /** Replays a run up to a virtual time, without its later commands. */
+  public void replayUntil(RunRequest request, long untilNanos, RunListener listener) {
+    List<TimedCommand> commands =
+        request.commands().stream().filter(each -> each.atNanos() <= untilNanos).toList();
+    run(
+        new RunRequest(request.scenario(), request.seed(), commands, OptionalLong.of(untilNanos)),
+        listener);
   }
 
   /**

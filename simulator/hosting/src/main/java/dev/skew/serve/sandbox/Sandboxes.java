@@ -156,6 +156,15 @@ public final class Sandboxes {
     return last.thenApply(done -> results);
   }
 
+  /** Applies an action to all entries at once, and completes with the results in their order. */
+  public static <E, T> CompletionStage<List<T>> atOnce(
+      List<E> entries, Function<E, CompletionStage<T>> action) {
+    List<CompletableFuture<T>> all =
+        entries.stream().map(action).map(CompletionStage::toCompletableFuture).toList();
+    return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
+        .thenApply(done -> all.stream().map(CompletableFuture::join).toList());
+  }
+
   private static <T> CompletionStage<T> retry(Supplier<CompletionStage<T>> request, int attempts) {
     return retry(request, attempts, TimeoutException.class::isInstance);
   }

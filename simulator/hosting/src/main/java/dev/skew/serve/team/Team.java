@@ -1,5 +1,6 @@
 package dev.skew.serve.team;
 
+import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.training.maturity.Answers;
 import dev.skew.training.maturity.PastRun;
 import dev.skew.training.progress.Attempt;
@@ -7,7 +8,6 @@ import dev.skew.training.progress.FinishedLesson;
 import dev.skew.training.progress.Progress;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -72,14 +72,7 @@ public record Team(
 
   /** The progress of everyone who has finished a course drill, by name. */
   public CompletionStage<List<Progress>> trainees() {
-    return traineeNames()
-        .thenCompose(
-            names -> {
-              List<CompletableFuture<Progress>> all =
-                  names.stream().map(name -> progress(name).toCompletableFuture()).toList();
-              return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
-                  .thenApply(done -> all.stream().map(CompletableFuture::join).toList());
-            });
+    return traineeNames().thenCompose(names -> Sandboxes.atOnce(names, this::progress));
   }
 
   public CompletionStage<List<String>> traineeNames() {

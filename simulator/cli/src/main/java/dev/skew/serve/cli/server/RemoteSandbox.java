@@ -58,7 +58,7 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
   }
 
   public JsonNode get(String path) {
-    return sendForJson(request(path).GET().build());
+    return read(text(path));
   }
 
   public String text(String path) {
@@ -76,20 +76,15 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
    * @throws BadInputException with the server's reason if it rejects the request
    */
   public JsonNode post(String path, Map<String, ?> body) {
-    try {
-      return sendForJson(
-          request(path).POST(BodyPublishers.ofString(JSON.writeValueAsString(body))).build());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
+    return read(postText(path, JsonText.of(body)));
   }
 
   public JsonNode put(String path, String text) {
-    return sendForJson(request(path).PUT(BodyPublishers.ofString(text)).build());
+    return read(send(request(path).PUT(BodyPublishers.ofString(text)).build()));
   }
 
   public JsonNode delete(String path) {
-    return sendForJson(request(path).DELETE().build());
+    return read(send(request(path).DELETE().build()));
   }
 
   /** Empty if the server does not have the resource. */
@@ -143,10 +138,6 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
                 server.resolve(server.getRawPath().replaceFirst("/+$", "") + base + path))
             .timeout(REQUEST_TIMEOUT);
     return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
-  }
-
-  private JsonNode sendForJson(HttpRequest request) {
-    return read(send(request));
   }
 
   private String send(HttpRequest request) {

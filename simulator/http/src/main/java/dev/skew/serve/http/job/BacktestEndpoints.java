@@ -1,8 +1,5 @@
 package dev.skew.serve.http.job;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.history.BacktestRequest;
@@ -22,6 +19,7 @@ import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
 import dev.skew.serve.job.BacktestTask;
+import dev.skew.serve.job.JobKind;
 import dev.skew.serve.job.JobOrder;
 import dev.skew.serve.job.JobResources;
 import dev.skew.serve.job.Jobs;
@@ -41,8 +39,6 @@ import org.jspecify.annotations.Nullable;
 public record BacktestEndpoints(
     Jobs jobs, JobResources resources, HistorySources sources, Executor blocking) {
 
-  private static final String JOB = "/api/backtests/{backtest}";
-
   /** The body of {@code POST /api/backtests}; openapi.yaml describes the fields. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record BacktestBody(
@@ -53,7 +49,10 @@ public record BacktestEndpoints(
       @Nullable String interval) {}
 
   public List<Endpoint> all() {
-    return List.of(
+    return JobResponses.routes(
+        jobs,
+        JobKind.BACKTEST,
+        "/api/backtests/{backtest}",
         Access.SERVER.get(
             "/api/history-sources",
             call -> Responses.json(json -> json.put("sources", sources.names()))),
@@ -61,9 +60,7 @@ public record BacktestEndpoints(
             "/api/backtests",
             call ->
                 call.json(BacktestBody.class)
-                    .thenComposeAsync(body -> start(call, body), blocking)),
-        JobResponses.route(GET, JOB, id -> jobs.status(BacktestTask.name(id))),
-        JobResponses.route(DELETE, JOB, id -> jobs.cancel(BacktestTask.name(id))));
+                    .thenComposeAsync(body -> start(call, body), blocking)));
   }
 
   private CompletionStage<HttpResponse> start(Call call, BacktestBody body) {

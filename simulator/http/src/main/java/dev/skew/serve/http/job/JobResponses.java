@@ -4,11 +4,16 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.job.JobInterruptedException;
+import dev.skew.serve.job.JobKind;
+import dev.skew.serve.job.Jobs;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpMethod;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +32,14 @@ final class JobResponses {
         path,
         Endpoint.Access.SERVER,
         call -> of("application/json", document.apply(call.variable(variable))));
+  }
+
+  /** The given routes, and the two that read and cancel a job at its path. */
+  static List<Endpoint> routes(Jobs jobs, JobKind kind, String path, Endpoint... others) {
+    List<Endpoint> all = new ArrayList<>(List.of(others));
+    all.add(route(HttpMethods.GET, path, id -> jobs.status(kind.nameOf(id))));
+    all.add(route(HttpMethods.DELETE, path, id -> jobs.cancel(kind.nameOf(id))));
+    return all;
   }
 
   /** Reads the field {@code jobs}. */

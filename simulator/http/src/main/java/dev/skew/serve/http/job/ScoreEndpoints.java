@@ -1,8 +1,5 @@
 package dev.skew.serve.http.job;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.http.routing.Call;
@@ -11,6 +8,7 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.sandbox.SandboxFactory;
+import dev.skew.serve.job.JobKind;
 import dev.skew.serve.job.JobOrder;
 import dev.skew.serve.job.JobResources;
 import dev.skew.serve.job.Jobs;
@@ -39,7 +37,6 @@ public record ScoreEndpoints(
     Jobs jobs, JobResources resources, Course course, SandboxFactory factory, Executor blocking) {
 
   private static final String SCORES = "/api/scores";
-  private static final String JOB = SCORES + "/{score}";
   private static final String DEFAULT_NAME = "responder";
 
   /** Fewer than on the command line, because a server stores all scores in one document. */
@@ -58,13 +55,14 @@ public record ScoreEndpoints(
       @Nullable Integer jobs) {}
 
   public List<Endpoint> all() {
-    return List.of(
+    return JobResponses.routes(
+        jobs,
+        JobKind.SCORE,
+        SCORES + "/{score}",
         Access.SERVER.post(
             SCORES,
             call ->
-                call.json(ScoreBody.class).thenComposeAsync(body -> start(call, body), blocking)),
-        JobResponses.route(GET, JOB, id -> jobs.status(ScoreTask.name(id))),
-        JobResponses.route(DELETE, JOB, id -> jobs.cancel(ScoreTask.name(id))));
+                call.json(ScoreBody.class).thenComposeAsync(body -> start(call, body), blocking)));
   }
 
   private CompletionStage<HttpResponse> start(Call call, ScoreBody body) {

@@ -1,8 +1,5 @@
 package dev.skew.serve.http.job;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.alerts.SearchRequest;
@@ -21,6 +18,7 @@ import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.job.JobKind;
 import dev.skew.serve.job.JobOrder;
 import dev.skew.serve.job.JobResources;
 import dev.skew.serve.job.Jobs;
@@ -45,11 +43,11 @@ public record SearchEndpoints(
   private static final int DEFAULT_RUNS = 200;
 
   public List<Endpoint> all() {
-    return List.of(
-        Access.SERVER.post("/api/searches", SearchBody.class, this::start),
-        JobResponses.route(GET, "/api/searches/{search}", id -> jobs.status(SearchTask.name(id))),
-        JobResponses.route(
-            DELETE, "/api/searches/{search}", id -> jobs.cancel(SearchTask.name(id))));
+    return JobResponses.routes(
+        jobs,
+        JobKind.SEARCH,
+        "/api/searches/{search}",
+        Access.SERVER.post("/api/searches", SearchBody.class, this::start));
   }
 
   /**

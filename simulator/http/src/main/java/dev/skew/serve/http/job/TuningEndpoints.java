@@ -1,8 +1,5 @@
 package dev.skew.serve.http.job;
 
-import static org.apache.pekko.http.javadsl.model.HttpMethods.DELETE;
-import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.alerts.TuneJob;
 import dev.skew.alerts.TuneTarget;
@@ -19,9 +16,9 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Quotas;
 import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.job.JobKind;
 import dev.skew.serve.job.Jobs;
 import dev.skew.serve.job.TuningSpec;
-import dev.skew.serve.job.TuningTask;
 import dev.skew.serve.job.Tunings;
 import dev.skew.serve.sandbox.MonitoringNotes;
 import java.util.List;
@@ -39,17 +36,18 @@ public record TuningEndpoints(
   private static final int MAX_RUNS = 10_000;
 
   public List<Endpoint> all() {
-    return List.of(
+    return JobResponses.routes(
+        jobs,
+        JobKind.TUNING,
+        "/api/tunings/{tuning}",
         Access.SERVER.post("/api/tunings", this::start),
         Access.SERVER.post("/api/tuning-plans", this::plan),
-        JobResponses.route(GET, "/api/tunings/{tuning}", id -> jobs.status(TuningTask.name(id))),
-        JobResponses.route(DELETE, "/api/tunings/{tuning}", id -> jobs.cancel(TuningTask.name(id))),
         JobResponses.route(HttpMethods.POST, "/api/tunings/{tuning}/stop", this::stop));
   }
 
   /** Other tunings than maps ignore the interruption. */
   private CompletionStage<String> stop(String id) {
-    return jobs.interrupt(TuningTask.name(id))
+    return jobs.interrupt(JobKind.TUNING.nameOf(id))
         .thenApply(
             status -> {
               JsonNode fields = JsonText.parse(status);

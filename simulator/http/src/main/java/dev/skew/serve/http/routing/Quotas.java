@@ -1,9 +1,9 @@
 package dev.skew.serve.http.routing;
 
+import dev.skew.kernel.text.Keyword;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -11,14 +11,10 @@ import java.util.concurrent.CompletableFuture;
 /** Limits how much work one person can have in progress on this server. */
 public final class Quotas {
 
-  public enum Kind {
+  public enum Kind implements Keyword {
     STREAMS,
     JOBS,
     REPLAYS;
-
-    private String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
 
     /** The key under {@code skew.limits}. */
     String setting() {

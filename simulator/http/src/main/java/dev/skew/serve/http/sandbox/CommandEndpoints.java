@@ -15,6 +15,8 @@ import dev.skew.serve.sandbox.CommandResult;
 import dev.skew.serve.sandbox.SandboxCommands;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.sandbox.StoredCommand;
 import dev.skew.world.fault.EndFault;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
@@ -171,11 +173,9 @@ public record CommandEndpoints(CommandRateLimiter rate) {
 
   /** The scheduled ends of a canceled fault would name something that never existed. */
   private CompletionStage<HttpResponse> cancelEnds(Call call, String fault) {
-    return CompletableFuture.allOf(
-            call.sandbox().commands().stream()
-                .filter(each -> each.command().onlyEnds(fault))
-                .map(each -> cancel(call, each.id()).toCompletableFuture())
-                .toArray(CompletableFuture<?>[]::new))
+    List<StoredCommand> ends =
+        call.sandbox().commands().stream().filter(each -> each.command().onlyEnds(fault)).toList();
+    return Sandboxes.atOnce(ends, each -> cancel(call, each.id()))
         .thenApply(canceled -> Responses.noContent());
   }
 

@@ -65,12 +65,7 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
                 Attempt.of(
                     id, training.trainee(), training.course(), drill, sandbox.plan().seed(), json))
         .thenCombine(namesInProgress(sandbox.activity().team()), training::credit)
-        .thenCompose(
-            attempts ->
-                CompletableFuture.allOf(
-                    attempts.stream()
-                        .map(each -> team.add(each).toCompletableFuture())
-                        .toArray(CompletableFuture<?>[]::new)));
+        .thenCompose(attempts -> Sandboxes.atOnce(attempts, each -> team.add(each)));
   }
 
   /** A guest adds to their earlier progress, however they have spelled their name this time. */

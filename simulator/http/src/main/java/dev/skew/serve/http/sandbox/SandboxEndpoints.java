@@ -36,6 +36,7 @@ import dev.skew.serve.sandbox.Pace;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.SandboxStatus;
+import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.training.course.Course;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.Quantities;
@@ -46,7 +47,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -249,17 +249,8 @@ public record SandboxEndpoints(
     return archiver
         .sandboxes()
         .list()
-        .thenCompose(all -> list(all.stream().filter(isVisible).toList()));
-  }
-
-  private CompletionStage<HttpResponse> list(List<Directory.Entry> entries) {
-    List<CompletableFuture<JsonObject.Fields>> rows =
-        entries.stream().map(entry -> row(entry).toCompletableFuture()).toList();
-    return CompletableFuture.allOf(rows.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            inspected ->
-                Bodies.json(
-                    json -> json.put("sandboxes", rows.stream().map(CompletableFuture::join))));
+        .thenCompose(all -> Sandboxes.atOnce(all.stream().filter(isVisible).toList(), this::row))
+        .thenApply(rows -> Bodies.json(json -> json.put("sandboxes", rows)));
   }
 
   private CompletionStage<JsonObject.Fields> row(Directory.Entry entry) {

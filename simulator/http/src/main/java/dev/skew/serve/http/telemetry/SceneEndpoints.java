@@ -167,13 +167,7 @@ public record SceneEndpoints(BudgetedRunner runner, Executor blocking) {
     if (untilNanos <= fromNanos) {
       return past;
     }
-    runner.run(
-        new RunRequest(
-            request.scenario(),
-            request.seed(),
-            request.commands().stream().filter(each -> each.atNanos() <= untilNanos).toList(),
-            OptionalLong.of(untilNanos)),
-        new Replay(past, fromNanos));
+    runner.replayUntil(request, untilNanos, new Replay(past, fromNanos));
     return past;
   }
 

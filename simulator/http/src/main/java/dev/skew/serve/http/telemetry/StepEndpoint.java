@@ -78,13 +78,7 @@ record StepEndpoint(BudgetedRunner runner, Executor blocking) {
     long untilNanos = Math.min(query.untilNanos(), origin.endNanos());
     StepRecorder recorder = new StepRecorder(request.scenario(), query);
     if (untilNanos > 0) {
-      runner.run(
-          new RunRequest(
-              request.scenario(),
-              request.seed(),
-              request.commands().stream().filter(each -> each.atNanos() <= untilNanos).toList(),
-              OptionalLong.of(untilNanos)),
-          recorder);
+      runner.replayUntil(request, untilNanos, recorder);
     }
     return recorder.steps();
   }
