@@ -13,6 +13,7 @@ import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.ReplicationFault;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.nemesis.PlannedEntry;
 import java.util.ArrayList;
@@ -45,6 +46,9 @@ final class ExperimentCheck {
   /** The first unexpected refusal of a fault, for each entry or command. */
   private final Map<String, FaultEvent.Refused> refused = new LinkedHashMap<>();
 
+  /** The first fault with a neutral amount, for each entry or command. */
+  private final Map<String, FaultEvent> neutral = new LinkedHashMap<>();
+
   ExperimentCheck(RunRequest request, RunCommands commands) {
     this.scenario = request.scenario();
     this.commands = commands;
@@ -64,7 +68,9 @@ final class ExperimentCheck {
     if (!isFault(event.command().fault())) {
       return;
     }
-    if (event instanceof FaultEvent.Injected) {
+    if (event instanceof FaultEvent.Injected && isWithoutEffect(event.command().fault())) {
+      neutral.putIfAbsent(event.entry(), event);
+    } else if (event instanceof FaultEvent.Injected) {
       injected.add(event.entry());
       injectedKinds.add(kindOf(event));
     } else if (hasFailed && event instanceof FaultEvent.Refused refusal) {
@@ -74,6 +80,33 @@ final class ExperimentCheck {
 
   private static boolean isFault(Fault fault) {
     return !fault.isRemedy() && !fault.isOperatorAct() && !fault.isTelemetryOnly();
+  }
+
+  /**
+   * Most amounts combine with the earlier ones. Two replace them, so a neutral one can end them.
+   */
+  private boolean isWithoutEffect(Fault fault) {
+    boolean followsItsKind = injectedKinds.contains(fault.getClass());
+    if (fault instanceof ReplicationFault.Throttle) {
+      boolean isDelayed = followsItsKind || !scenario.machinery().replication().throttle().isZero();
+      return fault.isNeutral() && !isDelayed;
+    }
+    return fault.isNeutral() && !(fault instanceof Fault.Workload && followsItsKind);
+  }
+
+  /** The faults that started, but whose amount cannot harm anything. */
+  List<ExpectationResult> neutralFaults() {
+    if (!ModelFeature.FAULTS_NEED_EFFECT.isIn(scenario.model())) {
+      return List.of();
+    }
+    CheckResult result =
+        CheckResult.inconclusive(
+            "its amount changes nothing", "give another amount, or end a fault with chaos end");
+    return neutral.values().stream()
+        .filter(each -> !injected.contains(each.entry()) && isEssential(each))
+        .map(each -> undecided("the fault has an effect: " + each.description(), result))
+        .distinct()
+        .toList();
   }
 
   /** The faults that never started, although nothing is wrong with their commands. */
@@ -100,12 +133,12 @@ final class ExperimentCheck {
     return event.command().fault().getClass();
   }
 
-  /** A client is told of a refusal at once, and can try that kind of fault again. */
-  private boolean isEssential(FaultEvent.Refused refusal) {
-    String entry = refusal.entry();
+  /** A client can try a kind of fault again, whereas a timeline is fixed. */
+  private boolean isEssential(FaultEvent attempt) {
+    String entry = attempt.entry();
     Optional<TimedCommand> command = commands.executedAs(entry);
     return command.isPresent()
-        ? !command.get().byResponder() && !injectedKinds.contains(kindOf(refusal))
+        ? !command.get().byResponder() && !injectedKinds.contains(kindOf(attempt))
         : planned.stream().anyMatch(each -> each.name().equals(entry));
   }
 

@@ -349,6 +349,7 @@ public final class Run implements AutoCloseable {
     results.addAll(story.expectations());
     results.addAll(AutoRemediator.unknownAlerts(scenario));
     results.addAll(experiment.refusedFaults(refusals()));
+    results.addAll(experiment.neutralFaults());
     if (!stopped && !isEndedByListener && atNanos < scenario.duration().toNanos()) {
       experiment.earlyStop(atNanos, invariants.areEnforced()).ifPresent(results::add);
     }

@@ -38,6 +38,11 @@ public interface Fault {
     return false;
   }
 
+  /** Whether its amount is the healthy one, such as a factor of 1, so that it harms nothing. */
+  default boolean isNeutral() {
+    return false;
+  }
+
   /** Whether it deletes all data of the servers that it selects. */
   default boolean erasesData() {
     return false;
@@ -106,6 +111,11 @@ public interface Fault {
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.onWorkload(this);
+    }
+
+    @Override
+    public boolean isNeutral() {
+      return factor == 1;
     }
   }
 

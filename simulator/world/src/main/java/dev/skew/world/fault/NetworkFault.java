@@ -94,6 +94,11 @@ public sealed interface NetworkFault extends Fault {
     public Fault withoutCause() {
       return new Delay(latency, jitter, correlation, spread, reach.withCause(Cause.AUTO));
     }
+
+    @Override
+    public boolean isNeutral() {
+      return latency.isZero() && jitter.isZero();
+    }
   }
 
   /**
@@ -131,6 +136,11 @@ public sealed interface NetworkFault extends Fault {
     public boolean isIndependent() {
       return correlation == 0 && burst == 1;
     }
+
+    @Override
+    public boolean isNeutral() {
+      return probability == 0;
+    }
   }
 
   /** Packets arrive twice. */
@@ -149,6 +159,11 @@ public sealed interface NetworkFault extends Fault {
     @Override
     public Fault withoutCause() {
       return new Duplicate(probability, correlation, reach.withCause(Cause.AUTO));
+    }
+
+    @Override
+    public boolean isNeutral() {
+      return probability == 0;
     }
   }
 
@@ -177,6 +192,11 @@ public sealed interface NetworkFault extends Fault {
     public Fault withoutCause() {
       return new Reorder(probability, correlation, gap, reach.withCause(Cause.AUTO));
     }
+
+    @Override
+    public boolean isNeutral() {
+      return probability == 0;
+    }
   }
 
   /** Flips a bit in packets, which fails their checksum. */
@@ -195,6 +215,11 @@ public sealed interface NetworkFault extends Fault {
     @Override
     public Fault withoutCause() {
       return new Corrupt(probability, correlation, reach.withCause(Cause.AUTO));
+    }
+
+    @Override
+    public boolean isNeutral() {
+      return probability == 0;
     }
   }
 

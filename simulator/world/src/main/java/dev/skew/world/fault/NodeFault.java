@@ -106,6 +106,11 @@ public sealed interface NodeFault extends Fault {
     public <R> R acceptNode(Handler<R> handler) {
       return handler.onSlow(this);
     }
+
+    @Override
+    public boolean isNeutral() {
+      return factor == 1;
+    }
   }
 
   /**

@@ -49,6 +49,11 @@ public sealed interface ReplicationFault extends Fault {
     public boolean isDoneAtOnce() {
       return false;
     }
+
+    @Override
+    public boolean isNeutral() {
+      return latency.isZero();
+    }
   }
 
   /** {@code STOP REPLICA}; the threads start again when the fault ends, or by a start. */

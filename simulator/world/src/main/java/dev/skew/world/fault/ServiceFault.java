@@ -131,6 +131,11 @@ public sealed interface ServiceFault extends Fault {
     public <R> R acceptService(Handler<R> handler) {
       return handler.onSlow(this);
     }
+
+    @Override
+    public boolean isNeutral() {
+      return factor == 1;
+    }
   }
 
   /**

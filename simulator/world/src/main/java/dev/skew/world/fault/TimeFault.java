@@ -69,6 +69,11 @@ public sealed interface TimeFault extends Fault {
     public <R> R acceptTime(Handler<R> handler) {
       return handler.onDrift(this);
     }
+
+    @Override
+    public boolean isNeutral() {
+      return ppm == 0;
+    }
   }
 
   /**
@@ -81,6 +86,11 @@ public sealed interface TimeFault extends Fault {
     @Override
     public <R> R acceptTime(Handler<R> handler) {
       return handler.onJump(this);
+    }
+
+    @Override
+    public boolean isNeutral() {
+      return by.isZero();
     }
   }
 

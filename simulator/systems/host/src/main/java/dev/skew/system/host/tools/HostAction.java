@@ -104,6 +104,11 @@ public interface HostAction extends Fault {
       return target == Firewall.Target.ACCEPT;
     }
 
+    @Override
+    public boolean isNeutral() {
+      return probability == 0;
+    }
+
     public NetworkFault effect() {
       return probability == 1
           ? new NetworkFault.Partition(Reach.BOTH_WAYS)

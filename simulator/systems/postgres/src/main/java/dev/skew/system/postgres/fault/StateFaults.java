@@ -41,6 +41,11 @@ public final class StateFaults {
     public Strain strain() {
       return Strain.FAILING;
     }
+
+    @Override
+    public boolean isNeutral() {
+      return share == 0;
+    }
   }
 
   public record ArchiveFailure() implements PostgresFault.Contention {}
