@@ -11,4 +11,5 @@ import java.util.Optional;
  * @param alerts empty if there were no rules
  * @param audit which rules the run tested; empty if there were none
  */
-public record Branch(Report report, AlertHistory alerts, Optional<AlertAudit> audit) {}
+public record Branch(
+    Report report, AlertHistory alerts, Optional<AlertAudit> audit, ServedRequests served) {}

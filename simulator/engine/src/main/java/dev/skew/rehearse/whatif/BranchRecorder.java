@@ -36,6 +36,7 @@ final class BranchRecorder implements RunListener {
   private final @Nullable Monitoring monitoring;
   private final Supplier<Consumer<Checkpoint>> progressFactory;
   private final List<Checkpoint> checkpoints = new ArrayList<>();
+  private final ServedRequests served = new ServedRequests();
   private Consumer<Checkpoint> progress = checkpoint -> {};
   private TraceListener trace = (atNanos, event) -> {};
   private List<Onlooker> onlookers = List.of();
@@ -63,18 +64,20 @@ final class BranchRecorder implements RunListener {
     trace = listener;
     progress = progressFactory.get();
     if (monitoring == null) {
-      branch = new Branch(runner.run(request, this), AlertHistory.NONE, Optional.empty());
+      Report report = runner.run(request, new Listeners(List.of(served, this)));
+      branch = new Branch(report, AlertHistory.NONE, Optional.empty(), served);
       return;
     }
     RuleErrors errors = new RuleErrors(monitoring);
     onlookers = List.of(errors);
-    Report report = runner.run(request, new Listeners(List.of(monitoring, alerting, this)));
+    Report report = runner.run(request, new Listeners(List.of(monitoring, alerting, served, this)));
     long endNanos = report.virtualNanos();
     branch =
         new Branch(
             report,
             monitoring.alerts(alerting.routingFor(request.scenario()), silences, endNanos),
-            Optional.of(new AlertAudit(monitoring, alerting, errors, endNanos)));
+            Optional.of(new AlertAudit(monitoring, alerting, errors, endNanos)),
+            served);
   }
 
   Branch branch() {

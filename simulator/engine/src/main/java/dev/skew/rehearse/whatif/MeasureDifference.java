@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param base its value in the baseline; null if not measured
  * @param forked its value in the fork; null if not measured
+ * @param canBeBetter whether the fork has the evidence for a gain; see {@link ServedRequests}
  */
-public record MeasureDifference(String name, @Nullable Number base, @Nullable Number forked) {
+public record MeasureDifference(
+    String name, @Nullable Number base, @Nullable Number forked, boolean canBeBetter) {
 
   /** A smaller difference can result from message timing alone. */
   private static final double NOTABLE_FRACTION = 0.1;
@@ -50,14 +52,14 @@ public record MeasureDifference(String name, @Nullable Number base, @Nullable Nu
           Measure.WRITES_FROZEN);
 
   /** All differing measures, sorted by name. */
-  public static List<MeasureDifference> between(Report base, Report forked) {
+  public static List<MeasureDifference> between(Report base, Report forked, boolean canBeBetter) {
     Map<String, Number> ours = base.measures();
     Map<String, Number> theirs = forked.measures();
     Set<String> names = new TreeSet<>(ours.keySet());
     names.addAll(theirs.keySet());
     return names.stream()
         .filter(name -> !Objects.equals(ours.get(name), theirs.get(name)))
-        .map(name -> new MeasureDifference(name, ours.get(name), theirs.get(name)))
+        .map(name -> new MeasureDifference(name, ours.get(name), theirs.get(name), canBeBetter))
         .toList();
   }
 
@@ -73,7 +75,10 @@ public record MeasureDifference(String name, @Nullable Number base, @Nullable Nu
       return Change.OTHER;
     }
     boolean isMore = forked.doubleValue() > base.doubleValue();
-    return isMore == isIn(MORE_IS_BETTER) ? Change.BETTER : Change.WORSE;
+    if (isMore != isIn(MORE_IS_BETTER)) {
+      return Change.WORSE;
+    }
+    return canBeBetter ? Change.BETTER : Change.OTHER;
   }
 
   private boolean isIn(Set<Measure> measures) {

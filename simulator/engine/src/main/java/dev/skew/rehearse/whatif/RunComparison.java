@@ -48,7 +48,12 @@ public record RunComparison(
 
   /** All differing measures, sorted by name. */
   public List<MeasureDifference> measures() {
-    return MeasureDifference.between(base.report(), forked.report());
+    return MeasureDifference.between(base.report(), forked.report(), canBeBetter());
+  }
+
+  /** Whether the branch has the evidence for any gain. */
+  public boolean canBeBetter() {
+    return forked.served().canShowGainOver(base.served(), fork.firstChangeNanos());
   }
 
   /** Faults, repairs and violations that occurred in one branch only, or at another time. */

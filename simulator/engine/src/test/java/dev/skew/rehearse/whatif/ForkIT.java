@@ -10,7 +10,9 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.rehearse.whatif.MeasureDifference.Change;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +33,16 @@ class ForkIT {
         - { at: 12s, fault: chaos node crash --nodes 1 --duration 2s }
         - { at: 12s, fault: chaos node crash --nodes 1 --duration 2s }
         - { id: beat, at: 4s, every: 7s, fault: chaos network delay --latency 1ms --duration 1s }
+      """;
+
+  private static final String FAILING_CALLS =
+      """
+      name: calls
+      duration: 20s
+      topology: { nodes: [{ role: service, service: web }, { role: service, service: api }] }
+      services: { graph: [{ name: web }, { name: api }], edges: [{ from: web, to: api }] }
+      workloads: [{ name: users, target: services, open: { rate: 10/s } }]
+      timeline: [{ at: 5s, fault: chaos service fail --service api }]
       """;
 
   private static final TimedCommand RESTART = at(20, "chaos node restart --nodes 1");
@@ -139,6 +151,23 @@ class ForkIT {
     assertThat(injections(comparison.forked(), "ended: chaos node pause --nodes etcd-1"))
         .hasSize(1);
     assertThat(injections(comparison.forked(), "ended: chaos node slow")).isEmpty();
+  }
+
+  @Test
+  void aBranchThatServesNothingIsNotBetter() throws ForkException {
+    assertThat(changeOfAttempts("chaos node crash --nodes all")).isEqualTo(Change.OTHER);
+    assertThat(changeOfAttempts("chaos workload --factor 0")).isEqualTo(Change.OTHER);
+    assertThat(changeOfAttempts("chaos clear")).isEqualTo(Change.BETTER);
+  }
+
+  private static Change changeOfAttempts(String command) throws ForkException {
+    RunRequest failing = RunRequest.of(TestScenarios.read(FAILING_CALLS), 1);
+    Fork fork = Fork.of(failing, seconds(6), List.of(at(6, command)), List.of());
+    return compare(fork).measures().stream()
+        .filter(each -> each.name().equals("attempt-success"))
+        .findFirst()
+        .orElseThrow()
+        .change();
   }
 
   @Test

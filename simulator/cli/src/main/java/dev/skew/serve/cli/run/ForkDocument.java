@@ -96,6 +96,9 @@ final class ForkDocument {
               + worse.size()
               + " worse");
     }
+    if (!comparison.canBeBetter()) {
+      opening.result("           No measure counts as better: too few requests were served.");
+    }
     if (!worse.isEmpty()) {
       opening.fix("Weigh what the branch makes worse: " + Listing.of(worse, MAX_NAMES) + ".");
     }

@@ -23,6 +23,7 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.whatif.ServedRequests;
 import dev.skew.runs.report.RunOverview;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.world.fault.TimelineEntry;
@@ -40,6 +41,7 @@ record MonitoredRun(
     RunOverview overview,
     AlertAudit audit,
     ImpactRecorder impact,
+    ServedRequests served,
     RunRequest request) {
 
   /** With the built-in rules. */
@@ -64,11 +66,13 @@ record MonitoredRun(
             return List.of(errors);
           }
         };
+    ServedRequests served = new ServedRequests();
     Report report =
-        runner.run(request, new Listeners(List.of(monitoring, errorWatch, overview, impact)));
+        runner.run(
+            request, new Listeners(List.of(monitoring, errorWatch, overview, impact, served)));
     AlertingConfig routed = ReplayRouting.routed(alerting, request.scenario());
     AlertAudit audit = new AlertAudit(monitoring, routed, errors, report.virtualNanos());
-    return new MonitoredRun(report, monitoring, overview, audit, impact, request);
+    return new MonitoredRun(report, monitoring, overview, audit, impact, served, request);
   }
 
   /** May simulate once more. */

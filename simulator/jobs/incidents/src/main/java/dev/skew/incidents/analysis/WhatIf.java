@@ -218,6 +218,7 @@ public record WhatIf(
       warnings.add("The runs ended at different times, so their measures are not compared");
     }
 
+    boolean canBeBetter = second.served().canShowGainOver(first.served(), first.faultNanos());
     String verdict =
         isComparable ? verdict(incident, first, second, sooner) : "The runs cannot be compared.";
     return new WhatIf(
@@ -229,7 +230,7 @@ public record WhatIf(
         newNanos.entrySet().stream()
             .map(each -> Move.of(each.getKey(), each.getValue(), first))
             .toList(),
-        MeasureDifference.between(first.report(), second.report()).stream()
+        MeasureDifference.between(first.report(), second.report(), canBeBetter).stream()
             .filter(each -> isComparable)
             .sorted(Comparator.comparing(each -> each.change() == MeasureDifference.Change.OTHER))
             .map(WhatIf::difference)
