@@ -6,6 +6,7 @@ import dev.skew.rehearse.drill.Grade;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.Score.CategoryGrade;
 import dev.skew.rehearse.run.Run;
+import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
@@ -14,6 +15,7 @@ import dev.skew.rehearse.whatif.Fork;
 import dev.skew.rehearse.whatif.ForkException;
 import dev.skew.rehearse.whatif.MeasureDifference;
 import dev.skew.rehearse.whatif.MeasureDifference.Change;
+import dev.skew.rehearse.whatif.ServedRequests;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.ArrayList;
@@ -63,13 +65,15 @@ public record ActionImpact(
    *
    * @param report the report of the actual drill
    * @param played the monitor of the actual drill
+   * @param served the requests of the actual drill
    */
   static List<ActionImpact> ofAll(
       SimulationRunner runner,
       RunRequest request,
       DrillLog log,
       Report report,
-      DrillMonitor played) {
+      DrillMonitor played,
+      ServedRequests served) {
     Score score = Score.of(played, report, log);
     List<ActionImpact> impacts = new ArrayList<>();
     for (int i = 0; i < request.commands().size() && impacts.size() < MAX_ACTIONS; i++) {
@@ -83,12 +87,13 @@ public record ActionImpact(
         monitor.keepOpenUntil(Long.MAX_VALUE);
         monitor.reuseUnattendedRunOf(played);
         monitor.reusePagesOf(played);
-        Report other = runner.run(without, monitor);
+        ServedRequests servedWithout = new ServedRequests();
+        Report other = runner.run(without, new Listeners(List.of(monitor, servedWithout)));
         impacts.add(
             new ActionImpact(
                 action,
                 medals(score.earned(), Score.of(monitor, other, reducedLog).earned()),
-                measures(report, other)));
+                measures(report, other, served.canShowGainOver(servedWithout, action.atNanos()))));
       }
     }
     return impacts;
@@ -128,8 +133,10 @@ public record ActionImpact(
     return differences;
   }
 
-  private static List<MeasureDifference> measures(Report with, Report without) {
-    return MeasureDifference.between(with, without).stream()
+  /** The action has helped if a measure is worse without it, which needs evidence. */
+  private static List<MeasureDifference> measures(Report with, Report without, boolean canHelp) {
+    return MeasureDifference.between(with, without, /* canBeBetter= */ true).stream()
+        .filter(each -> canHelp || each.change() != Change.WORSE)
         .filter(MeasureDifference::isNotable)
         .filter(each -> each.change() != Change.OTHER)
         .sorted(Comparator.comparingDouble(MeasureDifference::relativeSize).reversed())

@@ -27,12 +27,13 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.rehearse.whatif.ServedRequests;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The debrief of a drill.
@@ -155,31 +156,41 @@ public record Review(
     Monitoring monitoring = new Monitoring(request, alerting.rules());
     monitor.follow(monitoring, alerting);
     ReplayObserver observer = new ReplayObserver(request, log);
+    ServedRequests served = new ServedRequests();
     Report report =
-        runner.run(request, new Listeners(List.of(monitor, monitoring, alerting, observer)));
+        runner.run(
+            request, new Listeners(List.of(monitor, monitoring, alerting, observer, served)));
     AlertHistory alerts = monitoring.alerts(alerting, report.virtualNanos());
     Score score = Score.of(monitor, report, log);
     Routing routing = alerting.routingFor(request.scenario());
     List<Callout> pages =
         Callout.pages(
             Callouts.alerts(monitoring, routing, report.virtualNanos()), routing, Long.MIN_VALUE);
+    Observations observations = observer.result(monitor, pages, report.virtualNanos());
+    List<Event> events = new ArrayList<>();
+    report.timeline().stream()
+        .filter(each -> each.level() != Report.Level.NOTE)
+        .forEach(each -> events.add(event(each, request.commands(), log)));
+    observations.changes().forEach(each -> failure(each).ifPresent(events::add));
+    events.addAll(alertEvents(alerts, routing, alerting.routing().isPresent()));
     return new Review(
         request,
         report,
         score,
-        timeline(
-            Stream.concat(
-                    report.timeline().stream()
-                        .filter(each -> each.level() != Report.Level.NOTE)
-                        .map(each -> event(each, request.commands(), log)),
-                    alertEvents(alerts, routing, alerting.routing().isPresent()).stream())
-                .toList(),
-            score),
+        timeline(events, score),
         signals(request, monitor.faults(), alerts, pages, log),
-        withImpacts ? ActionImpact.ofAll(runner, request, log, report, monitor) : List.of(),
+        withImpacts ? ActionImpact.ofAll(runner, request, log, report, monitor, served) : List.of(),
         log.typed(),
         List.of(),
-        observer.result(monitor, pages, report.virtualNanos()));
+        observations);
+  }
+
+  /** The entry for a command that was refused or has failed. */
+  private static Optional<Event> failure(Change change) {
+    return change
+        .failure()
+        .map(reason -> "failed: %s: %s".formatted(change.words(), reason.strip()))
+        .map(text -> new Event(change.atNanos(), Source.DONE, text));
   }
 
   private static List<EarliestSignal> signals(
