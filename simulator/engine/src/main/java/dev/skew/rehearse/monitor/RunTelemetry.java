@@ -8,6 +8,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleOutputOverlay;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.history.RecordedHistory;
+import dev.skew.observe.pager.Silence;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -49,6 +50,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
   private final Map<Labels, ScrapedTarget> targets = new TreeMap<>();
   private final KeptSeries.PastValues pastValues = new KeptSeries.PastValues();
   private Downtime downtime = Downtime.NONE;
+  private List<Silence> silences = List.of();
 
   private RunTelemetry(
       RunRequest request, Map<String, Boolean> demand, long startMillis, long historyMillis) {
@@ -121,6 +123,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
       }
       monitoring.allTargets().forEach(run::add);
       run.downtime = monitoring.downtime();
+      run.silences = monitoring.cluster().silences().forPager(monitoring.millisAt(0), any -> true);
       return run;
     }
   }
@@ -154,6 +157,8 @@ public final class RunTelemetry implements ScrapedTarget.Index {
                 () ->
                     new Downtime.Period(
                         Downtime.Server.valueOf(in.text()), in.number(), in.number())));
+    run.silences =
+        in.list(() -> new Silence(Silence.parseMatchers(in.text()), in.number(), in.number()));
     return Optional.of(run);
   }
 
@@ -178,6 +183,12 @@ public final class RunTelemetry implements ScrapedTarget.Index {
         downtime.periods(),
         each ->
             out.text(each.server().name()).number(each.fromMillis()).number(each.untilMillis()));
+    out.list(
+        silences,
+        each ->
+            out.text(Silence.formatMatchers(each.matchers()))
+                .number(each.fromMillis())
+                .number(each.toMillis()));
   }
 
   private void add(KeptSeries kept) {
@@ -196,6 +207,11 @@ public final class RunTelemetry implements ScrapedTarget.Index {
    */
   public boolean isComplete() {
     return pastValues.isComplete();
+  }
+
+  /** The silences that the commands of the run have created. */
+  public List<Silence> silences() {
+    return silences;
   }
 
   /** When the run begins, since the epoch. */

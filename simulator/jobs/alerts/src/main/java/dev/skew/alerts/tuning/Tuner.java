@@ -349,7 +349,6 @@ public final class Tuner {
     Completion completion = isPartial ? map.orElseThrow().unfinished() : Completion.COMPLETE;
     List<Note> notes = new ArrayList<>(filled.notesWithWarnings(usable, runner));
     notes.addAll(waitingSteps.notes(setup.seeds()));
-    setup.experiments().forEach(each -> each.noteOnSilences().ifPresent(notes::add));
     return new TuningAnalysis(
             evaluators,
             new TuningAnalysis.Evidence(usable, history, completion),

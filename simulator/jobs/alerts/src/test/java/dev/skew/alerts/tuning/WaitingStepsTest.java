@@ -8,6 +8,7 @@ import dev.skew.map.trial.Note;
 import dev.skew.map.trial.RunSources;
 import dev.skew.map.trial.WaitingSteps;
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.simulation.TestScenarios;
@@ -87,12 +88,18 @@ class WaitingStepsTest {
   }
 
   @Test
-  void aSilenceThatIsNotAppliedIsNamed() throws Exception {
-    String silence = "  - { at: 1s, command: chaos silence add --matchers job=mysql --for 5m }";
+  void anAlertThatTheTimelineSilencesDoesNotPage() throws Exception {
+    String story = STORY.replace("duration: 2m", "duration: 4m");
+    String silence = "  - { at: 1s, command: chaos silence add --matchers alertname=%s --for 5m }";
 
-    assertThat(tune(STORY + silence).notes())
-        .extracting(Note::text)
-        .anyMatch(each -> each.contains("silences of its timeline are not applied"));
+    var silenced = tune(story + silence.formatted("AllServersDown")).rules().get(0);
+    var other = tune(story + silence.formatted("Other")).rules().get(0);
+
+    assertThat(other.delivery().paged().detectsAnything()).isTrue();
+    assertThat(silenced.delivery().paged().detectsAnything()).isFalse();
+    assertThat(silenced.delivery().problems())
+        .extracting(Undelivered::cause)
+        .containsOnly(Undelivered.Cause.SILENCED);
   }
 
   @Test

@@ -4,7 +4,6 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StepRole;
 import dev.skew.rehearse.scenario.Story;
 import dev.skew.rehearse.scenario.Workload;
-import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.world.fault.EndFault;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
@@ -104,20 +103,6 @@ public record Experiment(
     return entry.script().steps().stream()
         .flatMap(step -> FaultTypes.classify(step.command().fault()).stream())
         .findFirst();
-  }
-
-  /** A caveat if its timeline has a silence, because a tuning judges alerts without silences. */
-  public Optional<Note> noteOnSilences() {
-    return scenario.timeline().stream()
-        .flatMap(entry -> entry.script().steps().stream())
-        .filter(step -> step.command().fault() instanceof SilenceAction.Add)
-        .findFirst()
-        .map(
-            step ->
-                Note.caveat(
-                    scenario.name()
-                        + ": the silences of its timeline are not applied, so an alert that pages"
-                        + " here can be silenced there; skew run shows who is paged despite them"));
   }
 
   /** Why it has no faults, and what to do about it. */

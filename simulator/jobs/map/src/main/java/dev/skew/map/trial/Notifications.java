@@ -46,15 +46,12 @@ final class Notifications {
   private record SentAlert(int serial, Labels labels) {}
 
   /** Takes the transitions of each alerting rule of the rule set. */
-  Notifications(
-      RuleSet ruleSet,
-      List<List<AlertTransition>> evaluated,
-      long startMillis,
-      long endMillis,
-      Downtime downtime) {
+  Notifications(RuleSet ruleSet, List<List<AlertTransition>> evaluated, RunSeries run) {
     this.ruleSet = ruleSet;
-    this.startMillis = startMillis;
-    Dispatch dispatch = new Dispatch(ruleSet.routing(), downtime);
+    this.startMillis = run.startMillis();
+    long endMillis = run.routedUntilMillis();
+    Downtime downtime = run.setup().downtime();
+    Dispatch dispatch = new Dispatch(ruleSet.routing(), downtime).addSilences(run.silences());
     for (int rule = 0; rule < evaluated.size(); rule++) {
       List<AlertTransition> received = downtime.asReceived(evaluated.get(rule), endMillis);
       List<Firing> own = Firing.in(received);

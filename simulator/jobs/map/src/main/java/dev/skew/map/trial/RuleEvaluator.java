@@ -177,13 +177,7 @@ public final class RuleEvaluator {
     RunSeries run = results.get(0).run(); // all views of a run have the same times
     List<List<AlertTransition>> transitions =
         results.stream().map(AlertResult::transitions).toList();
-    Notifications notifications =
-        new Notifications(
-            ruleSet,
-            transitions,
-            run.startMillis(),
-            run.routedUntilMillis(),
-            run.setup().downtime());
+    Notifications notifications = new Notifications(ruleSet, transitions, run);
     List<Observation> observations = new ArrayList<>();
     for (int i = 0; i < results.size(); i++) {
       observations.add(observation(results.get(i), notifications, i));

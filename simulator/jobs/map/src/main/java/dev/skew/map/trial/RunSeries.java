@@ -3,6 +3,7 @@ package dev.skew.map.trial;
 import dev.skew.judge.evidence.Episode;
 import dev.skew.judge.evidence.Evidence;
 import dev.skew.observe.alert.RuleSetup;
+import dev.skew.observe.pager.Silence;
 import dev.skew.observe.telemetry.Labels;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +19,14 @@ record RunSeries(
     List<Labels> series,
     Map<String, Long> scrapeMillisByJob,
     Evidence evidence,
-    long routedUntilMillis) {
+    long routedUntilMillis,
+    List<Silence> silences) {
 
   /** Discards the output of rules, so that evaluating one cannot affect another. */
   RunSeries readOnly() {
     RuleSetup discarding = setup.with(setup.source(), (labels, at, value) -> {});
-    return new RunSeries(discarding, series, scrapeMillisByJob, evidence, routedUntilMillis);
+    return new RunSeries(
+        discarding, series, scrapeMillisByJob, evidence, routedUntilMillis, silences);
   }
 
   long startMillis() {

@@ -239,7 +239,8 @@ public final class TrialRunner {
               view.labels(telemetry.series(), telemetry),
               scrapes,
               new Evidence(setup.source(), range, episodes),
-              end);
+              end,
+              telemetry.silences());
         };
 
     List<TrialOutcome.RuleSetResult> results = new ArrayList<>();

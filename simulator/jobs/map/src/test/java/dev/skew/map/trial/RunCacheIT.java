@@ -379,6 +379,7 @@ class RunCacheIT {
         series,
         scrapes,
         new Evidence(setup.source(), range, Episodes.NONE),
-        range.toMillis());
+        range.toMillis(),
+        List.of());
   }
 }
