@@ -160,8 +160,9 @@ public final class TuneJob {
             request.gate(),
             plan(),
             request.target().profile(),
-            request.effectiveRouting())
-        .with(tuner.examples(), wiring);
+            request.effectiveRouting(),
+            wiring)
+        .withExamples(tuner.examples());
   }
 
   /** Does the runs that another process orders for the same request. */

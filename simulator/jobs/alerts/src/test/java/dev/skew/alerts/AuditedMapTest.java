@@ -37,6 +37,32 @@ class AuditedMapTest {
               - { %4$s }
       """;
 
+  /** Nothing shows what is in the volume of the rules. */
+  private static final String COMPOSE =
+      """
+      services:
+        web: { image: example/web }
+        prometheus:
+          image: prom/prometheus
+          volumes: ["./prometheus.yml:/etc/prometheus/prometheus.yml:ro", "rules:/srv/rules"]
+        alertmanager: { image: prom/alertmanager }
+      volumes: { rules: {} }
+      """;
+
+  private static final String PROMETHEUS =
+      """
+      rule_files: [/srv/rules/*.rules]
+      alerting: { alertmanagers: [{ static_configs: [{ targets: ["alertmanager:9093"] }] }] }
+      scrape_configs: [{ job_name: web, static_configs: [{ targets: ["web:8080"] }] }]
+      """;
+
+  private static final String ALERTS =
+      """
+      groups:
+        - name: shop
+          rules: [{ alert: Down, labels: { severity: critical }, expr: 'up{job="web"} == 0' }]
+      """;
+
   private final Path repository;
   private final SmallSite site;
 
@@ -68,6 +94,22 @@ class AuditedMapTest {
     assertThat(map("web", "shop-web", "", "job=\"billing\"").untested()).containsExactly("Down");
     assertThat(map("web", "shop-web", comment, "job=\"shop-web\"").untested())
         .containsExactly("Down");
+  }
+
+  @Test
+  void aRequirementIsNotMetByARuleThatMayNotBeLoaded() throws IOException {
+    site.rules("alert: Down, labels: { severity: critical }, expr: 'up{job=\"web\"} == 0'");
+    Files.writeString(repository.resolve("compose.yaml"), COMPOSE);
+    Files.writeString(repository.resolve("prometheus.yml"), PROMETHEUS);
+    Files.writeString(repository.resolve("alerts.yml"), ALERTS);
+    TuneCase gated =
+        site.map("app-backends-down-web").audited(repository).require("coverage>=100%");
+
+    TuneCase.Printed assumed = gated.print();
+
+    assertThat(assumed.isMet()).isFalse();
+    assertThat(assumed.text()).contains("assumed delivery", "--allow-assumed");
+    assertThat(gated.allowAssumed().print().isMet()).isTrue();
   }
 
   private CoverageMap map(String service, String monitor, String comment, String matchers)

@@ -13,6 +13,7 @@ import dev.skew.map.gate.MapGate;
 import dev.skew.map.plan.UntestedRule;
 import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.pager.Undelivered;
+import dev.skew.project.WiringReport;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.simulation.CheckResult;
@@ -84,6 +85,15 @@ public final class TuningGate {
               Gate.ALL_DELIVERED, CheckResult.fails(dropped.size() + " undelivered"), dropped));
     }
     return results;
+  }
+
+  /** Fails if the map counts alerts of which the audit cannot tell whether they are sent. */
+  public Optional<RequirementResult> checkWiring(WiringReport wiring) {
+    boolean applies = onMap.isPresent() && !gate.requirements().isEmpty() && !gate.allowsAssumed();
+    return wiring
+        .assumption()
+        .filter(any -> applies)
+        .map(text -> RequirementResult.untested(Gate.ALL_WIRED, "unknown", List.of(text)));
   }
 
   private List<RequirementResult> resultsOf(Requirement requirement) {

@@ -70,15 +70,21 @@ public record TuneReport(
       Gate gate,
       Optional<TuningPlan> plan,
       MonitoringProfile profile,
-      Routing routing) {
+      Routing routing,
+      Optional<WiringReport> wiring) {
     List<UntestedRule> untested = UntestedRules.in(file, tuning, plan);
+    TuningGate check = new TuningGate(gate, tuning, untested);
+    List<Requirement.RequirementResult> results =
+        new ArrayList<>(
+            check.evaluate(
+                () ->
+                    new DeliveryCheck(routing, ReferenceSeries.coverage(file.groups(), profile))));
+    wiring.flatMap(check::checkWiring).ifPresent(results::add);
     return new TuneReport(
         file.name(),
         RuleLint.findings(file, ReferenceSeries.lintContext(file.groups(), profile)),
         tuning,
-        new TuningGate(gate, tuning, untested)
-            .evaluate(
-                () -> new DeliveryCheck(routing, ReferenceSeries.coverage(file.groups(), profile))),
+        List.copyOf(results),
         gate.isRouted(),
         plan,
         untested,
@@ -90,7 +96,7 @@ public record TuneReport(
             : ProfileProposal.find(file.groups(), profile),
         Optional.empty(),
         Map.of(),
-        Optional.empty(),
+        wiring,
         List.of(),
         FilesUsed.NONE);
   }
@@ -113,7 +119,7 @@ public record TuneReport(
         used);
   }
 
-  public TuneReport with(Map<String, TuningTrial> runs, Optional<WiringReport> audit) {
+  public TuneReport withExamples(Map<String, TuningTrial> runs) {
     return new TuneReport(
         file,
         findings,
@@ -125,7 +131,7 @@ public record TuneReport(
         proposal,
         commands,
         runs,
-        audit,
+        wiring,
         templates,
         filesUsed);
   }

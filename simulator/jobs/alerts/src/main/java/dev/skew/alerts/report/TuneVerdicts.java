@@ -186,6 +186,7 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
         switch (result.subject()) {
           case Gate.ALL_TESTED -> "Use --allow-untested to check the tested rules only.";
           case Gate.ALL_CONFIRMED -> "Confirm the bindings in a profile, or use --allow-assumed.";
+          case Gate.ALL_WIRED -> "Add the files that the audit lacks, or use --allow-assumed.";
           case Gate.ALL_DELIVERED ->
               "Fix the routing, or use --allow-undelivered if it is intended.";
           default -> null;

@@ -21,6 +21,7 @@ public record Gate(
 
   public static final String ALL_TESTED = "rule coverage";
   public static final String ALL_CONFIRMED = "assumed bindings";
+  public static final String ALL_WIRED = "assumed delivery";
   public static final String ALL_DELIVERED = "alert delivery";
 
   public Gate {
