@@ -41,6 +41,23 @@ class UnsimulatedSettingsIT {
                     "kube patch --object deployment/web --patch '{spec: {template: {spec: {hostNetwork: true}}}}'"),
             "hostNetwork of deployment/web"),
         arguments(
+            PODS.formatted("lifecycle: {preStop: {httpGet: {path: /drain, port: 8080}}}"),
+            "preStop of deployment/web, deployment/api"),
+        arguments(
+            PODS.formatted("env: [{name: WORKERS, value: '1'}]"),
+            "env of deployment/web (WORKERS), deployment/api (WORKERS)"),
+        arguments(
+            PODS.formatted("")
+                + "    - {kind: ConfigMap, metadata: {name: web}, data: {WORKERS: '1'}}",
+            "data of configmap/web (WORKERS)"),
+        arguments(
+            PODS.formatted("readinessProbe: {grpc: {port: 8080}}"),
+            "grpc of deployment/web, deployment/api"),
+        arguments(
+            PODS.formatted("env: [{name: DB_TIMEOUT, value: 1s}]")
+                + "services: {graph: [{name: web}]}",
+            "DB_TIMEOUT of web"),
+        arguments(
             "topology: {nodes: [{role: postgres, version: v16.2.0}]}", "version of postgres-0"),
         arguments(
             DATABASE + "postgres: {parameters: {max_locks_per_transaction: 32}}",
@@ -91,6 +108,9 @@ class UnsimulatedSettingsIT {
   static Stream<String> simulated() {
     return Stream.of(
         PODS.formatted("tty: false, readinessProbe: {httpGet: {port: 8080, scheme: HTTP}}"),
+        PODS.formatted("lifecycle: {preStop: {exec: {command: [sleep, '5']}}}"),
+        PODS.formatted("env: [{name: LOAD_SHEDDING, value: 'off'}]")
+            + "services: {graph: [{name: web}]}",
         DATABASE + "postgres: {patroni: {enabled: false}, parameters: {lock_timeout: 1s}}",
         PATRONI + "postgres: {patroni: {primaryStartTimeout: 0s}, routing: proxy}",
         PATRONI + command("patroni edit-config --set ttl=40,primary_start_timeout="),

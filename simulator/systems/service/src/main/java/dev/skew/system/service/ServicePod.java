@@ -3,6 +3,7 @@ package dev.skew.system.service;
 import dev.skew.rehearse.placement.Instance;
 import dev.skew.rehearse.placement.Seat;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.UnsimulatedSetting;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.service.ServiceGraph;
@@ -98,7 +99,22 @@ final class ServicePod implements Instance {
     settings = all;
     configRevision = rollouts.revisionOf(seat.program(), environment);
     flaws = rollouts.flawsOf(seat.program(), seat.tag(), environment);
+    noteUnread(environment);
     reconfigure(current.get());
+  }
+
+  /** Lists the variables that look like settings, but belong to none of this service. */
+  private void noteUnread(Map<String, String> environment) {
+    ServiceEnvironment own = new ServiceEnvironment(configured, configured, seat.program());
+    List<UnsimulatedSetting> unread =
+        environment.keySet().stream()
+            .filter(name -> ServiceEnvironment.isSettingName(name) && !own.reads(name))
+            .map(
+                name ->
+                    new UnsimulatedSetting(
+                        name, seat.program(), "The service has no such setting."))
+            .toList();
+    cluster.find(ServiceDeployment.class).orElseThrow().noteUnsimulated(unread);
   }
 
   private static ServiceGraph withSettings(ServiceGraph graph, List<Fault> commands) {

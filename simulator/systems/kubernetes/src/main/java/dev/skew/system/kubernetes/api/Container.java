@@ -118,7 +118,7 @@ public record Container(
         name, (from.isPresent() ? from.at("key").required() : variable.at("value")).text(), source);
   }
 
-  private static long preStopNanos(Fields hook) {
+  static long preStopNanos(Fields hook) {
     Matcher sleep = SLEEP.matcher(String.join(" ", hook.at("exec", "command").list(Fields::text)));
     return sleep.find()
         ? Long.parseLong(sleep.group(1)) * SimTime.SECOND

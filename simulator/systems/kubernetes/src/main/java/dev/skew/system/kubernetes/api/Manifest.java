@@ -3,8 +3,10 @@ package dev.skew.system.kubernetes.api;
 import dev.skew.kernel.text.InvalidDataException;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlNodes;
+import dev.skew.rehearse.simulation.UnsimulatedSetting;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,9 +101,13 @@ public record Manifest(ObjectKey key, Map<String, Object> tree) {
     return key.kind().create(this);
   }
 
-  /** The names of the fields that it sets, and that are accepted but not simulated. */
-  public List<String> ignoredFields() {
-    return Schema.of(key.kind()).ignored(fields()).distinct().toList();
+  /** The fields that it sets, and that are accepted but not simulated. */
+  public List<UnsimulatedSetting> ignoredFields() {
+    Stream<UnsimulatedSetting> withAnyValue =
+        Schema.of(key.kind())
+            .ignored(fields())
+            .map(name -> new UnsimulatedSetting(name, key.toString(), ""));
+    return Stream.concat(withAnyValue, IgnoredValues.of(key, fields())).toList();
   }
 
   /** The value at a path of keys. */

@@ -65,10 +65,7 @@ public abstract class KubernetesCluster extends Deployment implements Placement 
 
   /** Lists what is not simulated of a manifest that a user has written. */
   public final void noteIgnoredFields(Manifest manifest) {
-    noteUnsimulated(
-        manifest.ignoredFields().stream()
-            .map(name -> new UnsimulatedSetting(name, manifest.key().toString(), ""))
-            .toList());
+    noteUnsimulated(manifest.ignoredFields());
   }
 
   public final KubernetesSettings settings() {
