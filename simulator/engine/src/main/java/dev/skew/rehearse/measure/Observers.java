@@ -386,6 +386,9 @@ public final class Observers implements StepObserver, HistoryObserver {
       meter =
           Objects.requireNonNullElse(
               isUniform ? inScope : factory.asInFrozenModels(probe.type(), scope), UNUSED);
+      if (!probe.reads().isEmpty()) {
+        meter = new PagedAlertsMeter(telemetry.pagesOn(probe.reads()));
+      }
     } else if (expectation.probe() instanceof Probe.OfInvariant probe) {
       problem = new Applicability(factory, expectation).problemOf(probe);
     } else if (expectation.probe() instanceof Probe.OfEvent probe) {

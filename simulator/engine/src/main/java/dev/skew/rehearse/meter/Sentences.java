@@ -41,7 +41,8 @@ public final class Sentences {
 
   private static String subject(Probe.Compared compared) {
     if (compared instanceof Probe.OfMeasure probe) {
-      return probe.type().label();
+      String metrics = probe.reads().isEmpty() ? "" : " on " + String.join(" or ", probe.reads());
+      return probe.type().label() + metrics;
     }
     if (compared instanceof Probe.OfAlert probe) {
       return "alert " + probe.alert();

@@ -2,6 +2,7 @@ package dev.skew.rehearse.monitor;
 
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertState;
+import dev.skew.observe.alert.MetricDemand;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleStatus;
 import dev.skew.observe.lint.DeliveryCheck;
@@ -239,6 +240,28 @@ public final class AlertAudit {
                         .findFirst()
                         .orElse(Long.MAX_VALUE)))
         .toList();
+  }
+
+  /** The alarms of the alerts that read one of some metrics; without any metrics, all alarms. */
+  public List<Alarm> alarmsOn(List<String> metrics) {
+    List<String> alerts = alertsOn(metrics);
+    return alarms().stream()
+        .filter(each -> metrics.isEmpty() || alerts.contains(each.alert()))
+        .toList();
+  }
+
+  /** The names of the alerts that read one of some metrics, also through recording rules. */
+  List<String> alertsOn(List<String> metrics) {
+    return config.alerts().stream()
+        .filter(rule -> metrics.stream().anyMatch(demandOf(rule)))
+        .map(Rule::name)
+        .toList();
+  }
+
+  private MetricDemand demandOf(Rule rule) {
+    Stream<Rule> inputs = coverage.dependencies(rule.expression()).stream();
+    return new MetricDemand(
+        List.of(), Stream.concat(Stream.of(rule), inputs).map(Rule::expression).toList());
   }
 
   /** Why no rule that may page was tested; empty if one was. */

@@ -100,6 +100,12 @@ public final class TelemetryMeters {
     return nowNanos -> hasOwnPager() ? listener.alarms() : audit(nowNanos).alarms();
   }
 
+  /** The same for the alerts that read one of some metrics. */
+  public LongFunction<List<Alarm>> pagesOn(List<String> metrics) {
+    needsMonitoring = true;
+    return nowNanos -> audit(nowNanos).alarmsOn(metrics);
+  }
+
   private boolean hasOwnPager() {
     return listener.alerting().isEmpty()
         && listener.ruleGroups().isEmpty()
@@ -147,7 +153,7 @@ public final class TelemetryMeters {
       return gate.metric(expectation.span().edge());
     }
     if (probe instanceof Probe.OfMeasure measure && measure.type() == Measure.ALERTS_PAGED) {
-      return gate.alertsPaged(measure.condition(), audit(nowNanos).alarms());
+      return gate.alertsPaged(measure.condition(), audit(nowNanos).alarmsOn(measure.reads()));
     }
     return probe instanceof Probe.OfMeasure measure
             && measure.type() == Measure.LONGEST_UNPAGED_OUTAGE
@@ -180,15 +186,24 @@ public final class TelemetryMeters {
       return audit(nowNanos).untested(query, fromNanos, toNanos).map(Caveat::notTested);
     }
     if (probe instanceof Probe.OfMeasure measure && measure.type() == Measure.ALERTS_PAGED) {
-      return hasOwnRules()
-          ? gate.paging(measure.condition())
-          : Optional.of(Caveat.notTested("the run has none of your rules; give them with --rules"));
+      return whyNoAlerts(measure.reads(), nowNanos)
+          .map(Caveat::notTested)
+          .or(() -> gate.paging(measure.condition()));
     }
     return probe instanceof Probe.OfMeasure measure
             && measure.type() == Measure.LONGEST_UNPAGED_OUTAGE
             && !hasOwnPager()
         ? gate.paging(measure.condition())
         : Optional.empty();
+  }
+
+  private Optional<String> whyNoAlerts(List<String> metrics, long nowNanos) {
+    if (!hasOwnRules()) {
+      return Optional.of("the run has none of your rules; give them with --rules");
+    }
+    return metrics.isEmpty() || !audit(nowNanos).alertsOn(metrics).isEmpty()
+        ? Optional.empty()
+        : Optional.of("none of your alerts reads " + String.join(" or ", metrics));
   }
 
   /** A profile adapts the expressions of the built-in rules, so only names identify them. */

@@ -24,8 +24,21 @@ public record Expectation(
       Condition condition();
     }
 
-    /** A ground-truth measure. */
-    record OfMeasure(MeasureType type, Condition condition) implements Compared {
+    /**
+     * A ground-truth measure.
+     *
+     * @param reads limits {@link Measure#ALERTS_PAGED} to alerts on these metrics; empty for all
+     */
+    record OfMeasure(MeasureType type, Condition condition, List<String> reads)
+        implements Compared {
+
+      public OfMeasure {
+        reads = List.copyOf(reads);
+      }
+
+      public OfMeasure(MeasureType type, Condition condition) {
+        this(type, condition, List.of());
+      }
 
       public OfMeasure(Measure measure, Condition condition) {
         this((MeasureType) measure, condition);

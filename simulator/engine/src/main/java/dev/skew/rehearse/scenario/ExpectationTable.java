@@ -46,6 +46,7 @@ final class ExpectationTable {
       Optional<String> value,
       Optional<Verdict> verdict,
       Map<String, String> where,
+      List<String> reads,
       Duration start,
       Optional<Duration> end,
       Edge edge,
@@ -65,6 +66,7 @@ final class ExpectationTable {
           Optional.empty(),
           Optional.empty(),
           Map.of(),
+          List.of(),
           Duration.ZERO,
           Optional.empty(),
           Edge.END,
@@ -126,6 +128,13 @@ final class ExpectationTable {
               + " violation does not stop the run.");
   private static final Field<Parts, Map<String, String>> WHERE =
       Field.of("where", FIELD_VALUES, Parts::where, "Count only events with these field values.");
+  private static final Field<Parts, List<String>> READS =
+      Field.of(
+          "reads",
+          Shapes.list(Scalars.text(200), 0, 100),
+          Parts::reads,
+          "With alerts-paged: count only alerts that read one of these metrics, directly or"
+              + " through recording rules.");
   private static final Field<Parts, Duration> START =
       Field.of("start", TIME, Parts::start, "Start of the evaluation window.");
   private static final Field<Parts, Optional<Duration>> END =
@@ -171,6 +180,7 @@ final class ExpectationTable {
               VALUE,
               VERDICT,
               WHERE,
+              READS,
               START,
               END,
               EDGE,
@@ -194,6 +204,7 @@ final class ExpectationTable {
           .requires(WHERE, EVENT)
           .check(ExpectationTable::checkKinds, INVARIANT, COMPARATOR)
           .check(values -> EventKinds.check(values, EVENT, WHERE), EVENT, WHERE)
+          .check(ExpectationTable::checkReads, MEASURE, READS)
           .check(ExpectationTable::checkEdge, EDGE, CONTINUOUS)
           .check(ExpectationTable::checkSpan, START, END)
           .check(values -> checkMetric(values, METRIC), METRIC)
@@ -209,6 +220,12 @@ final class ExpectationTable {
   private static void checkKinds(Values values) {
     if (values.isGiven(INVARIANT) && values.isGiven(COMPARATOR)) {
       values.reject(COMPARATOR, "cannot be used with invariant; use verdict");
+    }
+  }
+
+  private static void checkReads(Values values) {
+    if (values.isGiven(READS) && values.orNull(MEASURE) != Measure.ALERTS_PAGED) {
+      values.reject(READS, "is only valid with the measure alerts-paged");
     }
   }
 
@@ -303,7 +320,7 @@ final class ExpectationTable {
   private static Probe probe(Parts parts) {
     if (parts.measure().isPresent()) {
       MeasureType measure = parts.measure().get();
-      return new Probe.OfMeasure(measure, condition(parts, measure.unit()));
+      return new Probe.OfMeasure(measure, condition(parts, measure.unit()), parts.reads());
     }
     if (parts.event().isPresent()) {
       return new Probe.OfEvent(

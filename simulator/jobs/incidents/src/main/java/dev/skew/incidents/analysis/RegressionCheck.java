@@ -182,10 +182,12 @@ final class RegressionCheck {
                               window(alert.firedAtMillis().orElseThrow()))));
     }
     for (ExpectedPages.Bound each : pages.bounds()) {
+      String reads = each.metrics().isEmpty() ? "" : ", reads: " + YamlText.json(each.metrics());
       expectations.add(
-          "measure: %s, comparator: at-least, value: %d, start: %ds, end: %ds"
+          "measure: %s%s, comparator: at-least, value: %d, start: %ds, end: %ds"
               .formatted(
                   Measure.ALERTS_PAGED.label(),
+                  reads,
                   each.alerts(),
                   pages.startSeconds(),
                   each.endSeconds()));

@@ -121,6 +121,35 @@ class NewAlertTest {
   }
 
   @Test
+  void anUnrelatedAlertDoesNotStandInForTheNewOne() throws Exception {
+    String check = RegressionCheck.of(replay(), List.of(ALERT), 1, new Simulation());
+    String page = "{ alert: New, expr: '%s', labels: { severity: page } }";
+    long afterFault = TestScenarios.read(STORY).start().getEpochSecond() + 40;
+    String byTheClock = page.formatted("vector(time()) > %d".formatted(afterFault));
+    String recorded = "{ record: 'api:down', expr: '%s' }, ".formatted(DOWN);
+
+    assertThat(verdictOf(check, rules(byTheClock))).isEqualTo(FAILED);
+    assertThat(verdictOf(check.replace("reads: [up]", "reads: []"), rules(byTheClock)))
+        .isEqualTo(PASSED);
+    assertThat(verdictOf(check, rules(page.formatted("vector(1)")))).isEqualTo(FAILED);
+    assertThat(verdictOf(check, rules(page.formatted("up >= 0")))).isNotEqualTo(PASSED);
+    assertThat(verdictOf(check, rules(recorded + page.formatted("api:down")))).isEqualTo(PASSED);
+  }
+
+  @Test
+  void aMisspelledMetricPassesNoLimitOnPages() throws Exception {
+    String limit =
+        "expect: [{ measure: alerts-paged, reads: [%s], comparator: at-most, value: 1 }]";
+
+    assertThat(verdictOf(STORY + limit.formatted("up"), rules(""))).isEqualTo(PASSED);
+    assertThat(verdictOf(STORY + limit.formatted("upp"), rules(""))).isNotEqualTo(PASSED);
+    assertThat(
+            TestScenarios.problems(
+                STORY + limit.formatted("up").replace("alerts-paged", "leaders")))
+        .anyMatch(each -> each.contains("only valid with the measure alerts-paged"));
+  }
+
+  @Test
   void aCheckDoesNotExpectAnAlertTwiceIfTheRulesAlreadyHaveIt() throws Exception {
     String own = rule("Soon", "30s", "page");
     String check = RegressionCheck.of(replay(own), List.of(ALERT), 1, new Simulation());
