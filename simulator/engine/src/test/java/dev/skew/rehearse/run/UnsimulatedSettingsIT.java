@@ -29,7 +29,7 @@ class UnsimulatedSettingsIT {
           - {kind: Deployment, metadata: {name: api}, spec: {template: {spec: {containers: [{%1$s}]}}}}
       """;
 
-  static Stream<Arguments> unsimulated() {
+  static Stream<Arguments> ofManifests() {
     return Stream.of(
         arguments(PODS.formatted("args: [--workers=1]"), "args of deployment/web, deployment/api"),
         arguments(
@@ -56,7 +56,11 @@ class UnsimulatedSettingsIT {
         arguments(
             PODS.formatted("env: [{name: DB_TIMEOUT, value: 1s}]")
                 + "services: {graph: [{name: web}]}",
-            "DB_TIMEOUT of web"),
+            "DB_TIMEOUT of web"));
+  }
+
+  static Stream<Arguments> ofServers() {
+    return Stream.of(
         arguments(
             "topology: {nodes: [{role: postgres, version: v16.2.0}]}", "version of postgres-0"),
         arguments(
@@ -97,7 +101,7 @@ class UnsimulatedSettingsIT {
   }
 
   @ParameterizedTest
-  @MethodSource("unsimulated")
+  @MethodSource({"ofManifests", "ofServers"})
   void aSettingWithoutEffectIsListedOnce(String keys, String setting) {
     assertThat(warnings(keys))
         .singleElement()

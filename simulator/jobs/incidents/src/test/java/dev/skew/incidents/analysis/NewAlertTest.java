@@ -124,8 +124,9 @@ class NewAlertTest {
   void anUnrelatedAlertDoesNotStandInForTheNewOne() throws Exception {
     String check = RegressionCheck.of(replay(), List.of(ALERT), 1, new Simulation());
     String page = "{ alert: New, expr: '%s', labels: { severity: page } }";
-    long afterFault = TestScenarios.read(STORY).start().getEpochSecond() + 40;
-    String byTheClock = page.formatted("vector(time()) > %d".formatted(afterFault));
+    long afterFault = TestScenarios.read(STORY).start().getEpochSecond() + 70;
+    String byTheClock =
+        page.formatted("timestamp(scrape_duration_seconds) > %d".formatted(afterFault));
     String recorded = "{ record: 'api:down', expr: '%s' }, ".formatted(DOWN);
 
     assertThat(verdictOf(check, rules(byTheClock))).isEqualTo(FAILED);
