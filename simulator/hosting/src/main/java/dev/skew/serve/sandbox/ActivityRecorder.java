@@ -1,15 +1,11 @@
 package dev.skew.serve.sandbox;
 
 import dev.skew.serve.sandbox.SandboxException.Kind;
-import dev.skew.serve.sandbox.SandboxProtocol.Acknowledge;
+import dev.skew.serve.sandbox.SandboxProtocol.AddActivity;
 import dev.skew.serve.sandbox.SandboxProtocol.AddClaimOrHint;
-import dev.skew.serve.sandbox.SandboxProtocol.AddRemark;
-import dev.skew.serve.sandbox.SandboxProtocol.ExpireSilence;
 import dev.skew.serve.sandbox.SandboxProtocol.Finish;
 import dev.skew.serve.sandbox.SandboxProtocol.ForgetPerson;
-import dev.skew.serve.sandbox.SandboxProtocol.RecordLine;
 import dev.skew.serve.sandbox.SandboxProtocol.SaveShell;
-import dev.skew.serve.sandbox.SandboxProtocol.Silence;
 import dev.skew.serve.sandbox.SandboxProtocol.TickStep;
 import dev.skew.training.lesson.LessonState;
 import dev.skew.training.room.Message;
@@ -26,31 +22,12 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
  */
 record ActivityRecorder(RunLoader loader, SandboxEffects effects, ActorSystem<?> system) {
 
-  Effect<SandboxEvent, SandboxState> onSilence(SandboxState state, Silence request) {
-    return store(state, new SandboxEvent.Silenced(request.silence()), request.replyTo());
-  }
-
-  Effect<SandboxEvent, SandboxState> onExpireSilence(SandboxState state, ExpireSilence request) {
-    SandboxEvent event = new SandboxEvent.SilenceEnded(request.id(), request.atNanos());
-    return store(state, event, request.replyTo());
-  }
-
-  Effect<SandboxEvent, SandboxState> onAcknowledge(SandboxState state, Acknowledge request) {
-    SandboxEvent event =
-        new SandboxEvent.Acknowledged(request.fingerprint(), request.acknowledgement());
-    return store(state, event, request.replyTo());
-  }
-
-  Effect<SandboxEvent, SandboxState> onRecordLine(SandboxState state, RecordLine request) {
-    return store(state, new SandboxEvent.LineEntered(request.line()), request.replyTo());
+  Effect<SandboxEvent, SandboxState> onAddActivity(SandboxState state, AddActivity request) {
+    return store(state, request.event(), request.replyTo());
   }
 
   Effect<SandboxEvent, SandboxState> onSaveShell(SandboxState state, SaveShell request) {
     return store(state, state.handling().shells().eventOf(request), request.replyTo());
-  }
-
-  Effect<SandboxEvent, SandboxState> onAddRemark(SandboxState state, AddRemark request) {
-    return store(state, new SandboxEvent.Remarked(request.remark()), request.replyTo());
   }
 
   Effect<SandboxEvent, SandboxState> onAddClaimOrHint(SandboxState state, AddClaimOrHint request) {

@@ -1,14 +1,12 @@
 package dev.skew.serve.sandbox;
 
 import dev.skew.serve.sandbox.SandboxException.Kind;
-import dev.skew.serve.sandbox.SandboxProtocol.Acknowledge;
+import dev.skew.serve.sandbox.SandboxProtocol.AddActivity;
 import dev.skew.serve.sandbox.SandboxProtocol.AddClaimOrHint;
-import dev.skew.serve.sandbox.SandboxProtocol.AddRemark;
 import dev.skew.serve.sandbox.SandboxProtocol.Command;
 import dev.skew.serve.sandbox.SandboxProtocol.Create;
 import dev.skew.serve.sandbox.SandboxProtocol.Delete;
 import dev.skew.serve.sandbox.SandboxProtocol.Execute;
-import dev.skew.serve.sandbox.SandboxProtocol.ExpireSilence;
 import dev.skew.serve.sandbox.SandboxProtocol.Failed;
 import dev.skew.serve.sandbox.SandboxProtocol.Finish;
 import dev.skew.serve.sandbox.SandboxProtocol.ForgetPerson;
@@ -22,10 +20,8 @@ import dev.skew.serve.sandbox.SandboxProtocol.Misrouted;
 import dev.skew.serve.sandbox.SandboxProtocol.Move;
 import dev.skew.serve.sandbox.SandboxProtocol.Progress;
 import dev.skew.serve.sandbox.SandboxProtocol.Query;
-import dev.skew.serve.sandbox.SandboxProtocol.RecordLine;
 import dev.skew.serve.sandbox.SandboxProtocol.SaveShell;
 import dev.skew.serve.sandbox.SandboxProtocol.SetPace;
-import dev.skew.serve.sandbox.SandboxProtocol.Silence;
 import dev.skew.serve.sandbox.SandboxProtocol.TickStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -164,12 +160,8 @@ public final class SandboxEntity
         .onCommand(Progress.class, control::onProgress)
         .onCommand(SandboxProtocol.MoveClock.class, moves::onMoveClock)
         .onCommand(SandboxProtocol.Arrived.class, moves::onArrived)
-        .onCommand(Silence.class, activity::onSilence)
-        .onCommand(ExpireSilence.class, activity::onExpireSilence)
-        .onCommand(Acknowledge.class, activity::onAcknowledge)
-        .onCommand(RecordLine.class, activity::onRecordLine)
+        .onCommand(AddActivity.class, activity::onAddActivity)
         .onCommand(SaveShell.class, activity::onSaveShell)
-        .onCommand(AddRemark.class, activity::onAddRemark)
         .onCommand(AddClaimOrHint.class, activity::onAddClaimOrHint)
         .onCommand(TickStep.class, activity::onTickStep)
         .onCommand(SandboxProtocol.ChangeLesson.class, activity::onChangeLesson)

@@ -13,7 +13,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The journal events of a sandbox, which determine its history and its pace. */
-sealed interface SandboxEvent extends Stored {
+public sealed interface SandboxEvent extends Stored {
+
+  /** An event that a caller can store as it is, because only the storage limits apply to it. */
+  sealed interface Activity extends SandboxEvent {}
 
   /**
    * The sandbox was created.
@@ -73,23 +76,25 @@ sealed interface SandboxEvent extends Stored {
   /** Replaces an entry that could not be decoded. It is never stored. */
   record Unreadable(String reason) implements SandboxEvent {}
 
-  record Silenced(ResponderActivity.StoredSilence silence) implements SandboxEvent {}
+  record Silenced(ResponderActivity.StoredSilence silence) implements Activity {}
 
-  record SilenceEnded(String id, long atNanos) implements SandboxEvent {}
+  /** A silence was ended early. */
+  record SilenceEnded(String id, long atNanos) implements Activity {}
 
+  /** An alert was acknowledged; the first acknowledgment wins. */
   record Acknowledged(String fingerprint, ResponderActivity.Acknowledgement acknowledgement)
-      implements SandboxEvent {}
+      implements Activity {}
 
   /** A responder submitted a claim or requested a hint. */
   record Said(ClaimOrHint saying) implements SandboxEvent {}
 
-  record Remarked(Remark remark) implements SandboxEvent {}
+  record Remarked(Remark remark) implements Activity {}
 
   /** A responder completed a runbook step manually. */
   record Ticked(Tick tick) implements SandboxEvent {}
 
   /** A responder typed a command line in a drill. */
-  record LineEntered(ResponderActivity.Line line) implements SandboxEvent {}
+  record LineEntered(ResponderActivity.Line line) implements Activity {}
 
   /**
    * A shell line changed its session or met conditions of runbooks.

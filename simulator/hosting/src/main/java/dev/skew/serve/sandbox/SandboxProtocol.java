@@ -1,6 +1,5 @@
 package dev.skew.serve.sandbox;
 
-import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.runbook.Tick;
 import dev.skew.rehearse.runbook.TypedText;
 import dev.skew.rehearse.simulation.Checkpoint;
@@ -171,34 +170,12 @@ public final class SandboxProtocol {
       SandboxStatus status,
       List<String> rejectedAlerts) {}
 
-  /** Stores a silence of alerts. */
-  public record Silence(
-      ResponderActivity.StoredSilence silence, ActorRef<StatusReply<ResponderActivity>> replyTo)
-      implements Command {}
-
-  /** Ends a silence early. */
-  public record ExpireSilence(
-      String id, long atNanos, ActorRef<StatusReply<ResponderActivity>> replyTo)
-      implements Command {}
-
-  /** Acknowledges an alert; the first acknowledgment wins. */
-  public record Acknowledge(
-      String fingerprint,
-      ResponderActivity.Acknowledgement acknowledgement,
-      ActorRef<StatusReply<ResponderActivity>> replyTo)
+  public record AddActivity(
+      SandboxEvent.Activity event, ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
   /** Stores a responder's claim or request for a hint. It is rejected once the score is final. */
   public record AddClaimOrHint(ClaimOrHint entry, ActorRef<StatusReply<ResponderActivity>> replyTo)
-      implements Command {}
-
-  /** Stores a status update or a refused claim for the debrief. */
-  public record AddRemark(Remark remark, ActorRef<StatusReply<ResponderActivity>> replyTo)
-      implements Command {}
-
-  /** Stores a command line for the debrief. */
-  public record RecordLine(
-      ResponderActivity.Line line, ActorRef<StatusReply<ResponderActivity>> replyTo)
       implements Command {}
 
   /**

@@ -101,13 +101,12 @@ public record SandboxSilences(Sandboxes sandboxes, String sandbox, Description d
 
   private CompletionStage<String> store(SilenceAction action, long nowNanos) {
     String id = action.id().isEmpty() ? UUID.randomUUID().toString() : action.id();
+    SandboxEvent.Activity event =
+        action instanceof SilenceAction.Add add
+            ? new SandboxEvent.Silenced(toStored(add.withId(id), nowNanos))
+            : new SandboxEvent.SilenceEnded(id, nowNanos);
     CompletionStage<ResponderActivity> stored =
-        sandboxes.ask(
-            sandbox,
-            replyTo ->
-                action instanceof SilenceAction.Add add
-                    ? new SandboxProtocol.Silence(toStored(add.withId(id), nowNanos), replyTo)
-                    : new SandboxProtocol.ExpireSilence(id, nowNanos, replyTo));
+        sandboxes.ask(sandbox, replyTo -> new SandboxProtocol.AddActivity(event, replyTo));
     return stored.thenApply(activity -> id);
   }
 

@@ -3,6 +3,8 @@ package dev.skew.serve.http.routing;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.SandboxEvent;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxProtocol.Description;
@@ -90,6 +92,11 @@ public record Call(
   public <T> CompletionStage<T> ask(
       Function<ActorRef<StatusReply<T>>, SandboxProtocol.Command> message) {
     return context.sandboxes().ask(id(), message);
+  }
+
+  /** Stores what a responder has done, and completes with all activity so far. */
+  public CompletionStage<ResponderActivity> store(SandboxEvent.Activity event) {
+    return ask(replyTo -> new SandboxProtocol.AddActivity(event, replyTo));
   }
 
   public SandboxSilences silences() {

@@ -12,6 +12,7 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.sandbox.ClaimOrHint;
 import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.SandboxEvent;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
 import java.util.List;
@@ -115,8 +116,7 @@ record DrillActions(Call call) {
   }
 
   private CompletionStage<Remark> store(Remark remark) {
-    return call.<ResponderActivity>ask(replyTo -> new SandboxProtocol.AddRemark(remark, replyTo))
-        .thenApply(stored -> remark);
+    return call.store(new SandboxEvent.Remarked(remark)).thenApply(stored -> remark);
   }
 
   private CompletionStage<ResponderActivity> storeSaying(ClaimOrHint entry) {

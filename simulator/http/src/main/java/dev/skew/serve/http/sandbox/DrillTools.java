@@ -11,6 +11,7 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Identity;
 import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.ResponderActivity;
+import dev.skew.serve.sandbox.SandboxEvent;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.SandboxSilences;
@@ -83,7 +84,10 @@ record DrillTools(ShellJournal journal, Call call, String who) {
     return line.isEmpty()
         ? CompletableFuture.completedFuture(before)
         : journal
-            .tryStore(replyTo -> new SandboxProtocol.RecordLine(line.get(), replyTo))
+            .tryStore(
+                replyTo ->
+                    new SandboxProtocol.AddActivity(
+                        new SandboxEvent.LineEntered(line.get()), replyTo))
             .thenApply(stored -> stored.orElse(before));
   }
 

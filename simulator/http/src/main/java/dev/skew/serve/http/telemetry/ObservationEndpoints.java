@@ -27,8 +27,8 @@ import dev.skew.serve.http.routing.Identity;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.ResponderActivity.Acknowledgement;
 import dev.skew.serve.sandbox.ResponderActivity.Matcher;
+import dev.skew.serve.sandbox.SandboxEvent;
 import dev.skew.serve.sandbox.SandboxException;
-import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
@@ -143,10 +143,7 @@ public record ObservationEndpoints(Duration queryTimeout, SqlQueue sql) {
     String fingerprint = call.variable("fingerprint");
     String by = author(call, request.by());
     return call.query(run -> new Acknowledgement(firing(run, fingerprint), by))
-        .thenCompose(
-            given ->
-                call.<ResponderActivity>ask(
-                    replyTo -> new SandboxProtocol.Acknowledge(fingerprint, given, replyTo)))
+        .thenCompose(given -> call.store(new SandboxEvent.Acknowledged(fingerprint, given)))
         .thenApply(activity -> Bodies.json(json -> writeAcknowledgements(json, activity)));
   }
 
