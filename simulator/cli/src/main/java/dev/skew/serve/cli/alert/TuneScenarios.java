@@ -93,10 +93,11 @@ final class TuneScenarios {
   }
 
   private Optional<Project> projectFor(List<Path> rules, Services services) {
-    if (namedSystem != null) {
+    Path named = namedSystem;
+    if (named != null) {
       return rules.isEmpty()
           ? project.find(services)
-          : project.findValid(services).filter(each -> each.hasSystem(namedSystem));
+          : project.findValid(services).filter(each -> each.hasSystem(named));
     }
     if (!rules.isEmpty()) {
       return Optional.empty();

@@ -223,8 +223,10 @@ public final class TrainCommand extends CliCommand {
             training.startAssigned(
                 new AttemptRequest(traineeName, drill.name(), false, seed), incident));
 
-    debrief.ifPresent(each -> new CourseText(console).debrief(each, repeat));
-    debrief.ifPresent(each -> console.print(monitoring.team().used()));
+    if (debrief.isPresent()) {
+      new CourseText(console).debrief(debrief.get(), repeat);
+      console.print(monitoring.team().used());
+    }
     incidents.overrides().lookbackWarning(drill).ifPresent(console::warn);
     return exitCode(debrief);
   }
